@@ -41,6 +41,7 @@ final class FeatureList {
             @Nullable StateStore store,
             Supplier<Map<String, String>> stats,
             Supplier<String> version) {
+        // What a member may never use gets lambdas: a method reference would link its class, which loads many more.
         Features all = new Features(node);
         all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
@@ -49,11 +50,12 @@ final class FeatureList {
                 .receives(requests -> requests, Kind.CALL, Kind.BULK_CALL, Kind.MESSAGE);
         all.add(NodeServices.class, context -> new NodeServices(context, checks.get()))
                 .startsOnFact();
-        all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
-        all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
-        all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
+        all.add(NodeTopics.class, context -> new NodeTopics(context)).receives(topics -> topics.receiver(), Kind.TOPIC);
+        all.add(NodePartitions.class, context -> new NodePartitions(context))
+                .answers((context, requests) -> NodePartitions.assist(context, requests));
+        all.add(NodeLeases.class, context -> new NodeLeases(context)).receives(leases -> leases.receiver(), Kind.LEASE);
         all.add(NodeCooldowns.class, context -> new NodeCooldowns(context, store))
-                .answers(NodeCooldowns::answer);
+                .answers((context, requests) -> NodeCooldowns.answer(context, requests));
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);
         all.add(NodeArrival.class, context -> new NodeArrival(context, joins)).answers(NodeArrival::answer);
         all.add(NodePool.class, context -> new NodePool(context, joins));

@@ -1,0 +1,85 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.Hearsay;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Counts the classes that a JVM loads for its first member, because they take most of its start. */
+class FirstMemberTest {
+    private static List<String> loaded;
+
+    static final class Program {
+        public static void main(String[] args) {
+            Hearsay.builder()
+                    .name("a")
+                    .bind("127.0.0.1", 0)
+                    .start()
+                    .coordinate("a")
+                    .join();
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    @BeforeAll
+    static void startOne(@TempDir Path folder) throws Exception {
+        Path output = folder.resolve("output");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:ActiveProcessorCount=2",
+                        "-Xlog:class+load:file=classes:none",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Program.class.getName())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertTrue(process.waitFor(60, TimeUnit.SECONDS), "the member starts");
+            assertEquals(0, process.exitValue(), Files.readString(output));
+        } finally {
+            process.destroyForcibly();
+        }
+        loaded = Files.readAllLines(folder.resolve("classes")).stream()
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
+    }
+
+    @Test
+    void ofAnUnusedCapabilityOnlyTheNameIsLoaded() {
+        assertEquals(
+                List.of("CheckRunner", "NodeLeases", "NodePartitions", "NodeServices", "NodeTopics"),
+                matching("dev.hearsay.node.(lease|partition|service|topic)\\.").stream()
+                        .map(name -> name.substring(name.lastIndexOf('.') + 1))
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void noLibraryIsLoadedForAStoreForTlsForDnsOrForChecks() {
+        assertEquals(
+                List.of(),
+                matching("org.h2|sun.security.ssl.SSLContext|io.netty.(handler|resolver.dns)|dev.hearsay.net.check"));
+    }
+
+    @Test
+    void theNumberOfOurClassesAndLambdasIsBounded() {
+        int ours = matching("dev.hearsay.").size();
+        assertTrue(ours <= 580, ours + " are loaded");
+    }
+
+    private static List<String> matching(String prefix) {
+        return loaded.stream()
+                .filter(name -> name.matches("(" + prefix + ").*"))
+                .toList();
+    }
+}
