@@ -95,6 +95,7 @@ record NodeResources(
     private void awaitThreads(boolean last) throws InterruptedException {
         workers.join(HearsayRuntime.END_MILLIS);
         if (last && !TrackedThreads.isNodes()) {
+            NetCluster.PRELOADER.join(HearsayRuntime.END_MILLIS);
             runtime.awaitEnd();
         }
     }
