@@ -50,16 +50,33 @@ find_java() {
 make_archive() {
     _hs_new=$_hs_archives/.new.$$
     if "$_hs_java" -Xshare:off -XX:DumpLoadedClassList="$_hs_new.classes" -XX:+UseSerialGC -jar "$_hs_jar" "warm-up$_hs_kind" &&
-        "$_hs_java" -Xshare:dump -XX:+UseG1GC -XX:SharedClassListFile="$_hs_new.classes" -XX:SharedArchiveFile="$_hs_new" -jar "$_hs_jar"; then
-        # Those of earlier builds of this Java.
-        rm -f "${_hs_archive%@*}@"*
-        mv -f "$_hs_new" "$_hs_archive"
+        dump_archive "$_hs_archive"; then
+        # An agent uses most of the classes, so it gains if they are linked ahead of time. A short command loses.
+        # -XX:AOTCache links them too, but up to Java 25.0.3 it runs the old code after the jar has changed.
+        if [ -z "$_hs_kind" ] && may_link; then dump_archive "$_hs_linked" -XX:+AOTClassLinking; fi
     elif [ ! -s "$_hs_archive" ]; then
         # Not again at each start.
         : >"$_hs_archive"
     fi
     rm -f "$_hs_new" "$_hs_new.classes"
 } >/dev/null 2>&1 </dev/null
+
+# Archives the listed classes: dump_archive FILE [OPTION]
+dump_archive() {
+    "$_hs_java" -Xshare:dump -XX:+UseG1GC ${2:+"$2"} -XX:SharedClassListFile="$_hs_new.classes" \
+        -XX:SharedArchiveFile="$_hs_new" -jar "$_hs_jar" || return
+    # Those of earlier builds of this Java.
+    rm -f "${1%@*}@"*
+    mv -f "$_hs_new" "$1"
+}
+
+# Whether an archive of linked classes fits. Java refuses it with many options, such as --add-opens, and then uses none.
+may_link() {
+    [ "${_hs_version:-17}" -ge 25 ] || return 1
+    for _hs_option in $_hs_user_options; do
+        case $_hs_option in -Xm[nsx]* | -XX:*RAMPercentage=*) ;; *) return 1 ;; esac
+    done
+}
 
 # Whether the kernel gives huge pages to those who ask. Java warns if it asks in vain.
 has_huge_pages() {
@@ -72,6 +89,8 @@ launch() {
     # A project's members have an archive of their own: every agent would hold their classes in memory.
     case ${1:-} in mcp | tasks) _hs_kind=-mcp ;; *) _hs_kind= ;; esac
     _hs_archive=$_hs_archives/java$_hs_version$_hs_kind@$_hs_release.jsa
+    _hs_linked=$_hs_archives/java$_hs_version-agent@$_hs_release.jsa
+    _hs_user_options="${HEARSAY_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
     # An agent starts at once, in any case.
     if [ ! "$_hs_archive" -nt "$_hs_jar" ] && [ "${1:-}" != agent ] && mkdir -p "$_hs_archives" 2>/dev/null && [ -w "$_hs_archives" ]; then
         if [ "${1:-}" = mcp ]; then
@@ -87,7 +106,7 @@ launch() {
     fi
 
     _hs_command=${1:-}
-    _hs_user_options="${HEARSAY_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+    if [ "$_hs_command" = agent ] && [ "$_hs_linked" -nt "$_hs_jar" ] && may_link; then _hs_archive=$_hs_linked; fi
     # With -jar, Java indexes the jar to read its manifest. A short command needs nothing from there.
     case "${*:-} " in
         agent\ * | sim\ * | demo\ * | lab\ * | monitor\ * | state*\ watch\ *) set -- -jar "$_hs_jar" "$@" ;;

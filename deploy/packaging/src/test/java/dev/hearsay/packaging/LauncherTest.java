@@ -102,6 +102,33 @@ class LauncherTest {
     }
 
     @Test
+    void fromJava25OnAnAgentGetsLinkedClassesWhileTheyFit() throws Exception {
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
+        Path linked = lib.toRealPath().resolve("archives/java25-agent@.jsa");
+        String plain = "-XX:SharedArchiveFile=" + linked.resolveSibling("java25@.jsa");
+        options = "-Xmx1g";
+        assertTrue(run("version").contains(plain));
+        assertEquals(1, calls("+AOTClassLinking"));
+        assertTrue(run("agent").contains("-XX:SharedArchiveFile=" + linked));
+
+        options = "-Xmx1g --add-opens=java.base/java.nio=ALL-UNNAMED";
+        assertTrue(run("agent").contains(plain), "Java would refuse the other");
+
+        options = "";
+        Files.setLastModifiedTime(linked, FileTime.from(Instant.EPOCH));
+        assertTrue(run("agent").contains(plain), "the other is no newer than the jar");
+        Files.delete(linked);
+        assertTrue(run("agent").contains(plain));
+    }
+
+    @Test
+    void anOlderJavaIsNotAskedToLinkClasses() throws Exception {
+        options = "";
+        run("version");
+        assertEquals(0, calls("AOTClassLinking"));
+    }
+
+    @Test
     void whoeverCannotWriteThereGoesWithout() throws Exception {
         // Root may write to any folder, but not where a file stands in its place.
         Files.writeString(lib.resolve("archives"), "");
