@@ -382,12 +382,14 @@ final class NodeDriver implements NodeLoop, Outbox {
     }
 
     /** Returns the TCP transport; null if the node has none. */
-    @Nullable TcpTransport tcp() {
+    @Nullable
+    TcpTransport tcp() {
         return tcp;
     }
 
     /** Returns the TCP transport if it is the way to that address, and otherwise null. */
-    @Nullable TcpTransport tcpTo(Address to) {
+    @Nullable
+    TcpTransport tcpTo(Address to) {
         return tcp != null && tcp.carries(to) ? tcp : null;
     }
 
@@ -440,12 +442,20 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     @Override
     public void open(long stream, Address to, StreamMessage request) {
-        client.open(stream, to, request);
+        if (tcp != null && request instanceof StreamMessage.Digest digest) {
+            tcp.digests.ask(stream, to, digest, () -> client.open(stream, to, request));
+        } else {
+            client.open(stream, to, request);
+        }
     }
 
     @Override
     public void reply(long stream, StreamMessage reply) {
-        server.reply(stream, reply);
+        if (tcp != null && stream == TcpDigests.STREAM) {
+            tcp.digests.reply(reply);
+        } else {
+            server.reply(stream, reply);
+        }
     }
 
     @Override

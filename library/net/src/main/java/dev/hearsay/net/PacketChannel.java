@@ -85,7 +85,7 @@ final class PacketChannel implements PacketSocket.Listener {
         traffic.add(Traffic.Kind.BYTES_OUT, bytes.length);
         TcpTransport tcp = driver.tcpTo(to);
         if (tcp != null) {
-            tcp.packets.send(to, bytes);
+            tcp.send(to, message, bytes);
         } else {
             requireNonNull(socket).write(bytes, to);
         }

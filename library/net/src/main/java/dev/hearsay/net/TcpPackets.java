@@ -5,7 +5,10 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.detector.TcpPeers;
 import dev.hearsay.net.tls.TlsGate;
+import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.Traffic;
+import dev.hearsay.wire.DropReason;
+import dev.hearsay.wire.ShortFrame;
 import dev.hearsay.wire.TcpFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,9 +16,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.util.ReferenceCountUtil;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -23,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,7 @@ final class TcpPackets {
 
     final TcpPeers<Sender> peers;
     private final ChannelContext node;
+    private final PacketChannel receiver;
     private final Config config;
     private final BiFunction<Address, ChannelHandler, ChannelFuture> connector;
     private final Set<Sender> dialing = new LinkedHashSet<>();
@@ -49,8 +54,10 @@ final class TcpPackets {
 
     private record Waiting(ByteBuf frame, long since) {}
 
-    TcpPackets(ChannelContext node, BiFunction<Address, ChannelHandler, ChannelFuture> connector) {
+    TcpPackets(
+            ChannelContext node, PacketChannel receiver, BiFunction<Address, ChannelHandler, ChannelFuture> connector) {
         this.node = node;
+        this.receiver = receiver;
         this.config = node.resources().settings().config;
         this.connector = connector;
         this.peers = new TcpPeers<>(config, Sender::close);
@@ -59,16 +66,20 @@ final class TcpPackets {
     void send(Address to, byte[] packet) {
         long now = System.nanoTime();
         Sender sender = peers.use(to, now, () -> new Sender(to));
-        sender.send(frame(Bytes.adopt(packet), peers.askForReceipt(to, now), now));
+        sender.sendPacket(Bytes.adopt(packet), peers.askForReceipt(to, now));
     }
 
-    private Waiting frame(Bytes packet, boolean wantsReceipt, long now) {
-        String self = node.driver().snapshot().self().address().toString();
-        return new Waiting(Unpooled.wrappedBuffer(new TcpFrame(self, packet, wantsReceipt).encode()), now);
+    /** Gives the node a packet, unless it is empty. The first of a connection has waited for its opening. */
+    void receive(Address from, Bytes packet, boolean first) {
+        if (packet.length() > 0) {
+            peers.onPacket(from);
+            receiver.receive(packet.toArray(), packet.length(), Endpoints.toSocket(from), first || isNew(from));
+            receiver.onBatchEnd();
+        }
     }
 
     /** Returns whether a ping to that address may just have waited for its connection. */
-    boolean isNew(Address to) {
+    private boolean isNew(Address to) {
         Sender sender = peers.find(to);
         return sender != null && System.nanoTime() - sender.readyAt < config.probeTimeoutNanos();
     }
@@ -85,13 +96,15 @@ final class TcpPackets {
     }
 
     /** One connection. It dials with its first packet. */
-    final class Sender extends ChannelInboundHandlerAdapter {
+    final class Sender extends ByteToMessageDecoder {
         private final Address to;
         private final Deque<Waiting> queue = new ArrayDeque<>(2);
         private @Nullable ChannelFuture ready;
         private long readyAt;
         private int queuedBytes;
         private boolean renewing;
+        private boolean readsShortFrames;
+        private @Nullable Consumer<Bytes> onDigest;
 
         /** The connection that this one replaces at its first receipt. */
         private @Nullable Sender predecessor;
@@ -100,13 +113,32 @@ final class TcpPackets {
             this.to = to;
         }
 
-        private void send(Waiting packet) {
+        private void sendPacket(Bytes packet, boolean wantsReceipt) {
+            if (readsShortFrames && packet.length() <= ShortFrame.MAX_CONTENT_BYTES) {
+                send(new ShortFrame(wantsReceipt ? ShortFrame.PACKET_FOR_RECEIPT : ShortFrame.PACKET, packet).encode());
+            } else {
+                String self = node.driver().snapshot().self().address().toString();
+                send(new TcpFrame(self, packet, wantsReceipt).encode());
+            }
+        }
+
+        /** Replies have no numbers, so a connection carries one digest at a time. */
+        boolean awaitsDigest() {
+            return onDigest != null;
+        }
+
+        void sendDigest(Bytes request, Consumer<Bytes> onReply) {
+            onDigest = onReply;
+            send(new ShortFrame(ShortFrame.DIGEST, request).encode());
+        }
+
+        private void send(byte[] frame) {
             while (queuedBytes > MAX_QUEUED_BYTES) {
                 take();
                 node.traffic().count(Traffic.Kind.PACKETS_OUT_DROPPED);
             }
-            queue.add(packet);
-            queuedBytes += packet.frame().readableBytes();
+            queue.add(new Waiting(Unpooled.wrappedBuffer(frame), System.nanoTime()));
+            queuedBytes += frame.length;
             if (ready == null) {
                 dial();
             }
@@ -151,6 +183,7 @@ final class TcpPackets {
         }
 
         private void onReceipt(boolean outdated) {
+            readsShortFrames = true;
             Sender old = predecessor;
             if (old != null) {
                 predecessor = null;
@@ -167,7 +200,7 @@ final class TcpPackets {
             renewing = true;
             Sender next = new Sender(to);
             next.predecessor = this;
-            next.send(frame(Bytes.EMPTY, true, System.nanoTime()));
+            next.sendPacket(Bytes.EMPTY, true);
             node.driver()
                     .schedule(
                             () -> {
@@ -196,10 +229,23 @@ final class TcpPackets {
         }
 
         @Override
-        public void channelRead(ChannelHandlerContext context, Object bytes) {
-            boolean asked = ((ByteBuf) bytes).bytesBefore(TcpFrame.RECEIPT_AND_RENEW) >= 0;
-            ReferenceCountUtil.release(bytes);
-            onReceipt(asked || TlsGate.isOutdated(context.channel()));
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            ByteBuffer bytes = in.nioBuffer();
+            ShortFrame frame = context.channel().isActive() ? ShortFrame.decode(bytes) : null;
+            if (frame == null) {
+                return;
+            }
+            in.skipBytes(in.readableBytes() - bytes.remaining());
+            Consumer<Bytes> asker = onDigest;
+            if (frame.kind() == ShortFrame.RECEIPT || frame.kind() == ShortFrame.RECEIPT_AND_RENEW) {
+                onReceipt(frame.kind() == ShortFrame.RECEIPT_AND_RENEW || TlsGate.isOutdated(context.channel()));
+                receive(to, frame.content(), false);
+            } else if (frame.kind() == ShortFrame.DIGEST && asker != null) {
+                onDigest = null;
+                asker.accept(frame.content());
+            } else {
+                node.drops().count(DropReason.UNKNOWN_KIND);
+            }
         }
 
         @Override

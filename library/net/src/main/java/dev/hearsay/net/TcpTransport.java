@@ -3,6 +3,7 @@ package dev.hearsay.net;
 import dev.hearsay.TransportMode;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.detector.TcpPeers;
 import dev.hearsay.core.membership.MemberTable;
@@ -12,6 +13,7 @@ import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.DropReason;
+import dev.hearsay.wire.ShortFrame;
 import dev.hearsay.wire.TcpFrame;
 import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireException;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens and accepts the connections of a node that needs no UDP. Each has TLS if the node has certificates, and then
  * {@link TcpFrame}s. Packets flow one way, from the side that dialed, so nobody can attract another member's packets by
- * naming its address. On the loop.
+ * naming its address. Only receipts, with the acks in them, and replies to digests come back. On the loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel, which is heard.
 final class TcpTransport {
@@ -56,11 +58,14 @@ final class TcpTransport {
     private static final byte TLS_HANDSHAKE = 22;
 
     private final ChannelContext node;
-    private final PacketChannel receiver;
     private final MemberTable members;
     private final boolean mixed;
     final @Nullable MemberTls tls;
     final TcpPackets packets;
+    final TcpDigests digests;
+
+    /** The connection whose packet the node is handling, until its receipt is sent. */
+    private @Nullable Channel owingReceipt;
 
     /** With their senders, the longest silent first. */
     private final Map<Channel, Address> accepted = new LinkedHashMap<>();
@@ -68,11 +73,11 @@ final class TcpTransport {
     TcpTransport(ChannelContext node, PacketChannel receiver, MemberTable members) {
         NodeSettings settings = node.resources().settings();
         this.node = node;
-        this.receiver = receiver;
         this.members = members;
         this.mixed = settings.transport == TransportMode.MIXED;
         this.tls = settings.credentials == null ? null : new MemberTls(node, settings.credentials);
-        this.packets = new TcpPackets(node, this::connect);
+        this.packets = new TcpPackets(node, receiver, this::connect);
+        this.digests = new TcpDigests(node, packets);
     }
 
     void start() {
@@ -100,6 +105,30 @@ final class TcpTransport {
             }
         }
         return accepted.containsValue(to);
+    }
+
+    /** Sends a message, whose encoding is the packet. */
+    void send(Address to, Message message, byte[] packet) {
+        if (owingReceipt != null && to.equals(accepted.get(owingReceipt)) && packets.peers.fitsReceipt(to, message)) {
+            sendOwedReceipt(Bytes.adopt(packet));
+        } else {
+            packets.send(to, packet);
+        }
+    }
+
+    private void sendOwedReceipt(Bytes ack) {
+        Channel channel = owingReceipt;
+        owingReceipt = null;
+        if (channel != null) {
+            sendBack(channel, TlsGate.isOutdated(channel) ? ShortFrame.RECEIPT_AND_RENEW : ShortFrame.RECEIPT, ack);
+        }
+    }
+
+    /** Drops the frame if the peer does not read. */
+    private static void sendBack(Channel channel, int kind, Bytes content) {
+        if (channel.isWritable()) {
+            channel.writeAndFlush(Unpooled.wrappedBuffer(new ShortFrame(kind, content).encode()));
+        }
     }
 
     /** Opens a connection for a stream or a link. */
@@ -207,19 +236,27 @@ final class TcpTransport {
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            if (!context.channel().isActive()) {
+                return;
+            }
             ByteBuffer bytes = in.nioBuffer();
             try {
-                TcpFrame frame = context.channel().isActive() ? TcpFrame.decode(bytes) : null;
+                if (sender != null && ShortFrame.begins(bytes)) {
+                    ShortFrame frame = ShortFrame.decode(bytes);
+                    if (frame != null) {
+                        in.skipBytes(in.readableBytes() - bytes.remaining());
+                        onShortFrame(context.channel(), frame);
+                    }
+                    return;
+                }
+                TcpFrame frame = TcpFrame.decode(bytes);
                 if (frame == null) {
                     return;
                 }
                 in.skipBytes(in.readableBytes() - bytes.remaining());
                 Bytes packet = frame.packet();
                 if (packet != null) {
-                    deliver(context.channel(), frame.sender(), packet);
-                    if (frame.wantsReceipt()) {
-                        sendReceipt(context);
-                    }
+                    deliver(context.channel(), frame.sender(), packet, frame.wantsReceipt());
                 } else if (sender == null) {
                     context.pipeline().remove(this);
                 } else {
@@ -233,14 +270,16 @@ final class TcpTransport {
             }
         }
 
-        private void sendReceipt(ChannelHandlerContext context) {
-            if (context.channel().isWritable()) {
-                byte receipt = TlsGate.isOutdated(context.channel()) ? TcpFrame.RECEIPT_AND_RENEW : TcpFrame.RECEIPT;
-                context.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {receipt}));
+        private void onShortFrame(Channel channel, ShortFrame frame) throws WireException {
+            switch (frame.kind()) {
+                case ShortFrame.PACKET -> deliver(channel, "", frame.content(), false);
+                case ShortFrame.PACKET_FOR_RECEIPT -> deliver(channel, "", frame.content(), true);
+                case ShortFrame.DIGEST -> sendBack(channel, ShortFrame.DIGEST, digests.answer(frame.content()));
+                default -> node.drops().count(DropReason.UNKNOWN_KIND);
             }
         }
 
-        private void deliver(Channel channel, String stated, Bytes packet) throws WireException {
+        private void deliver(Channel channel, String stated, Bytes packet, boolean wantsReceipt) throws WireException {
             Address from = sender;
             boolean first = from == null;
             if (from == null) {
@@ -256,12 +295,9 @@ final class TcpTransport {
                 node.traffic().count(Traffic.Kind.STREAMS_IN_DISPLACED);
                 accepted.keySet().iterator().next().close();
             }
-            packets.peers.onPacket(from);
-            if (packet.length() > 0) {
-                receiver.receive(
-                        packet.toArray(), packet.length(), Endpoints.toSocket(from), first || packets.isNew(from));
-                receiver.onBatchEnd();
-            }
+            owingReceipt = wantsReceipt && channel.isWritable() ? channel : null;
+            packets.receive(from, packet, first);
+            sendOwedReceipt(Bytes.EMPTY);
         }
     }
 

@@ -15,16 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sender {@code ip:port}, as the sender states it
  * @param packet null if a stream follows
- * @param wantsReceipt whether the receiver should answer with one byte on the same connection. Alertmanager and release
+ * @param wantsReceipt whether the receiver should answer with a receipt on the same connection. Alertmanager and release
  *     0.4 ignore it
  */
 public record TcpFrame(String sender, @Nullable Bytes packet, boolean wantsReceipt) {
-    /** The answer to a frame that wants a receipt. */
-    public static final byte RECEIPT = 1;
-
-    /** A receipt that also asks for a new connection, because the receiver has renewed its certificate. */
-    public static final byte RECEIPT_AND_RENEW = 2;
-
     /** The frame that begins a stream. */
     public static final TcpFrame STREAM = new TcpFrame("", null);
 

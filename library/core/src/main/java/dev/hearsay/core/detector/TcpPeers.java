@@ -53,9 +53,11 @@ public final class TcpPeers<C> {
         boolean heard;
         boolean givesReceipts;
 
-        @Nullable Long askedAt;
+        @Nullable
+        Long askedAt;
 
-        @Nullable Long doubtedAt;
+        @Nullable
+        Long doubtedAt;
 
         Peer(C connection) {
             this.connection = connection;
@@ -112,6 +114,21 @@ public final class TcpPeers<C> {
             peer.givesReceipts = true;
             peer.doubtedAt = null;
         }
+    }
+
+    /** Returns whether the connection to an address has given receipts, and owes none. */
+    public boolean isConfirmed(Address to) {
+        Peer<C> peer = peers.get(to);
+        return peer != null && peer.givesReceipts && peer.doubtedAt == null;
+    }
+
+    /**
+     * Returns whether the answer to a packet may travel in that packet's receipt. Only an ack without news may, so the
+     * peer learns nothing about members that a stream ping would not tell it. A member that accepts no connections thus
+     * cannot refute sooner, and nobody attracts news by naming another's address.
+     */
+    public boolean fitsReceipt(Address to, Message answer) {
+        return answer instanceof Message.Ack && isConfirmed(to);
     }
 
     /** Puts a connection in the place of another, which the caller closes. Returns false if that one is not in use. */
