@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A port of loopback that passes packets and streams on to another, as a router or a container host does. */
 final class PortMapping implements AutoCloseable {
@@ -26,6 +27,7 @@ final class PortMapping implements AutoCloseable {
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final AtomicInteger streams = new AtomicInteger();
     private final AtomicIntegerArray packets = new AtomicIntegerArray(256);
+    private final AtomicLong streamBytes = new AtomicLong();
     private volatile int target;
 
     /** Packets pass on the loop of the nodes. A thread of their own could be held up alone, which would look like loss. */
@@ -53,6 +55,11 @@ final class PortMapping implements AutoCloseable {
     /** Streams that came through. */
     int streams() {
         return streams.get();
+    }
+
+    /** Bytes of streams that came through, in both directions. */
+    long streamBytes() {
+        return streamBytes.get();
     }
 
     /** Packets of that message kind, without any layer around, that came through. */
@@ -92,10 +99,14 @@ final class PortMapping implements AutoCloseable {
         }
     }
 
-    private static void copy(Socket from, Socket to) throws IOException {
+    private void copy(Socket from, Socket to) throws IOException {
         InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream();
-        in.transferTo(out);
+        byte[] buffer = new byte[8192];
+        for (int length; (length = in.read(buffer)) >= 0; ) {
+            streamBytes.addAndGet(length);
+            out.write(buffer, 0, length);
+        }
         to.shutdownOutput();
     }
 

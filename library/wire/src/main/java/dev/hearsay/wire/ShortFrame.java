@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A frame on a connection for packets whose ends both know receipts. The side that accepted sends nothing else. The side
- * that dialed sends {@link TcpFrame}s until it has a receipt. [internal]
+ * that dialed sends {@link TcpFrame}s until it has a receipt.
  *
  * <pre>
  *   length of the content, 2 bytes | kind, from 0x80 | content

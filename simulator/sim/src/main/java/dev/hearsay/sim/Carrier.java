@@ -52,7 +52,7 @@ final class Carrier {
             return;
         }
         if (engine.tcp().enabled()) {
-            long takes = engine.tcp().carry(from, to, fate);
+            long takes = engine.tcp().carry(from, to, message, fate);
             engine.carried(from, to, message, takes < 0 ? LOST : uplink + takes);
             if (takes < 0) {
                 traffic.packetsLost++;

@@ -1,6 +1,7 @@
 package dev.hearsay.sim;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.detector.TcpPeers;
@@ -32,6 +33,7 @@ public final class TcpNetwork {
         private long openAt;
         private long lastArrival;
         private long stalledAt = -1;
+        private long receiptLeavesAt = -1;
         private boolean dropped;
 
         /** When the receipts that are on their way arrive. */
@@ -114,7 +116,8 @@ public final class TcpNetwork {
     }
 
     /** Returns how a dead proxy fails a connection; null if both proxies work. */
-    @Nullable StreamFailure proxyFailure(SimNode from, SimNode to) {
+    @Nullable
+    StreamFailure proxyFailure(SimNode from, SimNode to) {
         return hasDeadProxy(from) ? StreamFailure.REFUSED : hasDeadProxy(to) ? StreamFailure.CLOSED : null;
     }
 
@@ -131,9 +134,12 @@ public final class TcpNetwork {
     }
 
     void onStream(SimProcess opener, Address to, StreamMessage request) {
-        dials++;
+        readReceipts(opener, to);
+        // A digest takes the connection for packets if that works. Its delay is modelled as a stream's.
+        if (!(request instanceof StreamMessage.Digest && peers(opener).isConfirmed(to))) {
+            dials++;
+        }
         if (request instanceof StreamMessage.StreamPing) {
-            readReceipts(opener, to);
             peers(opener).onStreamPing(to, engine.now());
         }
     }
@@ -150,7 +156,7 @@ public final class TcpNetwork {
     }
 
     /** Returns how long a packet takes; -1 if it is dropped. */
-    long carry(SimNode from, SimNode to, long fate) {
+    long carry(SimNode from, SimNode to, Message message, long fate) {
         SimProcess sender = from.process();
         if (sender == null) {
             return -1;
@@ -158,6 +164,9 @@ public final class TcpNetwork {
         long now = engine.now();
         Links links = engine.links();
         readReceipts(sender, to.address());
+        if (sendsReceipt(from, to) && peers(sender).fitsReceipt(to.address(), message)) {
+            return isCut(from, to, false) ? -1 : links.streamLatency(from.index(), to.index(), fate, 0);
+        }
         Pipe pipe = peers(sender).use(to.address(), now, () -> dial(from, to, fate));
         boolean wantsReceipt = peers(sender).askForReceipt(to.address(), now);
         if (pipe.dropped) {
@@ -184,8 +193,16 @@ public final class TcpNetwork {
         pipe.lastArrival = Math.max(pipe.lastArrival, Math.max(now, pipe.openAt) + latency);
         if (wantsReceipt && !to.isOff()) {
             pipe.receipts.add(pipe.lastArrival + latency);
+            pipe.receiptLeavesAt = pipe.lastArrival;
         }
         return pipe.lastArrival - now;
+    }
+
+    /** Returns whether a receipt leaves at this moment, on the connection that its receiver has dialed. */
+    private boolean sendsReceipt(SimNode from, SimNode to) {
+        SimProcess dialer = to.process();
+        Pipe pipe = dialer == null ? null : peers(dialer).find(from.address());
+        return pipe != null && !pipe.dropped && pipe.receiptLeavesAt == engine.now();
     }
 
     /** Receipts matter only when the connection is used, so they need no events of their own. */

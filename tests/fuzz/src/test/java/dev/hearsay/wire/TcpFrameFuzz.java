@@ -20,6 +20,11 @@ class TcpFrameFuzz {
     @FuzzTest
     void decode(byte[] bytes) throws WireException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
+        if (ShortFrame.begins(in)) {
+            ShortFrame brief = ShortFrame.decode(in);
+            assertEquals(in.flip(), ByteBuffer.wrap(brief == null ? new byte[0] : brief.encode()));
+            in.clear();
+        }
         TcpFrame frame;
         try {
             frame = TcpFrame.decode(in);

@@ -1,5 +1,6 @@
 package dev.hearsay.sim.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +33,7 @@ class DeadConnectionTest {
         sim.tcp().enable(false);
         long before = sim.run(Duration.ofMinutes(1)).tcp().dials();
         long dials = sim.run(Duration.ofMinutes(1)).tcp().dials() - before;
-        assertTrue(dials <= 15, dials + " dials are more than the push/pulls");
+        assertEquals(0, dials);
     }
 
     private static boolean isAnswered(SimulatedClusters pool) {
