@@ -4,6 +4,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave;
+import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
@@ -125,6 +126,10 @@ final class ClusterFactory {
             throw new InvalidPropertyException(
                     "hearsay.state.sync", "there is no file to synchronize. Set hearsay.state.file");
         }
+        InvalidPropertyException.naming(
+                "hearsay.state.rate",
+                () -> builder.state(
+                        StateConfig.DEFAULTS.withRate(properties.state().rate().toBytes())));
         apply("hearsay.voters", String.join(",", properties.voters()), builder::voters);
         apply("hearsay.lease-group", properties.leaseGroup(), builder::leaseGroup);
         InvalidPropertyException.naming(

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
+import org.springframework.util.unit.DataSize;
 
 /**
  * The properties under {@code hearsay}. Editors show these descriptions as plain text.
@@ -105,13 +106,16 @@ record HearsayProperties(
             Duration shutdownTimeout) {}
 
     /**
-     * Where shared state is kept.
+     * Where shared state is kept, and how fast it is sent.
      *
      * @param file File that keeps shared state across restarts.
      * @param sync Whether a write completes only after fsync, so that it survives a power cut.
+     * @param rate Most shared state to send in a second. Raise it on all members for faster bulk writes.
      */
     record Store(
-            @Nullable String file, @DefaultValue("false") boolean sync) {}
+            @Nullable String file,
+            @DefaultValue("false") boolean sync,
+            @DefaultValue("8MB") DataSize rate) {}
 
     /**
      * STOMP without an external broker.

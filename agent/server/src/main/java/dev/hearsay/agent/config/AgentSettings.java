@@ -230,17 +230,14 @@ public final class AgentSettings {
 
     /** Returns the settings of shared state. One member's fetch gets at most half of the rate, so that others are not starved. */
     public StateConfig state() {
-        return StateConfig.DEFAULTS.with(state -> {
+        long usualRate =
+                text(Setting.PROFILE).equalsIgnoreCase("wan") ? WAN_STATE_RATE : StateConfig.DEFAULTS.bytesPerSecond();
+        long rate = has(Setting.STATE_RATE) ? longNumber(Setting.STATE_RATE) : usualRate;
+        return StateConfig.DEFAULTS.withRate(rate).with(state -> {
             state.enabled = on(Setting.STATE);
             state.mode = word(Setting.STATE_MODE, StateConfig.Mode.class);
             state.fanout = number(Setting.STATE_FANOUT);
             state.exchangeNanos = time(Setting.STATE_INTERVAL).toNanos();
-            if (has(Setting.STATE_RATE)) {
-                state.bytesPerSecond = longNumber(Setting.STATE_RATE);
-            } else if (text(Setting.PROFILE).equalsIgnoreCase("wan")) {
-                state.bytesPerSecond = WAN_STATE_RATE;
-            }
-            state.peerBytesPerSecond = Math.max(1 << 10, state.bytesPerSecond / 2);
             state.maxEntries = number(Setting.STATE_MAX_ENTRIES);
             state.maxBytes = longNumber(Setting.STATE_MAX_BYTES);
             state.maxValueBytes = number(Setting.STATE_MAX_VALUE);

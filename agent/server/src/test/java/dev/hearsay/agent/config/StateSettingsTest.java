@@ -32,6 +32,7 @@ class StateSettingsTest {
         StateConfig written =
                 read("{\"profile\": \"wan\", \"state_rate\": 5000000000}").state();
         assertEquals(5_000_000_000L, written.bytesPerSecond());
+        assertEquals(10 << 20, written.maxBacklogBytes());
     }
 
     @Test

@@ -73,6 +73,9 @@ public record StateConfig(
     /** The upper limit of {@link #maxValueBytes}. */
     public static final int MOST_VALUE_BYTES = 1 << 20;
 
+    /** An eighth of this fills the largest batch. */
+    private static final int RATE_BACKLOG_BYTES = 10 << 20;
+
     private static final int MAX_FANOUT = 32;
     private static final int MAX_ROUNDS = 16;
 
@@ -121,6 +124,20 @@ public record StateConfig(
             throw new IllegalArgumentException("state " + name + " is " + value + ": must be " + least
                     + (most == Long.MAX_VALUE ? " or more" : " to " + most));
         }
+    }
+
+    /**
+     * Returns a copy with that {@link #bytesPerSecond}, and with the limits that go with it. A member that asks gets half
+     * of the rate. The backlog grows to half a second's worth, up to 10 MiB, so bulk writes travel in larger batches.
+     *
+     * @param rate bytes a second, 1,024 to 2^40
+     */
+    public StateConfig withRate(long rate) {
+        return with(changes -> {
+            changes.bytesPerSecond = rate;
+            changes.peerBytesPerSecond = Math.max(1 << 10, rate / 2);
+            changes.maxBacklogBytes = Math.max(maxBacklogBytes, Math.min(rate / 2, RATE_BACKLOG_BYTES));
+        });
     }
 
     /** Returns a copy with some settings changed. */

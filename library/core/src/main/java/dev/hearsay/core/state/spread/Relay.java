@@ -39,6 +39,12 @@ final class Relay {
     /** How many rounds a batch may take to fill. Each batch costs a connection. A guess. */
     private static final int GATHER_ROUNDS = 5;
 
+    /** The largest batch that every member passes on whole, also one of release 0.4. */
+    private static final int MAX_BATCH_BYTES = 2 * Chunks.BYTES;
+
+    /** The size of batches until the link proves fast. On a slow one, larger batches hold up the renewal of leases. */
+    private static final int CAUTIOUS_BATCH_BYTES = Chunks.BYTES / 2;
+
     /** Batches that may wait here. Beyond that, those of other writers are left to an exchange. */
     private static final int MAX_BATCHES = 32;
 
@@ -78,6 +84,9 @@ final class Relay {
 
     private long lastAnswered;
 
+    /** What the link carries before it counts as congested, judged by that batch. */
+    private long linkBytes;
+
     Relay(StateContext context, Partners partners, Sending sending) {
         StateConfig config = context.config();
         this.table = context.table();
@@ -85,7 +94,9 @@ final class Relay {
         this.partners = partners;
         this.sending = sending;
         // A batch has to fill before a waiting writer is slowed.
-        this.batchBytes = Math.min(Chunks.BYTES, Math.min(config.bytesPerSecond() / 4, config.maxBacklogBytes() / 16));
+        long unslowed = config.maxBacklogBytes() / 8;
+        long fills = unslowed - Math.min(unslowed / 2, CAUTIOUS_BATCH_BYTES);
+        this.batchBytes = Math.min(MAX_BATCH_BYTES, Math.min(config.bytesPerSecond() / 4, fills));
         this.gatherNanos = GATHER_ROUNDS * config.roundNanos();
         this.patienceNanos = config.exchangeNanos() / 2;
     }
@@ -102,7 +113,8 @@ final class Relay {
         if (!bulk || partners.successors(1).isEmpty()) {
             return false;
         }
-        if (gathered.size() >= room) {
+        // A waiting writer is slowed before two batches have gathered, however small its writes are.
+        if (gathered.size() >= room && backlog >= 2 * batchBytes) {
             counters.count(Counter.STATE_HOT_DROPPED);
         } else {
             gather(write, now);
@@ -176,7 +188,8 @@ final class Relay {
     }
 
     private Batch ownBatch() {
-        List<Entry> entries = sending.heads().firstChunk(gathered.values(), batchBytes);
+        long bytes = Math.min(batchBytes, Math.max(CAUTIOUS_BATCH_BYTES, linkBytes));
+        List<Entry> entries = sending.heads().firstChunk(gathered.values(), bytes);
         for (Entry entry : entries) {
             gathered.remove(entry.id());
             backlog -= entry.bytes();
@@ -190,7 +203,8 @@ final class Relay {
     private void transfer(Batch batch, long now, Outbox out) {
         Member next = nextOn(batch.route);
         // Its registers may have grown since it was made.
-        List<Entry> entries = sending.heads().firstChunk(stillHeld(batch.entries), 2L * Chunks.BYTES);
+        List<Entry> entries =
+                sending.heads().firstChunk(stillHeld(batch.entries), Math.max(MAX_BATCH_BYTES, 2 * batchBytes));
         if (next == null || entries.isEmpty()) {
             counters.add(Counter.STATE_HOT_DROPPED, entries.size());
             return;
@@ -234,6 +248,9 @@ final class Relay {
         } else if (ended != null && stream > lastAnswered) {
             lastAnswered = stream;
             transferNanos = now - ended.sentAt;
+            double bytes = (double)
+                    ended.batch.entries.stream().mapToLong(Entry::bytes).sum();
+            linkBytes = (long) (bytes * patienceNanos / 2 / Math.max(1, transferNanos));
         }
     }
 
