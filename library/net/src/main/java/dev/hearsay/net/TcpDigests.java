@@ -34,7 +34,7 @@ final class TcpDigests {
     /** Sends a digest. Runs {@code overStream} if no connection can take it, or no digest comes back in time. */
     void ask(long stream, Address to, StreamMessage.Digest digest, Runnable overStream) {
         TcpPackets.Sender connection = packets.peers.find(to);
-        if (connection == null || !packets.peers.isConfirmed(to) || connection.awaitsDigest()) {
+        if (connection == null || !packets.peers.isConfirmed(to, System.nanoTime()) || connection.awaitsDigest()) {
             overStream.run();
             return;
         }

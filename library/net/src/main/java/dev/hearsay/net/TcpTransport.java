@@ -109,7 +109,9 @@ final class TcpTransport {
 
     /** Sends a message, whose encoding is the packet. */
     void send(Address to, Message message, byte[] packet) {
-        if (owingReceipt != null && to.equals(accepted.get(owingReceipt)) && packets.peers.fitsReceipt(to, message)) {
+        if (owingReceipt != null
+                && to.equals(accepted.get(owingReceipt))
+                && packets.peers.fitsReceipt(to, message, System.nanoTime())) {
             sendOwedReceipt(Bytes.adopt(packet));
         } else {
             packets.send(to, packet);

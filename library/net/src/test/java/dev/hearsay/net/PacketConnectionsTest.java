@@ -51,7 +51,7 @@ class PacketConnectionsTest {
         TlsConfig tls = TestCa.config(new TestCa(folder).issue("a"));
         Config config =
                 Config.lan().toBuilder().pushPullInterval(Duration.ofSeconds(2)).build();
-        for (int i = 0; i < 5; i++) {
+        for (int i = 0; i < 4; i++) {
             PortMapping mapping = new PortMapping(nodes.loop());
             mappings.add(mapping);
             pool.add(nodes.start(Nodes.builder("n" + i)
@@ -117,7 +117,7 @@ class PacketConnectionsTest {
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), Nodes.port(a))) {
             socket.setSoTimeout(60_000);
             byte[] ping = new PacketCodec(() -> WireConfig.PLAIN, new DropCounters())
-                    .encode(new Message.Ping(1, "a", "", null));
+                    .encode(new Message.Ping(1, "a", "stranger", Address.ipv4(127, 0, 0, 1, stated.getLocalPort())));
             socket.getOutputStream()
                     .write(new TcpFrame("127.0.0.1:" + stated.getLocalPort(), Bytes.of(ping), true).encode());
             socket.getOutputStream().write(new ShortFrame(ShortFrame.DIGEST, Bytes.of("rubbish")).encode());

@@ -136,7 +136,7 @@ public final class TcpNetwork {
     void onStream(SimProcess opener, Address to, StreamMessage request) {
         readReceipts(opener, to);
         // A digest takes the connection for packets if that works. Its delay is modelled as a stream's.
-        if (!(request instanceof StreamMessage.Digest && peers(opener).isConfirmed(to))) {
+        if (!(request instanceof StreamMessage.Digest && peers(opener).isConfirmed(to, engine.now()))) {
             dials++;
         }
         if (request instanceof StreamMessage.StreamPing) {
@@ -164,7 +164,7 @@ public final class TcpNetwork {
         long now = engine.now();
         Links links = engine.links();
         readReceipts(sender, to.address());
-        if (sendsReceipt(from, to) && peers(sender).fitsReceipt(to.address(), message)) {
+        if (sendsReceipt(from, to) && peers(sender).fitsReceipt(to.address(), message, now)) {
             return isCut(from, to, false) ? -1 : links.streamLatency(from.index(), to.index(), fate, 0);
         }
         Pipe pipe = peers(sender).use(to.address(), now, () -> dial(from, to, fate));

@@ -116,10 +116,10 @@ public final class TcpPeers<C> {
         }
     }
 
-    /** Returns whether the connection to an address has given receipts, and owes none. */
-    public boolean isConfirmed(Address to) {
+    /** Returns whether the connection to an address has given receipts, and has owed none for a whole period. */
+    public boolean isConfirmed(Address to, long now) {
         Peer<C> peer = peers.get(to);
-        return peer != null && peer.givesReceipts && peer.doubtedAt == null;
+        return peer != null && peer.givesReceipts && (peer.doubtedAt == null || now - peer.doubtedAt < periodNanos);
     }
 
     /**
@@ -127,8 +127,8 @@ public final class TcpPeers<C> {
      * peer learns nothing about members that a stream ping would not tell it. A member that accepts no connections thus
      * cannot refute sooner, and nobody attracts news by naming another's address.
      */
-    public boolean fitsReceipt(Address to, Message answer) {
-        return answer instanceof Message.Ack && isConfirmed(to);
+    public boolean fitsReceipt(Address to, Message answer, long now) {
+        return answer instanceof Message.Ack && isConfirmed(to, now);
     }
 
     /** Puts a connection in the place of another, which the caller closes. Returns false if that one is not in use. */
