@@ -382,14 +382,12 @@ final class NodeDriver implements NodeLoop, Outbox {
     }
 
     /** Returns the TCP transport; null if the node has none. */
-    @Nullable
-    TcpTransport tcp() {
+    @Nullable TcpTransport tcp() {
         return tcp;
     }
 
     /** Returns the TCP transport if it is the way to that address, and otherwise null. */
-    @Nullable
-    TcpTransport tcpTo(Address to) {
+    @Nullable TcpTransport tcpTo(Address to) {
         return tcp != null && tcp.carries(to) ? tcp : null;
     }
 

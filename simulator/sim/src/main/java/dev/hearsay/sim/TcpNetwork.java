@@ -116,8 +116,7 @@ public final class TcpNetwork {
     }
 
     /** Returns how a dead proxy fails a connection; null if both proxies work. */
-    @Nullable
-    StreamFailure proxyFailure(SimNode from, SimNode to) {
+    @Nullable StreamFailure proxyFailure(SimNode from, SimNode to) {
         return hasDeadProxy(from) ? StreamFailure.REFUSED : hasDeadProxy(to) ? StreamFailure.CLOSED : null;
     }
 

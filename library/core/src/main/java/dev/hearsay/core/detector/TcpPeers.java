@@ -53,11 +53,9 @@ public final class TcpPeers<C> {
         boolean heard;
         boolean givesReceipts;
 
-        @Nullable
-        Long askedAt;
+        @Nullable Long askedAt;
 
-        @Nullable
-        Long doubtedAt;
+        @Nullable Long doubtedAt;
 
         Peer(C connection) {
             this.connection = connection;
