@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -58,6 +60,28 @@ class ClusterCacheTest {
         assertEquals(2, here.getIfPresent(second));
         assertNull(there.getIfPresent(first));
         assertEquals(0, app.rows(1).getIfPresent(1));
+    }
+
+    @Test
+    void a_hit_allocates_nothing() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        // Reading the simulated clock allocates.
+        ClusterCache<Integer, Integer> cache = ClusterCaches.builder(app.sim.cluster(0))
+                .group("timeless")
+                .scheduler(app.sim.scheduler(0), () -> 0)
+                .start()
+                .cache("rows");
+        int hits = 100_000;
+        long allocated = 0;
+        // The first round loads the value and the classes.
+        for (int round = 0; round < 2; round++) {
+            long before = threads.getCurrentThreadAllocatedBytes();
+            for (int i = 0; i < hits; i++) {
+                cache.get(1, key -> 1);
+            }
+            allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+        assertEquals(0, allocated / hits, "bytes for each hit");
     }
 
     @Test
