@@ -43,8 +43,8 @@ public final class FleetBench {
             for (String label : uses.isEmpty() ? labels : uses) {
                 Use use = Use.valueOf(label.toUpperCase(Locale.ROOT));
                 boolean deploys = phase.equals("deploy");
-                if (deploys && use == Use.LEASE) {
-                    System.out.println("lease       deploy  not run: voters must keep their names");
+                if (deploys && use.includes(Use.LEASE)) {
+                    System.out.printf("%-11s deploy  not run: voters must keep their names%n", label);
                     continue;
                 }
                 int most = deploys ? AFFORDABLE_DEPLOY : use.affordable;

@@ -7,6 +7,7 @@ import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -17,9 +18,11 @@ enum Use {
     WRITES(300),
     EVENTS(300),
     CACHE(300),
-    TOPIC(100),
-    PARTITIONS(100),
-    LEASE(1000);
+    TOPIC(300),
+    PARTITIONS(300),
+    LEASE(1000),
+    /** Each of the above at once. */
+    ALL(100);
 
     private static final byte[] PAYLOAD = new byte[100];
 
@@ -32,6 +35,10 @@ enum Use {
 
     String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    boolean includes(Use other) {
+        return this == other || this == ALL;
     }
 
     /** Starts the application on a member. */
@@ -58,14 +65,19 @@ enum Use {
             case PARTITIONS ->
                 Partitions.of(cluster).onRelease(partition -> PAYLOAD).build();
             case LEASE -> Leases.of(cluster).hold("job");
+            case ALL -> {
+                EnumSet.range(BARE, LEASE).forEach(each -> each.start(sim, node));
+                yield cluster;
+            }
         };
     }
 
     /** Does one piece of the fleet's work, if there is any. */
     void work(Cluster cluster, int key) {
-        if (this == WRITES) {
+        if (includes(WRITES)) {
             var unused = cluster.state().map("map", Codec.BYTES).put("key-" + key, PAYLOAD);
-        } else if (this == EVENTS) {
+        }
+        if (includes(EVENTS)) {
             var unused = cluster.event("event", PAYLOAD);
         }
     }
