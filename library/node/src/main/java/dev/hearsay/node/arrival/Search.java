@@ -116,7 +116,7 @@ final class Search {
         } else if (survey.has(Kind.READY) || fromReady.isRunning()) {
             fetchFromReady();
         } else {
-            survey.askNew();
+            survey.askNew(joins.underWay());
             foundOrWait(seeds);
         }
     }
@@ -126,7 +126,7 @@ final class Search {
         enterFetching();
         boolean slow = isIdleFor(SLOW_NANOS);
         if (slow) {
-            survey.askNew();
+            survey.askNew(joins.underWay());
         }
         for (String member : survey.members(Kind.READY)) {
             if (slow || !fromReady.isRunning()) {

@@ -9,21 +9,26 @@ import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.SeedOutcome;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * Asks the members that a newcomer has met for their {@link Status}. It begins with one seed, which is enough in a running
- * pool, and widens with each answer and each pause. On the loop.
+ * pool, and widens with each answer and with time. On the loop.
  */
 final class Survey {
     /** The size of the sample. A newcomer that has found a ready member says so, which makes a miss unlikely. */
     private static final int MAX_MEMBERS = 32;
+
+    /** How often one more question may be open. Each costs a link, so haste would overload members that start together. */
+    private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final FeatureContext context;
     private final NodeLoop loop;
@@ -32,7 +37,10 @@ final class Survey {
     private final Set<String> pending = new TreeSet<>();
     private List<Member> sample = List.of();
     private long version = -1;
-    private int width = 1;
+    private Set<String> joined = Collections.emptySet();
+
+    /** Since when the sample has had members. */
+    private long metAt;
 
     Survey(FeatureContext context, Runnable onAnswer) {
         this.context = context;
@@ -42,14 +50,16 @@ final class Survey {
 
     /** Follows the member list. If any member has state for this one, only those count. */
     void update(List<SeedOutcome> seeds) {
-        if (version == loop.snapshot().version()) {
+        Set<String> admitting = new TreeSet<>();
+        seeds.stream()
+                .filter(seed -> seed.tried() && seed.kind() == SeedOutcome.Kind.JOINED)
+                .forEach(seed -> admitting.add(seed.result().address()));
+        if (version == loop.snapshot().version() && admitting.equals(joined)) {
             return;
         }
         version = loop.snapshot().version();
-        Set<String> joined = new TreeSet<>();
-        seeds.stream()
-                .filter(SeedOutcome::tried)
-                .forEach(seed -> joined.add(seed.result().address()));
+        joined = admitting;
+        metAt = sample.isEmpty() ? loop.nanoTime() : metAt;
         List<Member> others = loop.snapshot().members().stream()
                 .filter(member -> member.state().live() && !member.name().equals(context.name()))
                 .toList();
@@ -103,8 +113,13 @@ final class Survey {
         return kind != Kind.READY && kind != Kind.UNKNOWN;
     }
 
-    /** Asks members that have not answered. */
-    void askNew() {
+    /**
+     * Asks members that have not answered.
+     *
+     * @param joining whether a seed's reply is due. News of other newcomers can overtake it, but the seed is the one to ask
+     */
+    void askNew(boolean joining) {
+        long width = (joining && joined.isEmpty() ? 0 : 1) + (loop.nanoTime() - metAt) / WIDEN_NANOS;
         for (Member member : sample) {
             if (pending.size() < width + answers.size() && !answers.containsKey(member.name())) {
                 ask(member);
@@ -114,7 +129,6 @@ final class Survey {
 
     /** After a pause: asks again those that have answered. */
     void askAgain() {
-        width = pending.isEmpty() ? width : Math.min(width + 1, MAX_MEMBERS);
         sample.stream().filter(member -> answers.containsKey(member.name())).forEach(this::ask);
     }
 

@@ -64,6 +64,16 @@ class ArrivalTest {
     }
 
     @Test
+    void newcomersThatStartTogetherAskOnlyTheirSeed() {
+        pool = SimulatedClusters.of(20).seed(1).start();
+        IntStream.range(1, 20).forEach(node -> seeds(node, "n0"));
+        for (int node = 1; node < 20; node++) {
+            awaitReady(node, AT_ONCE);
+            assertEquals("1", pool.cluster(node).stats().get("hearsay.links"));
+        }
+    }
+
+    @Test
     void aWatcherHearsThePhasesInOrder() {
         List<Phase> heard = new ArrayList<>();
         seeds(1, "n0");
