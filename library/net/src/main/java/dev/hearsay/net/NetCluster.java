@@ -44,9 +44,6 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     /** How many seconds {@link #close()} waits for ports and files, besides the time for leaving. */
     public static final int CLOSE_SECONDS = 10;
 
-    /** Comes before the logger, because a JVM's first logger can take as long as all the rest of a start. */
-    static final Thread PRELOADER = ClassPreloader.start();
-
     private static final Logger log = LoggerFactory.getLogger(NetCluster.class);
 
     private final NodeResources resources;

@@ -95,7 +95,6 @@ record NodeResources(
     private void awaitThreads(boolean last) throws InterruptedException {
         workers.join(HearsayRuntime.END_MILLIS);
         if (last && !TrackedThreads.isNodes()) {
-            NetCluster.PRELOADER.join(HearsayRuntime.END_MILLIS);
             runtime.awaitEnd();
         }
     }
