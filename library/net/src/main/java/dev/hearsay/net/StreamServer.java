@@ -325,7 +325,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         /** Keeps the stream open, only to hear when it ends. */
         private void keep() {
             kept.put(stream, channel);
-            HearsayRuntime.TRANSPORT.keepAlive(channel);
+            HearsayRuntime.TRANSPORT.detectLostClose(channel);
             channel.pipeline().replace(this, null, new Kept(stream));
             ended();
         }

@@ -24,7 +24,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.DefaultChannelPromise;
@@ -288,7 +287,7 @@ final class TcpTransport {
                 from = parseSender(stated, channel);
                 sender = from;
                 onPackets.run();
-                channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+                HearsayRuntime.TRANSPORT.detectLostClose(channel);
                 channel.closeFuture().addListener(closed -> accepted.remove(channel));
             }
             accepted.remove(channel);

@@ -103,9 +103,9 @@ final class EpollTransport implements Transport {
     }
 
     @Override
-    public void keepAlive(Channel channel) {
+    public void keepAlive(Channel channel, int idleSeconds) {
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-        channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEP_ALIVE_IDLE_SECONDS);
+        channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, idleSeconds);
         channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEP_ALIVE_INTERVAL_SECONDS);
     }
 }

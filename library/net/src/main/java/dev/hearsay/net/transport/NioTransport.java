@@ -83,12 +83,11 @@ final class NioTransport implements Transport {
     }
 
     @Override
-    public void keepAlive(Channel channel) {
+    public void keepAlive(Channel channel, int idleSeconds) {
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         // A trimmed runtime may lack the module. Netty skips options that the system lacks.
         if (ModuleLayer.boot().findModule("jdk.net").isPresent()) {
-            channel.config()
-                    .setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEP_ALIVE_IDLE_SECONDS);
+            channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), idleSeconds);
             channel.config()
                     .setOption(
                             NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEP_ALIVE_INTERVAL_SECONDS);

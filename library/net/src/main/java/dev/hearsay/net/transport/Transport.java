@@ -24,6 +24,9 @@ public interface Transport {
     /** How long an idle connection waits before the kernel probes it. Load balancers forget one after about four minutes. */
     int KEEP_ALIVE_IDLE_SECONDS = 60;
 
+    /** The same for the side that accepted, which only has a descriptor to free. Among 128 members, a live peer sends sooner. */
+    int ABANDONED_SECONDS = 300;
+
     /** The pause between unanswered probes. Linux gives up after nine. */
     int KEEP_ALIVE_INTERVAL_SECONDS = 2;
 
@@ -75,5 +78,15 @@ public interface Transport {
     boolean refused(ConnectException failure);
 
     /** Has the kernel probe a connection that carries nothing. By default it would wait for two hours. */
-    void keepAlive(Channel channel);
+    default void keepAlive(Channel channel) {
+        keepAlive(channel, KEEP_ALIVE_IDLE_SECONDS);
+    }
+
+    /** Has the kernel end an accepted connection whose close a firewall or a split has swallowed. */
+    default void detectLostClose(Channel channel) {
+        keepAlive(channel, ABANDONED_SECONDS);
+    }
+
+    /** Has the kernel probe a connection that has carried nothing for so long. */
+    void keepAlive(Channel channel, int idleSeconds);
 }
