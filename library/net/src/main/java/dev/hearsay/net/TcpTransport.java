@@ -35,6 +35,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +110,7 @@ final class TcpTransport {
     /** Sends a message, whose encoding is the packet. */
     void send(Address to, Message message, byte[] packet) {
         if (owingReceipt != null
-                && to.equals(accepted.get(owingReceipt))
+                && Objects.equals(to, accepted.get(owingReceipt))
                 && packets.peers.fitsReceipt(to, message, System.nanoTime())) {
             sendOwedReceipt(Bytes.adopt(packet));
         } else {
