@@ -17,6 +17,8 @@ class FirstMemberTest {
     private static List<String> loaded;
 
     static final class Program {
+        private Program() {}
+
         public static void main(String[] args) {
             Hearsay.builder()
                     .name("a")
