@@ -138,10 +138,9 @@ final class Search {
     private void foundOrWait(List<SeedOutcome> seeds) {
         List<SeedOutcome> refusals =
                 lifecycle.heedsRefusals() ? recentRefusals.update(seeds, loop.nanoTime()) : List.of();
-        own = !refusals.isEmpty()
-                ? Kind.REFUSED
-                : isJoining() ? Kind.JOINING : lifecycle.isWaiting() ? Kind.WAITING : Kind.FOUNDING;
-        if (own == Kind.JOINING && !lifecycle.hasWait()) {
+        own = refusals.isEmpty() ? unrefusedStatus() : Kind.REFUSED;
+        boolean stalled = own == Kind.STALLED || (heedsStalledSeeds() && survey.has(Kind.STALLED));
+        if (stalled || (own == Kind.JOINING && !lifecycle.hasWait())) {
             joiningAt = loop.nanoTime();
         }
         if (own == Kind.REFUSED) {
@@ -150,7 +149,7 @@ final class Search {
                     SeedOutcome.toResult(refusals).failures());
         } else if (survey.has(Kind.REFUSED) && lifecycle.heedsRefusals()) {
             reportRefusal("peers", String.join(", ", survey.members(Kind.REFUSED)));
-        } else if (own != Kind.FOUNDING || awaitsOthers(seeds)) {
+        } else if (own != Kind.FOUNDING || stalled || awaitsOthers(seeds)) {
             loop.conditions().clear(ConditionKind.JOIN_REFUSED);
             apart = !survey.starting().isEmpty();
             lifecycle.arrive(Phase.SEARCHING, NodeLifecycle.SEARCHES + describe(seeds), "");
@@ -163,15 +162,22 @@ final class Search {
         }
     }
 
+    private Kind unrefusedStatus() {
+        if (heedsStalledSeeds() && joins.hasStalledSeed()) {
+            return Kind.STALLED;
+        }
+        return isJoining() ? Kind.JOINING : lifecycle.isWaiting() ? Kind.WAITING : Kind.FOUNDING;
+    }
+
     /** Single joins may follow each other without end, as through a snapshot's members, so a wait bounds them. */
     private boolean isJoining() {
         boolean waitIsOver = lifecycle.hasWait() && !lifecycle.isWaiting();
-        return lifecycle.isHeld() || awaitsStalledSeed() || (waitIsOver ? joins.inFirstRound() : joins.underWay());
+        return lifecycle.isHeld() || (waitIsOver ? joins.inFirstRound() : joins.underWay());
     }
 
-    /** That seed may have the only copy of the state, and a rollout would stop it as soon as this member is ready. */
-    private boolean awaitsStalledSeed() {
-        return lifecycle.heedsRefusals() && joins.hasStalledSeed() && loop.nanoTime() - began < STALLED_SEED_NANOS;
+    /** Such a seed may have the only copy of the state, and a rollout would stop it as soon as this member is ready. */
+    private boolean heedsStalledSeeds() {
+        return lifecycle.heedsRefusals() && loop.nanoTime() - began < STALLED_SEED_NANOS;
     }
 
     /** A member that has reached none of its seeds, and has no wait of its own, shares the wait of those that found it. */
@@ -182,18 +188,23 @@ final class Search {
                 || (loop.nanoTime() - joiningAt < PATIENCE_NANOS && (!survey.isComplete() || survey.has(Kind.JOINING)));
     }
 
-    /** Counts the seeds that are starting, stalled and absent, for a person. */
+    /** Counts the seeds that are starting and absent, and names a stalled one, for a person. */
     private String describe(List<SeedOutcome> seeds) {
         List<String> starting = survey.starting();
         List<SeedOutcome.Kind> kinds = seeds.stream()
                 .map(seed -> starting.contains(seed.result().address()) ? SeedOutcome.Kind.STARTING : seed.kind())
                 .toList();
-        int stalled = Collections.frequency(kinds, SeedOutcome.Kind.STALLED);
-        return kinds.isEmpty()
+        int first = kinds.indexOf(SeedOutcome.Kind.STALLED);
+        String stalled = first < 0
                 ? ""
-                : " (seeds: " + Collections.frequency(kinds, SeedOutcome.Kind.STARTING) + " starting, "
-                        + (stalled > 0 ? stalled + " stalled, " : "")
+                : Collections.frequency(kinds, SeedOutcome.Kind.STALLED) + " stalled [" + seeds.get(first).result().address() + "], ";
+        String counts = kinds.isEmpty()
+                ? ""
+                : " (seeds: " + Collections.frequency(kinds, SeedOutcome.Kind.STARTING) + " starting, " + stalled
                         + Collections.frequency(kinds, SeedOutcome.Kind.ABSENT) + " absent)";
+        return first < 0 && survey.has(Kind.STALLED)
+                ? counts + "; a seed of " + survey.members(Kind.STALLED).get(0) + " is stalled"
+                : counts;
     }
 
     private void reportRefusal(String subject, String detail) {

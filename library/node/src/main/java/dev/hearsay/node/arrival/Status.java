@@ -26,6 +26,8 @@ record Status(Kind kind, int live) {
         REFUSED,
         /** It agrees to found the pool. */
         FOUNDING,
+        /** It waits for a seed that accepts connections, but does not answer. */
+        STALLED,
         /** It has not answered, or is leaving. */
         UNKNOWN
     }

@@ -153,8 +153,10 @@ final class Survey {
 
     private void record(String member, Kind kind) {
         pending.remove(member);
-        boolean stillRefused = kind == Kind.UNKNOWN && answers.get(member) == Kind.REFUSED;
-        if (members().contains(member) && !stillRefused) {
+        Kind last = answers.get(member);
+        // Silence does not take back a sign that a pool exists.
+        boolean stands = kind == Kind.UNKNOWN && (last == Kind.REFUSED || last == Kind.STALLED);
+        if (members().contains(member) && !stands) {
             answers.put(member, kind);
         }
         loop.command(onAnswer);

@@ -154,7 +154,7 @@ public final class Joins {
 
     /** On the loop: returns whether a seed that the search will ask again was stalled in its last round. */
     public boolean hasStalledSeed() {
-        return search.outcomes().stream().anyMatch(seed -> seed.kind() == SeedOutcome.Kind.STALLED);
+        return search.hasStalledSeed();
     }
 
     /** Returns whether the search has yet to hear from all its seeds and sources. */

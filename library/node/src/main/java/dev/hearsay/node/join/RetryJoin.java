@@ -140,6 +140,10 @@ final class RetryJoin {
         return lastRound.isEmpty() && round != null ? round.joined() : lastRound;
     }
 
+    boolean hasStalledSeed() {
+        return outcomes().stream().anyMatch(seed -> seed.kind() == SeedOutcome.Kind.STALLED);
+    }
+
     /** The member at this address has left or failed. */
     void onDeparted(Address address) {
         if (!parsed.isEmpty()) {
@@ -238,7 +242,8 @@ final class RetryJoin {
             // Newcomers find it in its sources, so a cluster of one need not keep them busy.
             return Seeds.IN_COMPANY;
         }
-        Duration usual = alone() || !lifecycle.refused().isEmpty() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
+        boolean shutOut = !lifecycle.refused().isEmpty() || (lifecycle.phase().arriving() && hasStalledSeed());
+        Duration usual = alone() || shutOut ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
         return !reached ? seeds.retry() : setup.voters().lackMajority(loop) ? WITHOUT_MAJORITY : usual;
     }
 
