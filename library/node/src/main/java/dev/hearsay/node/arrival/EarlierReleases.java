@@ -30,7 +30,9 @@ final class EarlierReleases {
         requests.register(
                 JOINING,
                 request -> own.get().thenApply(status -> {
-                    boolean joining = status.kind() == Kind.JOINING || status.kind() == Kind.REFUSED || status.kind() == Kind.STALLED;
+                    boolean joining = status.kind() == Kind.JOINING
+                            || status.kind() == Kind.REFUSED
+                            || status.kind() == Kind.STALLED;
                     return new Status(joining ? Kind.JOINING : Kind.READY, status.live()).encode();
                 }));
     }

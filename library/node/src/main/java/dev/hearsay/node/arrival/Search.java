@@ -138,7 +138,14 @@ final class Search {
     private void foundOrWait(List<SeedOutcome> seeds) {
         List<SeedOutcome> refusals =
                 lifecycle.heedsRefusals() ? recentRefusals.update(seeds, loop.nanoTime()) : List.of();
+        Kind before = own;
         own = refusals.isEmpty() ? unrefusedStatus() : Kind.REFUSED;
+        if (own == Kind.STALLED && before != own) {
+            log.warn(
+                    "node '{}' waits up to two minutes for a seed that accepts connections but does not answer{}",
+                    context.name(),
+                    describe(seeds));
+        }
         boolean stalled = own == Kind.STALLED || (heedsStalledSeeds() && survey.has(Kind.STALLED));
         if (stalled || (own == Kind.JOINING && !lifecycle.hasWait())) {
             joiningAt = loop.nanoTime();
@@ -197,7 +204,8 @@ final class Search {
         int first = kinds.indexOf(SeedOutcome.Kind.STALLED);
         String stalled = first < 0
                 ? ""
-                : Collections.frequency(kinds, SeedOutcome.Kind.STALLED) + " stalled [" + seeds.get(first).result().address() + "], ";
+                : Collections.frequency(kinds, SeedOutcome.Kind.STALLED) + " stalled ["
+                        + seeds.get(first).result().address() + "], ";
         String counts = kinds.isEmpty()
                 ? ""
                 : " (seeds: " + Collections.frequency(kinds, SeedOutcome.Kind.STARTING) + " starting, " + stalled

@@ -157,6 +157,23 @@ class ArrivalTest {
     }
 
     @Test
+    void aPausedSeedAlsoHoldsBackThoseThatJoinItsNewcomer() {
+        write(0, "key");
+        pool.pause(0);
+        seeds(1, "n0");
+        seeds(2, "n1");
+        pool.run(ofSeconds(100));
+        assertEquals(Phase.SEARCHING, life(2).phase());
+        assertTrue(life(2).reason().contains("a seed of n1 is stalled"), life(2)::reason);
+        pool.resume(0);
+        for (int node = 1; node <= 2; node++) {
+            awaitReady(node, ofSeconds(7));
+            assertEquals(1, map(node).size());
+            assertFalse(life(node).founded());
+        }
+    }
+
+    @Test
     void aSeedThatNeverAnswersDelaysFoundingByTwoMinutes() {
         pool.pause(0);
         seeds(1, "n0");
