@@ -39,6 +39,7 @@ final class WarmUpAgent {
     }
 
     /** Returns where the banner says that "RPC" or "HTTP" is answered. */
+    @SuppressWarnings("AddressSelection") // HOST is a literal address.
     InetSocketAddress address(String protocol) {
         String text = banner.join();
         String label = protocol + " addr: '" + HOST + ":";
@@ -48,7 +49,8 @@ final class WarmUpAgent {
 
     /** Asks for {@code /readyz} over a bare socket, so that no HTTP client gets into the archive. */
     void probe() throws IOException {
-        try (Socket socket = new Socket(HOST, address("HTTP").getPort())) {
+        try (Socket socket = new Socket()) {
+            socket.connect(address("HTTP"));
             socket.setSoTimeout(SECONDS * 1000);
             String request = "GET /readyz HTTP/1.1\r\nHost: " + HOST + "\r\nAccept: */*\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(UTF_8));
