@@ -110,7 +110,7 @@ final class ConfigurationPage {
                         .replaceAll(flag -> "`" + key(flag.group()) + "`");
             }
         }
-        text = KEY.matcher(text).replaceAll("`$1`");
+        text = KEY.matcher(text).replaceAll("`$1`").replace("|", "\\|");
         if (setting.param().matches("[a-z-]+(\\|[a-z-]+)+")) {
             text += " One of `" + setting.param().replace("|", "`, `") + "`.";
         }
