@@ -7,6 +7,7 @@ import static dev.hearsay.experiment.workload.PartitionPool.SETTLING;
 import static dev.hearsay.experiment.workload.PartitionPool.WATCH;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
@@ -26,6 +27,9 @@ import java.util.List;
 final class OwnerChecks {
     /** An owner without a handover is named by then, counted from when the map has it. */
     private static final Duration WARNING = Duration.ofSeconds(25);
+
+    /** How long a stalled seed may keep a newcomer from founding a pool, with the pause before its next decision. */
+    private static final Duration STALLED_SEED = Duration.ofSeconds(125);
 
     private final Stage stage;
     private final PartitionPool pool;
@@ -82,6 +86,9 @@ final class OwnerChecks {
             worker.listed = names;
             worker.listChangedAt = stage.now();
         }
+        if (awaitsStalledSeed(owner)) {
+            worker.awaitsSeedUntil = stage.now().plus(NEWS);
+        }
         Excuse excuse = Excuse.RECENT_FAULT
                 .when(worker.listChangedAt.compareTo(since) >= 0
                         || pool.all().stream()
@@ -89,6 +96,7 @@ final class OwnerChecks {
                                         && (each.mapChangedAt.compareTo(since) >= 0
                                                 || each.mapVersion != worker.mapVersion))
                         || pool.lastVerdictDue().compareTo(since) >= 0)
+                .or(Excuse.SILENT_SEED.when(stage.now().compareTo(worker.awaitsSeedUntil) < 0))
                 .or(Excuse.any(
                         listed,
                         other -> Conditions.between(stage, owner, other, since)
@@ -103,6 +111,12 @@ final class OwnerChecks {
                 }
             }
         }
+    }
+
+    /** Such a member must begin no partition, because the seed may hold it. */
+    private boolean awaitsStalledSeed(Instance owner) {
+        return stage.now().minus(owner.startedAt()).compareTo(STALLED_SEED) < 0
+                && Lifecycle.of(owner.cluster()).reason().contains(" stalled");
     }
 
     private boolean unsettles(Disturbance disturbance) {

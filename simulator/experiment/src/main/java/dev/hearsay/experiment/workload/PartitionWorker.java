@@ -28,6 +28,7 @@ final class PartitionWorker {
     long mapVersion;
     List<String> listed = List.of();
     Duration listChangedAt;
+    Duration awaitsSeedUntil = Duration.ZERO;
 
     /** The function builds the partitions, whose callbacks need this worker. */
     PartitionWorker(Instance instance, Duration now, Function<PartitionWorker, Partitions> build) {

@@ -1,5 +1,4 @@
 # it owns partition 0 and does not hold it
-# needs: restart partition latency
 name: cut-join-delays-partitions
 seed: 1
 duration: 300s
