@@ -1,0 +1,12 @@
+# a calm cache has lost a row that nobody changed
+# needs: stores restore crash
+name: restored-cache-clears
+seed: 1
+duration: 400s
+cluster: {members: 3, stores: all}
+faults:
+  - {at: 113s, for: 163s, crash: n2}
+  - {at: 241s, for: 757ms, restore: {who: n1, copied-at: 74s}}
+workload:
+  cache: {max-staleness-seconds: 2}
+  until: 307s
