@@ -1,5 +1,5 @@
 # a calm cache has lost a row that nobody changed
-# needs: stores restore crash
+# needs: stores restore
 name: restored-cache-clears
 seed: 1
 duration: 400s
