@@ -31,6 +31,9 @@ final class OwnerChecks {
     /** How long a stalled seed may keep a newcomer from founding a pool, with the pause before its next decision. */
     private static final Duration STALLED_SEED = Duration.ofSeconds(125);
 
+    /** How long a seed can count as stalled after its fault: two joins' timeouts, and the pause between them. */
+    private static final Duration NEXT_JOIN = Duration.ofSeconds(30);
+
     private final Stage stage;
     private final PartitionPool pool;
     private final Separations separations;
@@ -113,10 +116,18 @@ final class OwnerChecks {
         }
     }
 
-    /** Such a member must begin no partition, because the seed may hold it. */
+    /** Such a member must begin no partition, because the seed may hold it. Its word counts only if a fault explains it. */
     private boolean awaitsStalledSeed(Instance owner) {
         return stage.now().minus(owner.startedAt()).compareTo(STALLED_SEED) < 0
-                && Lifecycle.of(owner.cluster()).reason().contains(" stalled");
+                && Lifecycle.of(owner.cluster()).reason().contains(" stalled")
+                && stage.disturbedSince(stage.now().minus(NEXT_JOIN).minus(pool.transfer()), OwnerChecks::stallsJoin);
+    }
+
+    private static boolean stallsJoin(Disturbance disturbance) {
+        return switch (disturbance.kind()) {
+            case PAUSE, SLOW, CRASH, DROPPED_CONNECTIONS -> true;
+            default -> Conditions.OUTAGES.contains(disturbance.kind());
+        };
     }
 
     private boolean unsettles(Disturbance disturbance) {
