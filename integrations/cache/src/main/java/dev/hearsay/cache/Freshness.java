@@ -33,6 +33,9 @@ final class Freshness {
     private final Set<String> checking = ConcurrentHashMap.newKeySet();
     private long clearedNanos;
 
+    /** Whether all heartbeats have been read since this member caught up with the pool. */
+    private boolean caughtUp;
+
     /** How many instances list this one as failed, according to a collector, and when it said so. */
     private int accusers;
 
@@ -146,10 +149,12 @@ final class Freshness {
 
     /** Reads all heartbeats, also those that the watcher has missed, and those of members that this node never listed. */
     synchronized void refreshAll() {
+        boolean arrived = group.hasArrived();
         Set<String> names = new LinkedHashSet<>(peers.keySet());
         group.cluster().members().forEach(member -> names.add(member.name()));
         names.addAll(group.cluster().state().snapshot().names(StateType.FACT));
         names.forEach(this::read);
+        caughtUp = arrived;
         if (newcomers.crashedUnheard(peers, group.ticker().read())) {
             caches.clear();
         }
@@ -190,11 +195,13 @@ final class Freshness {
         // A peer that was never heard alive is not waited for. Its next heartbeat only gets the time to arrive.
         long patience = peer.awaited() ? group.giveUpNanos() : group.stalenessNanos();
         boolean overdue = (!status.live() || fact == null) && peer.silentNanos(now) >= patience;
+        // The store and the first fetch bring old heartbeats, which are no sign of life.
+        boolean leftBehind = !caughtUp && listed.isEmpty();
         if (status == ClusterMember.Status.LEFT) {
             peer.onLeft(listed.orElseThrow(), caches);
         } else if (restarted) {
             peer.onRestart(caches);
-        } else if (overdue) {
+        } else if (overdue || leftBehind) {
             peer.giveUp(caches);
         } else if (status.live()) {
             peer.onLive(now);

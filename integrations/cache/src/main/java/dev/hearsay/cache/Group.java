@@ -2,6 +2,7 @@ package dev.hearsay.cache;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Lifecycle;
 
 /** The instances that invalidate each other's caches, and the times that this one goes by. */
 record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos, Ticker ticker) {
@@ -21,6 +22,15 @@ record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos
     /** Returns the key of the fact that holds an instance's {@link Heartbeat}, and the name of its reports. */
     String factKey() {
         return "hearsay.cache/" + name;
+    }
+
+    /** Returns whether this member has caught up with the pool; true if a wrapper of its cluster hides the life cycle. */
+    boolean hasArrived() {
+        try {
+            return !Lifecycle.of(cluster).phase().arriving();
+        } catch (UnsupportedOperationException notForwarded) {
+            return true;
+        }
     }
 
     long heartbeatNanos() {

@@ -90,7 +90,7 @@ final class Peer {
 
     /** Notes that a new process has removed the heartbeat. If the old one had said everything, nothing is missing. */
     void onRestart(LocalCaches caches) {
-        if (open || last == null) {
+        if (open || last == null || known == null) {
             giveUp(caches);
         }
     }

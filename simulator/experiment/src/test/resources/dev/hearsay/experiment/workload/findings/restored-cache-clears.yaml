@@ -1,5 +1,4 @@
 # a calm cache has lost a row that nobody changed
-# needs: stores restore
 name: restored-cache-clears
 seed: 1
 duration: 400s

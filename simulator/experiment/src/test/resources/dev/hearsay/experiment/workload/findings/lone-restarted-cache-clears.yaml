@@ -1,5 +1,4 @@
 # a calm cache has lost a row that nobody changed
-# needs: stores full-restart
 name: lone-restarted-cache-clears
 seed: 2086748458
 duration: 1186s
