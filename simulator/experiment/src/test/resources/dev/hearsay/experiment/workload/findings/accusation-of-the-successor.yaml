@@ -7,7 +7,7 @@ cluster:
 faults:
   - {at: 11s, for: 1ms, leave: n0}
   - {at: 11073ms, for: 5s, partition: {between: n2}}
-  - {at: 17s, crash: n0}
+  - {at: 16100ms, crash: n0}
 workload:
   member-events: {every: 1s}
   until: 48s
