@@ -27,9 +27,11 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -131,7 +133,10 @@ final class World implements AutoCloseable {
         String role = ROLES.get(number % ROLES.size());
         Map<String, String> tags =
                 new TreeMap<>(Map.of("role", role, "zone", "zone-" + number % ZONES, "version", "1.4.2"));
-        Bytes meta = Tags.encode(tags, Capability.ours(Config.lan(), StateConfig.DEFAULTS));
+        // The twin serves no links.
+        Set<Capability> played = EnumSet.copyOf(Capability.ours());
+        played.remove(Capability.LINKS);
+        Bytes meta = Tags.encode(tags, played);
         int host = number + 2;
         Address address = Address.ipv4(127, agent.ip()[1], host >> 8, host & 0xFF, port);
         return new Claim(
