@@ -16,7 +16,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the application's side of a handover on its executor, in order. Runs on the loop. */
+/** Calls the application's side of a handover on its executor, one call at a time. Runs on the loop. */
 final class Application {
     /** The pause before a failed {@code onAcquire} gets its state again. A guess. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -32,6 +32,8 @@ final class Application {
      * Only a few calls wait for each partition, because it is acquired again only after its release has run. The node's
      * limits on requests bound the rest.
      */
+    private final CallQueue<Call> waiting;
+
     private final ListenerQueue<Call> calls;
 
     private static final class Work {
@@ -68,10 +70,11 @@ final class Application {
         this.log = log;
         this.host = host;
         this.settings = settings;
+        this.waiting = new CallQueue<>(Call::partition, host.loop()::nanoTime);
         this.calls = new ListenerQueue<>(
                 call -> call.action().run(),
-                call -> 1,
-                Long.MAX_VALUE,
+                gap -> {},
+                waiting,
                 host.callbacks().untracked(),
                 new AtomicLong(),
                 () -> {});
@@ -185,7 +188,11 @@ final class Application {
                 withoutState.run();
             }
         };
-        var unused = held.drained.thenRun(() -> calls.offer(new Call("onRelease", partition, call, withoutState)));
+        waiting.promote(partition);
+        var unused = held.drained.thenRun(() -> {
+            calls.offer(new Call("onRelease", partition, call, withoutState));
+            waiting.promote(partition);
+        });
         if (held.unanswered == 0 || host.loop().stopped()) {
             held.drained.complete(null);
         } else {
