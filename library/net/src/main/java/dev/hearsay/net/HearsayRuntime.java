@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>By default, all nodes of a JVM share one runtime, which starts with the first node and ends with the last. All
  * threads are daemons named {@code hearsay-...}: at most {@value #LOOPS} event loops, {@value #RESOLVER_THREADS}
- * threads for name lookups, one for TLS, one pool for listeners, and one for functions chained to futures. All but the loops end
+ * threads for name lookups, one for TLS, and one pool each for listeners, request handlers and functions chained to futures. All but the loops end
  * when idle.
  *
  * <p>Thread-safe.
@@ -57,6 +57,7 @@ public final class HearsayRuntime implements AutoCloseable {
     private final long firstPhase = ThreadLocalRandom.current().nextInt();
 
     private final CallbackThreads callbacks;
+    private final CallbackThreads handlers;
     private final CallbackThreads following;
     private final ThreadPoolExecutor resolvers;
     private final ThreadPoolExecutor handshakes;
@@ -68,6 +69,7 @@ public final class HearsayRuntime implements AutoCloseable {
     HearsayRuntime(int count) {
         this.loops = ClassLoaderLeaks.prepare(() -> TRANSPORT.loops(count, threads.forNodes("hearsay-loop")));
         this.callbacks = new CallbackThreads("hearsay-callback", threads.forApplications("hearsay-callback"));
+        this.handlers = new CallbackThreads("hearsay-request", threads.forApplications("hearsay-request"));
         this.following = new CallbackThreads("hearsay-future", threads.forApplications("hearsay-future"));
         this.resolvers = pool(RESOLVER_THREADS, new LinkedBlockingQueue<>(), threads.forNodes("hearsay-resolver"));
         this.handshakes = pool(1, new HandshakeQueue(), threads.forNodes("hearsay-handshake"));
@@ -139,6 +141,7 @@ public final class HearsayRuntime implements AutoCloseable {
             }
         }
         callbacks.shutdown();
+        handlers.shutdown();
         following.shutdown();
         resolvers.shutdown();
         handshakes.shutdown();
@@ -160,6 +163,7 @@ public final class HearsayRuntime implements AutoCloseable {
      * An event loop, and what its nodes share.
      *
      * @param callbacks runs listeners, unless the application has an executor of its own
+     * @param handlers runs request handlers, likewise. They cannot hold up listeners or a handover
      * @param following runs functions chained to futures, likewise. Listeners cannot hold them up
      */
     record Lane(
@@ -168,10 +172,18 @@ public final class HearsayRuntime implements AutoCloseable {
             GcTime gc,
             PauseLog pauses,
             Executor callbacks,
+            Executor handlers,
             Executor following) {}
 
     private Lane lane(EventLoop loop, GcTime gc) {
-        return new Lane(loop, new PushPullQueue(), gc, new PauseLog(), callbacks.from(loop), following.from(loop));
+        return new Lane(
+                loop,
+                new PushPullQueue(),
+                gc,
+                new PauseLog(),
+                callbacks.from(loop),
+                handlers.from(loop),
+                following.from(loop));
     }
 
     /** Returns the lane for the next node, round robin among those whose loop has not died. */

@@ -95,7 +95,9 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.transport != TransportMode.UDP,
                 settings.delegate != null,
                 settings.keyringStore,
-                given == null ? Callbacks.on(lane.callbacks(), lane.following()) : Callbacks.on(given),
+                given == null
+                        ? Callbacks.on(lane.callbacks(), lane.following()).withHandlers(lane.handlers())
+                        : Callbacks.on(given),
                 lane.following());
     }
 

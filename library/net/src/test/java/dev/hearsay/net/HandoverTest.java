@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.net.callback.CallbackThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -86,6 +88,36 @@ class HandoverTest {
                 assertEquals(List.of(0), owned.mine());
             }
             assertEquals(7, second.get().length);
+        }
+    }
+
+    @Test
+    void aStateMovesWhileRequestHandlersBlockAllTheirThreads() throws Exception {
+        CompletableFuture<byte[]> first = new CompletableFuture<>();
+        CompletableFuture<byte[]> second = new CompletableFuture<>();
+        CompletableFuture<byte[]> database = new CompletableFuture<>();
+        AtomicInteger blocked = new AtomicInteger();
+        try (Cluster heir = node("heir").start();
+                Cluster owner = node("owner").tag("weight", "1000000").start()) {
+            owner.join("127.0.0.1:" + heir.self().address().getPort()).get().orThrow();
+            Await.until("the heir knows the owner", () -> heir.members().size() == 2);
+            Partitions owned =
+                    partitions(owner, first).onRelease(partition -> new byte[7]).build();
+            partitions(heir, second).build();
+            first.get();
+            owner.onRequest("query", request -> {
+                blocked.incrementAndGet();
+                return database.get();
+            });
+            for (int i = 0; i < 2 * CallbackThreads.MAX_THREADS; i++) {
+                var unused =
+                        heir.request("owner", RequestType.of("query").withTimeout(Duration.ofMinutes(1)), new byte[0]);
+            }
+            Await.until("all threads are blocked", () -> blocked.get() == CallbackThreads.MAX_THREADS);
+            owned.close();
+            assertEquals(7, second.get().length);
+        } finally {
+            database.complete(new byte[0]);
         }
     }
 

@@ -112,7 +112,8 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         Callbacks given = setup.callbacks();
         FallbackExecutor following = new FallbackExecutor(setup.name(), given.following(), setup.fallback());
         this.rejected = new RejectedCalls(setup.name(), driver);
-        this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected);
+        this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected)
+                .withHandlers(following.listeners(given.handlers()));
         this.promises = new Promises(setup.name(), driver, following, setup.fallback(), shutdown::refusesCalls);
         this.lifecycle = new NodeLifecycle(
                 driver, callbacks, () -> context.feature(NodeArrival.class).step());

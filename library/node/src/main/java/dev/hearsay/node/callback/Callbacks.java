@@ -9,16 +9,22 @@ import org.slf4j.LoggerFactory;
  * Where and how a node calls its application.
  *
  * @param executor runs listeners
+ * @param handlers runs the application's request handlers, of which callers can block any number
  * @param following runs functions chained to futures
  * @param failures gets the exceptions of listeners
  * @param rejections gets the calls that the executor rejects
  * @param work what a leave waits for
  */
 public record Callbacks(
-        Executor executor, Executor following, Failures failures, Rejections rejections, RunningWork work) {
+        Executor executor,
+        Executor handlers,
+        Executor following,
+        Failures failures,
+        Rejections rejections,
+        RunningWork work) {
     /** Starts with no running work. */
     public Callbacks(Executor executor, Executor following, Failures failures, Rejections rejections) {
-        this(executor, following, failures, rejections, new RunningWork());
+        this(executor, executor, following, failures, rejections, new RunningWork());
     }
 
     /** For executors that reject tasks only when their node has ended. */
@@ -58,12 +64,17 @@ public record Callbacks(
 
     /** Returns a copy with another executor. */
     public Callbacks withExecutor(Executor other) {
-        return new Callbacks(other, other, failures, rejections, work);
+        return new Callbacks(other, other, other, failures, rejections, work);
+    }
+
+    /** Returns a copy with another executor for request handlers. */
+    public Callbacks withHandlers(Executor other) {
+        return new Callbacks(executor, other, following, failures, rejections, work);
     }
 
     /** Returns a copy whose listeners a leave does not wait for, because their feature does. */
     public Callbacks untracked() {
-        return new Callbacks(executor, following, failures, rejections);
+        return new Callbacks(executor, handlers, following, failures, rejections, new RunningWork());
     }
 
     /** Uses one executor, and logs the exceptions of listeners. */

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -87,23 +88,27 @@ final class IncomingCalls {
         if (unanswered.put(key, call) == null) {
             link.owe(1);
         }
+        // The node's own requests, such as those of a handover, must not wait for the application's.
+        Executor executor = handler.untilLeave() ? callbacks.handlers() : callbacks.executor();
         if (sequence != null) {
-            sequences.computeIfAbsent(sequence, this::newQueue).add(call);
+            sequences
+                    .computeIfAbsent(sequence, first -> newQueue(first, executor))
+                    .add(call);
             return;
         }
         try {
-            if (callbacks.executor() instanceof BatchingExecutor batching) {
+            if (executor instanceof BatchingExecutor batching) {
                 batching.executeForReply(call::run);
             } else {
-                callbacks.executor().execute(call::run);
+                executor.execute(call::run);
             }
         } catch (RejectedExecutionException e) {
             call.onRejected();
         }
     }
 
-    private SerialQueue newQueue(Sequence sequence) {
-        return new SerialQueue(links.loop, callbacks.executor(), () -> sequences.remove(sequence));
+    private SerialQueue newQueue(Sequence sequence, Executor executor) {
+        return new SerialQueue(links.loop, executor, () -> sequences.remove(sequence));
     }
 
     void onDropped(Link link, long id, String bound) {
