@@ -98,6 +98,28 @@ class StateHandoffTest {
         assertEquals(List.of(new Event.StateHandedOff(true, 0)), told);
     }
 
+    @SimulatedTest(nodes = 2, seeds = 20)
+    void a_leave_outlasts_a_pause_of_the_only_heir(SimulatedClusters clusters) {
+        leaveDuringPause(clusters, Duration.ZERO);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 20)
+    void a_leave_waits_for_an_heir_that_has_just_been_declared_failed(SimulatedClusters clusters) {
+        leaveDuringPause(clusters, Duration.ofSeconds(7));
+    }
+
+    private static void leaveDuringPause(SimulatedClusters clusters, Duration after) {
+        clusters.joinAll(MINUTE).run(Duration.ofSeconds(5));
+        clusters.pause(0).run(after);
+        clusters.await(map(clusters, 1).put("large", new byte[30_000]), MINUTE);
+
+        CompletableFuture<Void> leave = clusters.cluster(1).leave();
+        clusters.run(Duration.ofSeconds(8).minus(after)).resume(0);
+        stop(clusters, 1, leave);
+
+        assertNotNull(map(clusters, 0).get("large"));
+    }
+
     @SimulatedTest(nodes = 3, seeds = 5)
     void a_whole_cluster_leaves_without_waiting(SimulatedClusters clusters) {
         write(clusters.joinAll(MINUTE), 0, 10);

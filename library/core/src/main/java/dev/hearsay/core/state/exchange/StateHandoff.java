@@ -161,6 +161,11 @@ public final class StateHandoff {
 
     private void compare(long now, Outbox out) {
         Member next = table.size() == 0 ? null : pickHeir();
+        if (next == null && awaitsFailedMember(now)) {
+            step = Step.COMPARING;
+            heir = null;
+            return;
+        }
         if (next == null) {
             // Members that all leave together have given each other what they could.
             end(table.size() == 0 || (!unfit.isEmpty() && unreplicated.size() == 0), out);
@@ -173,6 +178,13 @@ public final class StateHandoff {
         comparedAt = now;
         // This node ignores the packets of a process that it does not list.
         exchange.inspect(heir, overStream || !heir.equals(next), this::onCompared, now, out);
+    }
+
+    /** A verdict takes less time than a long pause, and must not cost the writes that only this node has. */
+    private boolean awaitsFailedMember(long now) {
+        return partners.anyFailedSince(now - PATIENCE_NANOS)
+                && unreplicated.entries().stream()
+                        .anyMatch(entry -> StateKind.isData(entry.id().kind()));
     }
 
     private @Nullable Member pickHeir() {

@@ -129,6 +129,17 @@ public final class Partners {
         return count;
     }
 
+    /** Returns whether a partner is listed as failed since that time or later. */
+    public boolean anyFailedSince(long time) {
+        for (int i = table.live(); i < table.size(); i++) {
+            Member member = table.at(i);
+            if (member.state() == MemberState.DEAD && member.since() - time >= 0 && stays(member)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the number of live members, whether they take part or not. */
     public int live() {
         return table.live();
