@@ -122,6 +122,11 @@ final class TlsPrograms {
         long linksFailed = sum("links_failed");
         renew(folder, 1, old, old, next);
         renew(folder, 2, next, old, next);
+        // A link that is moving when its other end renews moves again at the next poll. The manual allows 30 s for
+        // that, and these answers take at least 10 s.
+        for (int i = 0; i < 6; i++) {
+            awaitAnswers(1000);
+        }
         renew(folder, 3, next, next);
         assertEquals(linksFailed, sum("links_failed"));
         try (Cluster late = Hearsay.builder()
