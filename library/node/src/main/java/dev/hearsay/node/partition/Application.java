@@ -101,7 +101,12 @@ final class Application {
                 }
             }
         };
-        calls.offer(new Call("onAcquire", partition, call, () -> {}));
+        offerAhead(new Call("onAcquire", partition, call, () -> {}));
+    }
+
+    private void offerAhead(Call call) {
+        calls.offer(call);
+        waiting.promote(call.partition());
     }
 
     private void onAcquireFailed(int partition, Work held) {
@@ -189,10 +194,7 @@ final class Application {
             }
         };
         waiting.promote(partition);
-        var unused = held.drained.thenRun(() -> {
-            calls.offer(new Call("onRelease", partition, call, withoutState));
-            waiting.promote(partition);
-        });
+        var unused = held.drained.thenRun(() -> offerAhead(new Call("onRelease", partition, call, withoutState)));
         if (held.unanswered == 0 || host.loop().stopped()) {
             held.drained.complete(null);
         } else {

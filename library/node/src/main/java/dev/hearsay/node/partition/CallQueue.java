@@ -1,9 +1,11 @@
 package dev.hearsay.node.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.node.callback.EventBuffer;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The calls that wait for the application. Those of one partition keep their order, and those of a moving partition go
  * ahead of the others: only a few move at a time, so a busy member's leave would time out if each waited behind all
- * requests. While both kinds wait, each gets half of the time, so slow releases do not starve requests. Thread-safe.
+ * requests. Moving partitions take turns, so the backlog of one does not hold up the others. While both kinds wait, each
+ * gets half of the time, so slow releases do not starve requests. Thread-safe.
  *
  * @param <C> a call, which runs until the next {@link #poll}
  */
@@ -29,7 +32,9 @@ final class CallQueue<C> implements EventBuffer<C> {
     /** Each call adds a turn for its partition. A turn that finds no call is skipped. */
     private final Queue<Integer> turns = new ArrayDeque<>();
 
-    private final Queue<Integer> promotedTurns = new ArrayDeque<>();
+    /** How many calls of each moving partition may still go ahead. The first partition is next. */
+    private final Map<Integer, Integer> promoted = new LinkedHashMap<>();
+
     private int size;
     private long creditNanos = MAX_CREDIT_NANOS;
     private long polledAt;
@@ -54,7 +59,7 @@ final class CallQueue<C> implements EventBuffer<C> {
     synchronized void promote(int partition) {
         Queue<C> waiting = calls.get(partition);
         if (waiting != null) {
-            promotedTurns.addAll(Collections.nCopies(waiting.size(), partition));
+            promoted.put(partition, waiting.size());
         }
     }
 
@@ -63,23 +68,29 @@ final class CallQueue<C> implements EventBuffer<C> {
         long now = clock.getAsLong();
         creditNanos = Math.min(creditNanos + (runsPromoted ? polledAt - now : now - polledAt), MAX_CREDIT_NANOS);
         polledAt = now;
-        C promoted = creditNanos > 0 ? next(promotedTurns) : null;
-        runsPromoted = promoted != null;
-        return runsPromoted ? promoted : next(turns);
-    }
-
-    private @Nullable C next(Queue<Integer> order) {
-        for (Integer partition = order.poll(); partition != null; partition = order.poll()) {
-            Queue<C> waiting = calls.get(partition);
-            if (waiting != null) {
-                if (waiting.size() == 1) {
-                    calls.remove(partition);
-                }
-                size--;
-                return waiting.remove();
+        runsPromoted = creditNanos > 0 && !promoted.isEmpty();
+        if (runsPromoted) {
+            return take(promoted.keySet().iterator().next());
+        }
+        for (Integer partition = turns.poll(); partition != null; partition = turns.poll()) {
+            if (calls.containsKey(partition)) {
+                return take(partition);
             }
         }
         return null;
+    }
+
+    private C take(int partition) {
+        Queue<C> waiting = requireNonNull(calls.get(partition));
+        if (waiting.size() == 1) {
+            calls.remove(partition);
+        }
+        Integer ahead = promoted.remove(partition);
+        if (ahead != null && ahead > 1) {
+            promoted.put(partition, ahead - 1);
+        }
+        size--;
+        return waiting.remove();
     }
 
     @Override

@@ -35,6 +35,14 @@ class CallQueueTest {
     }
 
     @Test
+    void theBacklogOfOneMovingPartitionDoesNotHoldUpAnother() {
+        List.of("a1", "a2", "a3", "b1", "c1").forEach(queue::add);
+        queue.promote('a');
+        queue.promote('c');
+        assertEquals(List.of("a1", "c1", "a2", "a3", "b1"), run(5, 1));
+    }
+
+    @Test
     void slowPromotedCallsLeaveHalfOfTheTimeToOthers() {
         List.of("a1", "a2", "a3", "b1", "b2", "b3").forEach(queue::add);
         queue.promote('b');
