@@ -26,15 +26,13 @@ final class EarlierReleases {
 
     private EarlierReleases() {}
 
-    static void answer(Requests requests, Supplier<CompletableFuture<Status>> own) {
-        requests.register(
-                JOINING,
-                request -> own.get().thenApply(status -> {
-                    boolean joining = status.kind() == Kind.JOINING
-                            || status.kind() == Kind.REFUSED
-                            || status.kind() == Kind.STALLED;
-                    return new Status(joining ? Kind.JOINING : Kind.READY, status.live()).encode();
-                }));
+    static void answer(Requests requests, Supplier<Status> own) {
+        requests.register(JOINING, request -> {
+            Status status = own.get();
+            boolean joining =
+                    status.kind() == Kind.JOINING || status.kind() == Kind.REFUSED || status.kind() == Kind.STALLED;
+            return completedFuture(new Status(joining ? Kind.JOINING : Kind.READY, status.live()).encode());
+        });
     }
 
     /** Tells their agents that this member is not ready, until the result is closed. */

@@ -27,12 +27,12 @@ public final class NodeArrival implements Feature {
 
     /** Registers the handlers that tell newcomers this member's status. Any thread. */
     public static void answer(FeatureContext context, Requests requests) {
-        Supplier<CompletableFuture<Status>> own = () -> CompletableFuture.supplyAsync(
-                () -> new Status(
-                        context.feature(NodeArrival.class).status(),
-                        context.loop().snapshot().live()),
-                context.loop()::execute);
-        requests.register(Status.REQUEST, request -> own.get().thenApply(Status::encode));
+        Supplier<Status> own = () -> new Status(
+                context.feature(NodeArrival.class).status(),
+                context.loop().snapshot().live());
+        requests.register(
+                Status.REQUEST,
+                request -> CompletableFuture.completedFuture(own.get().encode()));
         EarlierReleases.answer(requests, own);
     }
 

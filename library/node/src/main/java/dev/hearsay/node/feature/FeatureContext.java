@@ -49,7 +49,7 @@ public interface FeatureContext {
     /** Sends a request, as {@link dev.hearsay.api.Cluster#request} does. */
     <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload);
 
-    /** Handles requests, as {@link dev.hearsay.api.Cluster#onRequestAsync} does. */
+    /** Handles requests as {@link dev.hearsay.api.Cluster#onRequestAsync} does, but on the loop, and also during a leave. */
     <Q, R> Subscription onRequest(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler);
 
     /** Returns another feature, and starts it if this is its first use. */

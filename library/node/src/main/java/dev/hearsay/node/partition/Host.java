@@ -38,16 +38,17 @@ record Host(FeatureContext context, Callbacks callbacks) {
         return context.setup().messages();
     }
 
-    /** Returns a future with the same outcome that completes on the loop. */
+    /** Returns a future with the same outcome that completes on the loop, even while the node's executor is busy. */
     <T> CompletableFuture<T> onLoop(CompletableFuture<T> future) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        var unused = future.whenComplete((value, failure) -> loop().execute(() -> {
-            if (failure == null) {
-                result.complete(value);
-            } else {
-                result.completeExceptionally(failure);
-            }
-        }));
+        var unused = Promises.outcome(future)
+                .whenComplete((value, failure) -> loop().execute(() -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                }));
         return result;
     }
 }

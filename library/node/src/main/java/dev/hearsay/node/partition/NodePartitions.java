@@ -122,10 +122,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         host.context()
                 .onRequest(
                         RequestType.of(prefix + name),
-                        request -> CompletableFuture.completedFuture(name)
-                                .thenComposeAsync(
-                                        key -> handler.apply(requireNonNull(handovers.get(key)), request),
-                                        host.loop()::execute));
+                        request -> handler.apply(requireNonNull(handovers.get(name)), request));
     }
 
     Arrival.Stage arrival() {

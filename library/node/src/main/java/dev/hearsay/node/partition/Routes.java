@@ -59,7 +59,7 @@ final class Routes {
         this.host = host;
     }
 
-    /** Forwards another member's request. An empty reply says that the target has no handler. Any thread. */
+    /** Forwards another member's request. An empty reply says that the target has no handler. */
     static CompletableFuture<byte[]> relay(FeatureContext context, byte[] payload) {
         ByteBuffer in = ByteBuffer.wrap(payload);
         String target = Texts.read(in);
@@ -67,7 +67,7 @@ final class Routes {
         if (!name.startsWith(INVENTORY) && !name.startsWith(TAKE)) {
             throw new IllegalArgumentException("only the requests of a handover are forwarded");
         }
-        return context.request(target, timed(RequestType.of(name), name), Texts.rest(in))
+        return Promises.outcome(context.request(target, timed(RequestType.of(name), name), Texts.rest(in)))
                 .handle((reply, failure) -> {
                     if (failure != null && !absent(failure)) {
                         throw new CompletionException(failure);

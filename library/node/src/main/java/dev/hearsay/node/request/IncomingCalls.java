@@ -27,7 +27,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Runs handlers on the application's executor, and sends their replies. On the loop, except {@link #register}. */
+/**
+ * Runs the application's handlers on its executor and those of features on the loop, and sends their replies. On the
+ * loop, except {@link #register}.
+ */
 final class IncomingCalls {
     private final Links links;
     private final Callbacks callbacks;
@@ -88,8 +91,8 @@ final class IncomingCalls {
         if (unanswered.put(key, call) == null) {
             link.owe(1);
         }
-        // The node's own requests, such as those of a handover, must not wait for the application's.
-        Executor executor = handler.untilLeave() ? callbacks.handlers() : callbacks.executor();
+        // The node's own requests, such as those of a handover, must not wait for the application's threads.
+        Executor executor = handler.untilLeave() ? callbacks.handlers() : links.loop::execute;
         if (sequence != null) {
             sequences
                     .computeIfAbsent(sequence, first -> newQueue(first, executor))

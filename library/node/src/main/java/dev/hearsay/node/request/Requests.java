@@ -58,7 +58,7 @@ public final class Requests implements HandsOver, Links.Receiver {
                 headers -> outgoing.start(member, type, interception.headersFor(member, headers), body, null));
     }
 
-    /** Registers a feature's handler, which also answers while the node leaves. Any thread. */
+    /** Registers a feature's handler, which runs on the loop and also answers while the node leaves. Any thread. */
     public <Q, R> Cluster.Subscription register(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
         return incoming.register(type, intercepted(type, handler), false);
     }

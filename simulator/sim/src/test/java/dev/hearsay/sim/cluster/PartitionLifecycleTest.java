@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** How a handover begins and ends, and who takes part. */
 class PartitionLifecycleTest {
@@ -128,6 +129,47 @@ class PartitionLifecycleTest {
         assertEquals(ClusterMember.Status.ALIVE, clusters.cluster(0).self().status());
         clusters.await(left, LONG);
         assertEquals(Set.of(), shards.held.get(0));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void aHandoverWithItsOwnExecutorDoesNotWaitForThatOfTheNode(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder.together());
+        SimulatedClusters clusters = shards.clusters;
+        shards.start(0, settings -> settings.among("role", "shard").executor(clusters.scheduler(0)));
+        shards.start(1, settings -> settings.among("role", "shard").executor(clusters.scheduler(1)));
+        clusters.await(clusters.cluster(0).tag("role", "shard"), LONG);
+        shards.maps.remove(1);
+        shards.awaitSettled(LONG);
+        for (int node = 0; node < 3; node++) {
+            clusters.delayTasks(node, LONG);
+        }
+        // The third member has to relay.
+        clusters.cutLink(0, 1).dropConnections(0);
+        var unused = clusters.cluster(1).tag("role", "shard");
+        clusters.await(() -> !shards.held.get(1).isEmpty(), ofSeconds(60));
+        assertEquals(List.of(), shards.faults);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 2)
+    void aBusyHeirAcquiresBeforeItServesItsBacklog(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder);
+        List<Integer> heldAtRequests = new ArrayList<>();
+        shards.begin(
+                2,
+                settings -> settings.onRequest("work", request -> {
+                    heldAtRequests.add(shards.held.get(1).size());
+                    return request.payload();
+                }));
+        Partitions heir = shards.maps.get(1);
+        String key = Stream.iterate("k", each -> each + "k")
+                .filter(heir::isMine)
+                .findFirst()
+                .orElseThrow();
+        SimulatedClusters clusters = shards.clusters.delayTasks(1, ofSeconds(3));
+        var unused = heir.request(key, "work", new byte[0]);
+        clusters.run(ofSeconds(1)).await(clusters.cluster(0).leave(), LONG);
+        clusters.await(() -> !heldAtRequests.isEmpty(), LONG);
+        assertEquals(List.of(COUNT), heldAtRequests);
     }
 
     @SimulatedTest(nodes = 2, seeds = 3)

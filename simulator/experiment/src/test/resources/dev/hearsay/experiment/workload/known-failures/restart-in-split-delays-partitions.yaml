@@ -1,4 +1,4 @@
-# it owns partition 0 and does not hold it
+# it owns partition 1 and does not hold it
 # needs: reject-tasks leave partition
 name: restart-in-split-delays-partitions
 seed: 466482114
