@@ -21,7 +21,7 @@ final class Cable implements AutoCloseable {
                 Socket client = server.accept();
                 threads.submit(() -> {
                     try (client;
-                            Socket member = new Socket("127.0.0.2", server.getLocalPort())) {
+                            Socket member = new Socket(farHost(), server.getLocalPort())) {
                         threads.submit(() -> copy(client, member));
                         return copy(member, client);
                     }
@@ -37,7 +37,12 @@ final class Cable implements AutoCloseable {
 
     /** Returns the address that the member binds. */
     String farEnd() {
-        return "127.0.0.2:" + server.getLocalPort();
+        return farHost() + ":" + server.getLocalPort();
+    }
+
+    /** Each cable has its own, because another member's outgoing connection could take the port on a shared address. */
+    private String farHost() {
+        return "127.1." + server.getLocalPort() / 256 + "." + server.getLocalPort() % 256;
     }
 
     private Void copy(Socket from, Socket to) throws IOException, InterruptedException {
