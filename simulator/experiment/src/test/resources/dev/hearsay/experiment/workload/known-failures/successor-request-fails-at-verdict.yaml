@@ -1,0 +1,19 @@
+# a request failed without a fault
+# needs: replace
+name: successor-request-fails-at-verdict
+seed: 833752904
+duration: 900s
+cluster:
+  members: 4
+  start: join
+  stores: all
+  uptime: 300d
+network:
+  latency: 5ms..30ms
+faults:
+  - {at: 161s, for: 380ms, replace: n0}
+  - {at: 161046742us, for: 1085ms, pause: n3}
+workload:
+  partitions: {count: 8, every: 129ms, merge: true, state-bytes: 8}
+  cache: {close-first: true, every: 867ms, max-staleness-seconds: 2, regroup: true}
+  until: 200s
