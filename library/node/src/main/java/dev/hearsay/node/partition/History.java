@@ -30,8 +30,13 @@ record History(Lineage lineage, long beganNanos, List<Lineage> settled) {
                         .anyMatch(each -> each.origin() == theirs.origin() && each.handovers() >= theirs.handovers());
     }
 
+    /** Returns whether the other copy is this one, or replaced by it. */
+    boolean covers(History other) {
+        return lineage.equals(other.lineage) || replaces(other);
+    }
+
     boolean conflictsWith(History other) {
-        return !lineage.equals(other.lineage) && !replaces(other) && !other.replaces(this);
+        return !covers(other) && !other.replaces(this);
     }
 
     /**

@@ -98,14 +98,14 @@ final class Slot {
         answers.clear();
     }
 
-    /** Notes a peer's copy. One that is in conflict with those being taken ends that attempt. */
+    /** Notes a peer's copy. One that those being taken do not cover ends that attempt. */
     void notice(History shown) {
         List<History> known = answers.stream()
                 .map(copy -> copy.item.history())
                 .filter(History::exists)
                 .toList();
         contested |= shown.exists() && known.stream().anyMatch(shown::conflictsWith);
-        if (is(State.TAKING) && contested && shown.exists() && known.stream().allMatch(shown::conflictsWith)) {
+        if (is(State.TAKING) && shown.exists() && known.stream().noneMatch(each -> each.covers(shown))) {
             cancel();
         }
     }
