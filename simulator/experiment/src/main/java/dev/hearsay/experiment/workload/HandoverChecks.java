@@ -172,10 +172,19 @@ final class HandoverChecks {
                     && doubled.isPresent()) {
                 throw stage.violation(
                         null,
-                        "partition " + doubled.getAsInt() + " has two holders\n"
+                        describeSecondHolder(doubled.getAsInt(), other) + "\n"
                                 + PartitionWorker.names(List.of(worker, other)));
             }
         }
+    }
+
+    /** The fuzzer reports each message once, so the known case must not hide the others. */
+    private String describeSecondHolder(int partition, PartitionWorker holder) {
+        Release release = latest.get(partition);
+        return release != null
+                        && separations.between(release.by().instance, holder.instance, stage.now()) != Excuse.NONE
+                ? "the other side's copy has moved beside the holder of partition " + partition
+                : "partition " + partition + " has two holders";
     }
 
     /** The owner settles which of two holders stays. An owner without a handover leaves that to the next one. */

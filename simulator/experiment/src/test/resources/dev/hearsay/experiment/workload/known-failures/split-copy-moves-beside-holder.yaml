@@ -1,4 +1,4 @@
-# partition 9 has two holders
+# the other side's copy has moved beside the holder
 # needs: partition
 name: split-copy-moves-beside-holder
 seed: 1
