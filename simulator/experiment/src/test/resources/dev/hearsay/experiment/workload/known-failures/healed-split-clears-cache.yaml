@@ -1,0 +1,17 @@
+# a calm cache has lost a row that nobody changed
+# needs: stores partition crash
+name: healed-split-clears-cache
+seed: 1479996516
+duration: 998s
+cluster:
+  members: 3
+  stores: all
+faults:
+  - {at: 1ms, for: 90s, partition: {between: n1}}
+  - {at: 1s, for: 1s, leave: all}
+  - {at: 10s, crash: n0}
+workload:
+  cache: {regroup: false}
+  until: 121s
+expect:
+  agreement: within 876s
