@@ -18,6 +18,7 @@ import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.State;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Suspected;
@@ -365,6 +366,8 @@ class ClusterConformanceTest {
         assertEquals(Map.of(), ground.await(nodes.get(0).phi()));
         assertEquals("2", nodes.get(0).stats().get("members"));
         assertEquals("false", nodes.get(0).stats().get("encrypted"));
+        // The figures of links appear with the first request, and a join does not always make one.
+        ground.await(nodes.get(0).request("n1", RequestType.ECHO, bytes("hello")));
         List<String> figures = nodes.get(0).stats().keySet().stream()
                 .filter(key -> !key.contains("dropped_") && !key.contains("tls_expiry"))
                 .toList();
