@@ -68,6 +68,9 @@ public final class Link {
     /** Orders this node's connections by the end of their handshakes. A member changes links in that order. */
     private long number;
 
+    /** The member has opened the connection, so it need not lead to {@link #address}. */
+    private boolean inbound;
+
     private boolean carriesMessages;
 
     /** The member's one-way messages have moved on to a later link. */
@@ -149,6 +152,7 @@ public final class Link {
     void dial(String name, Address to) {
         member = name;
         address = to;
+        inbound = false;
         process = ApiConversion.process(links.loop.member(name));
         chunksIn = 0;
         chunksOut = 0;
@@ -159,6 +163,7 @@ public final class Link {
 
     Connection.Listener accept(Connection accepted) {
         connection = accepted;
+        inbound = true;
         begin();
         enter(Phase.AWAITING_HELLO);
         return listener;
@@ -210,15 +215,16 @@ public final class Link {
             }
         } else if (known == null || (known.claimed() == MemberState.DEAD && !isOpen())) {
             fail("it has failed");
-        } else if (!known.address().equals(requireNonNull(address))) {
-            fail("it has moved to " + known.address());
-        } else if (process.isAnnounced() && ApiConversion.process(known).restartedSince(process)) {
+        } else if (mayLeadToSuccessor(known)) {
+            address = known.address();
             process = ApiConversion.process(known);
             // It is not failed, because the new process may have connected ahead of the news. One that is still
             // connecting stays in use, or later messages would overtake those that wait in it.
             if (isOpen()) {
                 links.stopSendingOn(this);
             }
+        } else if (!known.address().equals(requireNonNull(address))) {
+            fail("it has moved to " + known.address());
         } else {
             listedAbsent = absence(known) != null;
             if (known.claimed() == MemberState.DEAD) {
@@ -227,6 +233,13 @@ public final class Link {
                 liveness.probe();
             }
         }
+    }
+
+    /** Returns whether the member has a new process, which may be the one at the other end. */
+    private boolean mayLeadToSuccessor(Member known) {
+        return process.isAnnounced()
+                && ApiConversion.process(known).restartedSince(process)
+                && ((inbound && isOpen()) || known.address().equals(address));
     }
 
     /** Returns why the member list forbids new calls on this link, or null if it does not. */

@@ -1,5 +1,4 @@
 # a request failed without a fault
-# needs: replace
 name: successor-request-fails-at-verdict
 seed: 833752904
 duration: 900s
