@@ -385,6 +385,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         }
 
         @Override
+        public long factMillis() {
+            return state.factMillis();
+        }
+
+        @Override
         public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
             return NodeCluster.this.request(member, type, payload);
         }

@@ -444,6 +444,11 @@ public final class SharedState {
         return clock.wall();
     }
 
+    /** Returns the time by which facts expire: the earliest that may be the true one, so that none ends early. */
+    public WallTime factTime() {
+        return time.earliest();
+    }
+
     /** Returns what this machine's clock shows, in milliseconds since 1970. */
     public long machineMillis(long now) {
         return time.machineMillis(now);

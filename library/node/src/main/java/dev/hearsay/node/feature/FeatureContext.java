@@ -43,8 +43,11 @@ public interface FeatureContext {
     /** On the loop: returns the entries of shared state, with the changes of this turn. Writes go through a turn. */
     NavigableMap<EntryId, Entry> entries();
 
-    /** Returns the pool's time, by which facts and entries expire, in milliseconds since 1970. */
+    /** Returns the pool's time, by which entries expire, in milliseconds since 1970. */
     long poolMillis();
+
+    /** Returns the time by which facts expire. It is earlier than {@link #poolMillis} while that may be ahead. */
+    long factMillis();
 
     /** Sends a request, as {@link dev.hearsay.api.Cluster#request} does. */
     <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload);

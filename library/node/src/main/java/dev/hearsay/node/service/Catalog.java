@@ -54,7 +54,7 @@ public final class Catalog {
     private record Provider(long process, Host host, TreePMap<String, ServiceInstance> instances) {}
 
     private final NodeLoop loop;
-    private final LongSupplier poolMillis;
+    private final LongSupplier factMillis;
     private final Consumer<Set<String>> onChange;
     private final Consumer<Set<String>> onUnlistedChange;
     private final LogLimit malformedLines = new LogLimit();
@@ -75,11 +75,11 @@ public final class Catalog {
      */
     public Catalog(
             NodeLoop loop,
-            LongSupplier poolMillis,
+            LongSupplier factMillis,
             Consumer<Set<String>> onChange,
             Consumer<Set<String>> onUnlistedChange) {
         this.loop = loop;
-        this.poolMillis = poolMillis;
+        this.factMillis = factMillis;
         this.onChange = onChange;
         this.onUnlistedChange = onUnlistedChange;
     }
@@ -262,7 +262,7 @@ public final class Catalog {
 
     /** A member that comes back may have changed its services meanwhile, or be a new process without an id. */
     private boolean confirmed(Member member, NavigableMap<EntryId, Entry> entries) {
-        Bytes value = Views.fact(entries, member.name(), ServiceFact.INCARNATION, poolMillis.getAsLong());
+        Bytes value = Views.fact(entries, member.name(), ServiceFact.INCARNATION, factMillis.getAsLong());
         try {
             return value != null && Long.parseLong(value.text()) >= member.incarnation();
         } catch (NumberFormatException malformed) {
@@ -307,7 +307,7 @@ public final class Catalog {
     }
 
     private @Nullable ServiceFact fact(String member, String serviceId, NavigableMap<EntryId, Entry> entries) {
-        Bytes value = Views.fact(entries, member, ServiceFact.key(serviceId), poolMillis.getAsLong());
+        Bytes value = Views.fact(entries, member, ServiceFact.key(serviceId), factMillis.getAsLong());
         ServiceFact fact = value == null ? null : ServiceFact.decode(serviceId, value);
         if (value != null && fact == null && malformedLines.pass(loop.nanoTime())) {
             log.warn(

@@ -51,7 +51,7 @@ public final class NodeServices implements Services, HandsOver {
         this.preference = new PreferenceTracker(context);
         this.catalog = new Catalog(
                 context.loop(),
-                context::poolMillis,
+                context::factMillis,
                 names -> {
                     tellFollowers(names);
                     watches.forEach(watch -> watch.offer(names));

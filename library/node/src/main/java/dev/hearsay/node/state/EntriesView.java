@@ -26,11 +26,13 @@ public final class EntriesView implements StateView {
     private final NavigableMap<EntryId, Entry> entries;
     private final CollectionSizes sizes;
     private final long wallMillis;
+    private final long factMillis;
 
-    public EntriesView(NavigableMap<EntryId, Entry> entries, CollectionSizes sizes, long wallMillis) {
+    public EntriesView(NavigableMap<EntryId, Entry> entries, CollectionSizes sizes, long wallMillis, long factMillis) {
         this.entries = entries;
         this.sizes = sizes;
         this.wallMillis = wallMillis;
+        this.factMillis = factMillis;
     }
 
     @Override
@@ -40,7 +42,7 @@ public final class EntriesView implements StateView {
     }
 
     private SortedMap<Bytes, Bytes> visibleFacts(String member) {
-        SortedMap<Bytes, Bytes> facts = Views.facts(entries, member, wallMillis);
+        SortedMap<Bytes, Bytes> facts = Views.facts(entries, member, factMillis);
         facts.keySet().removeIf(ReservedFacts::contains);
         return facts;
     }
@@ -48,7 +50,7 @@ public final class EntriesView implements StateView {
     @Override
     public SortedSet<String> names(StateType type) {
         requireNonNull(type, "type is null");
-        SortedSet<String> names = Views.names(entries, type.kind(), wallMillis);
+        SortedSet<String> names = Views.names(entries, type.kind(), type == StateType.FACT ? factMillis : wallMillis);
         if (type == StateType.FACT) {
             // A member may have withdrawn all its facts.
             names.removeIf(member -> visibleFacts(member).isEmpty());
@@ -146,7 +148,7 @@ public final class EntriesView implements StateView {
     @Override
     public int size() {
         int size = sizes.total(wallMillis);
-        for (String member : Views.names(entries, StateKind.FACT, wallMillis)) {
+        for (String member : Views.names(entries, StateKind.FACT, factMillis)) {
             size += visibleFacts(member).size();
         }
         return size;

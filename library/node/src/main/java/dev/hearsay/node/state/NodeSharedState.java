@@ -365,6 +365,11 @@ public final class NodeSharedState implements State, Feature {
         return clock.millis();
     }
 
+    /** Returns the time by which facts expire, in milliseconds since 1970. */
+    public long factMillis() {
+        return clock.factMillis();
+    }
+
     @Override
     public CompletableFuture<Void> fact(String key, byte[] value) {
         requireNonNull(key, "key is null");
@@ -429,7 +434,7 @@ public final class NodeSharedState implements State, Feature {
 
     /** Returns the published values at this moment. */
     EntriesView view() {
-        return entries.view(poolMillis());
+        return entries.view(poolMillis(), factMillis());
     }
 
     @Override

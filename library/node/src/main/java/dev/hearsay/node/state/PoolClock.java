@@ -14,6 +14,7 @@ final class PoolClock {
 
     private final NodeLoop loop;
     private volatile @Nullable WallTime time;
+    private volatile @Nullable WallTime factTime;
     private volatile long offsetMillis;
     private volatile long futureTombstones;
     private long smallError;
@@ -24,7 +25,15 @@ final class PoolClock {
 
     /** Returns the pool's time, in milliseconds since 1970. Any thread. */
     long millis() {
-        WallTime known = time;
+        return read(time);
+    }
+
+    /** Returns the {@link SharedState#factTime}, in milliseconds since 1970. Any thread. */
+    long factMillis() {
+        return read(factTime);
+    }
+
+    private long read(@Nullable WallTime known) {
         return known == null ? loop.wallMillis() : known.at(loop.nanoTime());
     }
 
@@ -34,9 +43,10 @@ final class PoolClock {
         figures.put("state_future_tombstones", futureTombstones);
     }
 
-    /** On the loop: takes over the core's time, and returns whether it has jumped back. */
+    /** On the loop: takes over the core's times, and returns whether that of facts has jumped back. */
     boolean publish(SharedState core) {
-        WallTime before = time;
+        WallTime before = factTime;
+        factTime = core.factTime();
         time = core.poolTime();
         offsetMillis = core.clockOffsetMillis();
         futureTombstones = core.futureTombstones();
@@ -44,7 +54,7 @@ final class PoolClock {
             smallError = core.smallClockErrorMillis();
             reportSmallError();
         }
-        return before != null && core.poolTime().minus(before) < -WallTime.STEP_MILLIS;
+        return before != null && core.factTime().minus(before) < -WallTime.STEP_MILLIS;
     }
 
     private void reportSmallError() {

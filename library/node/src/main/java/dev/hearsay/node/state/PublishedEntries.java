@@ -38,9 +38,9 @@ public final class PublishedEntries {
         return published.entries;
     }
 
-    /** Returns the values of the published entries at that time. */
-    public EntriesView view(long wallMillis) {
+    /** Returns the values of the published entries at the first time, and of facts at the second. */
+    public EntriesView view(long wallMillis, long factMillis) {
         Version version = published;
-        return new EntriesView(version.entries, version.sizes, wallMillis);
+        return new EntriesView(version.entries, version.sizes, wallMillis, factMillis);
     }
 }

@@ -4,10 +4,10 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.ProcessId;
-import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.Locality;
 import dev.hearsay.node.runtime.LogLimit;
@@ -17,9 +17,6 @@ import dev.hearsay.wire.Capability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,24 +32,21 @@ public final class Directory {
     /** A session stays below 2^53, which JSON readers hold exactly. */
     private static final int RANDOM_BITS = 11;
 
+    private final FeatureContext context;
     private final NodeLoop loop;
     private final Members members;
     private final String self;
-    private final Supplier<NavigableMap<EntryId, Entry>> entries;
     private final Map<String, Write> unwritten = new LinkedHashMap<>();
     private final LogLimit refusalLines = new LogLimit();
-    private final LongSupplier poolMillis;
     private boolean retrying;
     private long lastSession;
 
     /** Reads nothing yet. Any thread. */
-    public Directory(
-            NodeLoop loop, LongSupplier poolMillis, Members members, Supplier<NavigableMap<EntryId, Entry>> entries) {
-        this.loop = loop;
-        this.poolMillis = poolMillis;
-        this.members = members;
+    public Directory(FeatureContext context) {
+        this.context = context;
+        this.loop = context.loop();
+        this.members = context.members();
         this.self = members.self().name();
-        this.entries = entries;
     }
 
     /** Returns the topic that a fact subscribes to, or null if it is no subscription. */
@@ -100,7 +94,7 @@ public final class Directory {
 
     /** Returns a value that changes each time the member subscribes anew, or null if it is no live subscriber. */
     @Nullable Bytes subscription(String member, String topic) {
-        Bytes value = Views.fact(entries.get(), member, Bytes.of(PREFIX + topic), poolMillis());
+        Bytes value = Views.fact(context.entries(), member, Bytes.of(PREFIX + topic), context.factMillis());
         // A successor without shared state cannot withdraw the facts under its name.
         return value != null
                         && live(member)
@@ -112,7 +106,7 @@ public final class Directory {
     }
 
     long poolMillis() {
-        return poolMillis.getAsLong();
+        return context.poolMillis();
     }
 
     /** Returns a number that rises with the time of day, and ends with bits of the process id. */

@@ -40,7 +40,7 @@ public final class NodeTopics implements HandsOver {
     public NodeTopics(FeatureContext context) {
         MessageConfig config = context.setup().messages();
         this.context = context;
-        this.directory = new Directory(context.loop(), context::poolMillis, context.members(), context::entries);
+        this.directory = new Directory(context);
         this.topics = new Topics(context.loop(), context.links(), directory, config);
         this.window = new PublishWindow(config);
     }

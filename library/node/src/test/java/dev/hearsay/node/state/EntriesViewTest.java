@@ -18,7 +18,7 @@ class EntriesViewTest {
     private static final long NOW = 1_000;
 
     private final TreeMap<EntryId, Entry> entries = new TreeMap<>();
-    private final EntriesView view = new EntriesView(entries, CollectionSizes.NONE, NOW);
+    private final EntriesView view = new EntriesView(entries, CollectionSizes.NONE, NOW, NOW);
 
     private static Bytes bytes(String text) {
         return Bytes.of(text.getBytes(StandardCharsets.ISO_8859_1));

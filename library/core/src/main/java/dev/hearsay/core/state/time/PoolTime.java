@@ -34,6 +34,11 @@ public final class PoolTime {
     /** How long it takes to read what has waited in the socket during a pause. A guess. */
     private static final long BACKLOG_NANOS = 1_000_000_000;
 
+    /** The offsets of the earliest and the latest time that may be the true one, in milliseconds. */
+    private record Range(long earliest, long latest) {
+        static final Range OWN_CLOCK = new Range(0, 0);
+    }
+
     private final String self;
     private final HybridClock clock;
     private final Counters counters;
@@ -53,6 +58,8 @@ public final class PoolTime {
     private long shift;
     /** See {@link #offsetMillis}. */
     private long offset;
+    /** By how many milliseconds the true time may be earlier than the pool's. */
+    private long lag;
 
     private long reportedOffset;
     private long smallError;
@@ -150,14 +157,15 @@ public final class PoolTime {
     }
 
     private void review(long now) {
-
         long[] recent = readings.recentOffsets(machine);
         int dissent = 0;
         for (long each : recent) {
             dissent += Math.abs(each) > skew ? 1 : 0;
         }
         inDoubt = shift != 0 || offset != 0 || dissent * DISSENT_DIVISOR > recent.length;
-        long latest = inDoubt ? vote(now) : 0;
+        Range possible = inDoubt ? vote(recent, now) : Range.OWN_CLOCK;
+        lag = shift - possible.earliest > skew ? shift - possible.earliest : 0;
+        long latest = possible.latest;
         boolean few = recent.length == 0 || (recent.length < MIN_CLOCKS && recent.length < partners.count(MIN_CLOCKS));
         if (few) {
             latest = Math.max(latest, syncedMillis - machine.at(now));
@@ -166,8 +174,8 @@ public final class PoolTime {
         agreed = !few && shift == 0 && lowerMedian(recent) >= -skew && upperMedian(recent) <= skew;
     }
 
-    /** Decides on the shift, and returns the offset of the latest time that may be the true one. */
-    private long vote(long now) {
+    /** Decides on the shift, and returns which times may be the true one. */
+    private Range vote(long[] recent, long now) {
         if (voters.isEmpty() || votersVersion != partners.version()) {
             votersVersion = partners.version();
             voters = partners.commonSample(MAX_VOTERS);
@@ -190,12 +198,12 @@ public final class PoolTime {
             clock.set(machine.at(now) + shift, now);
         }
         if (2 * silent >= votes.length) {
-            return Arrays.stream(readings.recentOffsets(machine)).max().orElse(shift);
+            return recent.length == 0 ? new Range(shift, shift) : new Range(recent[0], recent[recent.length - 1]);
         }
         long others = shift != 0 ? shift : high > -low ? high : low;
         offset = Math.abs(others) > (offset == 0 && shift == 0 ? skew : skew / 2) ? -others : 0;
-        // Each silent voter may yet turn out to have the later time.
-        return votes[Math.min(votes.length - 1, votes.length / 2 + silent)];
+        // Each silent voter may yet turn out to have the earlier time, or the later one.
+        return new Range(votes[(votes.length - 1) / 2 - silent], votes[votes.length / 2 + silent]);
     }
 
     /** Returns the shift for these two medians of the votes. In a tie they differ, and the node stays with the nearer. */
@@ -213,6 +221,12 @@ public final class PoolTime {
 
     private static long upperMedian(long[] sorted) {
         return sorted[sorted.length / 2];
+    }
+
+    /** Returns the earliest time that may be the true one. It is the pool's time, unless the vote is undecided. */
+    public WallTime earliest() {
+        WallTime wall = clock.wall();
+        return lag == 0 ? wall : new WallTime(wall.millis() - lag, wall.readAt());
     }
 
     /** Returns what this machine's clock shows, in milliseconds since 1970. */

@@ -1,5 +1,4 @@
 # a cache returns an old value beyond max-staleness
-# needs: set-clock cut-link
 name: fast-clock-hides-heartbeats
 seed: 746677879
 duration: 1095s
