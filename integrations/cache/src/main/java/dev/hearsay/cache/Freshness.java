@@ -206,7 +206,8 @@ final class Freshness {
         } else if (status.live()) {
             peer.onLive(now);
         }
-        if (fact == null && (restarted || overdue || status == ClusterMember.Status.LEFT)) {
+        // An expired heartbeat reappears when the clock is set back, and must not look new then.
+        if (fact == null && (restarted || (overdue && listed.isEmpty()) || status == ClusterMember.Status.LEFT)) {
             peers.remove(member);
         }
     }

@@ -62,7 +62,7 @@ final class Peer {
         return last != null && last.mode().periodic() && last.failed().contains(member.hashCode());
     }
 
-    /** Stops waiting for the peer until its next heartbeat. What it did last is unknown. */
+    /** Stops waiting for the peer until it is live or reports again. What it did last is unknown. */
     void giveUp(LocalCaches caches) {
         if (awaited || open) {
             awaited = false;
@@ -113,23 +113,27 @@ final class Peer {
         if (next.equals(previous) || (previous != null && next.precedes(previous))) {
             return;
         }
+        boolean continues = previous != null && previous.session() == next.session();
+        long sent = now;
         long applied = 0;
-        if (previous != null && previous.session() == next.session()) {
+        if (previous != null && continues) {
             applied = previous.sequence();
-            long sent = clock.date(next.sentNanos() - previous.sentNanos(), now, caches);
-            // Rare heartbeats cannot be dated well, so they only begin a wait.
-            if ((next.mode().periodic() || !awaited) && sent - confirmedNanos > 0) {
-                confirmedNanos = sent;
-            }
-            heardNanos = sent;
+            sent = clock.date(next.sentNanos() - previous.sentNanos(), now, caches);
         } else {
             if (previous != null) {
                 // The end of the earlier session, or a whole session in between, may be missing.
                 caches.clear();
             }
-            confirmedNanos = now;
-            heardNanos = now;
             clock = new HeartbeatClock(group, now);
+        }
+        // Stores and healed splits bring the heartbeats of dead members, so only a live member's begins a wait.
+        boolean signOfLife = awaited || live;
+        if (signOfLife) {
+            heardNanos = sent;
+            // Rare heartbeats cannot be dated well, so they do not prolong a wait.
+            if ((next.mode().periodic() || !awaited || !continues) && sent - confirmedNanos > 0) {
+                confirmedNanos = sent;
+            }
         }
         if (applied < next.forgotten()) {
             caches.clear();
@@ -137,10 +141,8 @@ final class Peer {
             next.after(applied).forEach(caches::apply);
         }
         // Sessions have no order, so the end of another one does not show that a failed peer has stopped.
-        boolean ended =
-                next.retired() && (live || !awaited || previous == null || previous.session() == next.session());
-        // A first heartbeat may be what a dead member has left behind.
-        awaited = !ended && (awaited || previous != null);
+        boolean ended = next.retired() && (live || !awaited || previous == null || continues);
+        awaited = !ended && signOfLife;
         open = !ended;
         left = false;
         known = member;

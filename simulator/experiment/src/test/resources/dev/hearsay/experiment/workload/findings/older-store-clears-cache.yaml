@@ -1,5 +1,4 @@
 # a calm cache has lost a row that nobody changed
-# needs: stores restore
 name: older-store-clears-cache
 seed: 1
 duration: 400s

@@ -1,5 +1,4 @@
 # a calm cache has lost a row that nobody changed
-# needs: set-clock replace
 name: clock-leap-clears-cache
 seed: 1230043505
 duration: 969s

@@ -1,5 +1,4 @@
 # a calm cache has lost a row that nobody changed
-# needs: stores partition crash
 name: healed-split-clears-cache
 seed: 1479996516
 duration: 998s
