@@ -36,7 +36,7 @@ final class Freshness {
     /** Whether all heartbeats have been read since this member caught up with the pool. */
     private boolean caughtUp;
 
-    /** How many instances list this one as failed, according to a collector, and when it said so. */
+    /** How many instances list this one as failed, according to the collectors, and when they last answered. */
     private int accusers;
 
     private long accusedNanos;
@@ -99,10 +99,8 @@ final class Freshness {
                 peer.confirm(each, now);
             }
         }
-        if (accusing >= accusers || now - accusedNanos > group.heartbeatNanos()) {
-            accusers = accusing;
-            accusedNanos = now;
-        }
+        accusers = accusing;
+        accusedNanos = now;
         judge();
     }
 

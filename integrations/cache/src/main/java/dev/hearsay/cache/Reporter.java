@@ -29,6 +29,8 @@ final class Reporter {
         int intervalsLeft;
         boolean waiting;
         boolean failing;
+        /** See {@link Summary#accusers}. It counts until the next answer is overdue. */
+        int accusers;
     }
 
     private final Group group;
@@ -76,6 +78,9 @@ final class Reporter {
         }
         contacts.values().removeIf(contact -> contact.intervalsLeft-- == 0);
         contacts.forEach((member, contact) -> {
+            if (contact.waiting || contact.failing) {
+                contact.accusers = 0;
+            }
             if (!contact.waiting) {
                 report(member, contact, failed);
             }
@@ -100,7 +105,10 @@ final class Reporter {
         if (summary == null) {
             return;
         }
-        freshness.confirm(contact.view.onSummary(summary, asked, group.ticker().read()), summary.accusers());
+        contact.accusers = summary.accusers();
+        int accusers =
+                contacts.values().stream().mapToInt(each -> each.accusers).max().orElse(0);
+        freshness.confirm(contact.view.onSummary(summary, asked, group.ticker().read()), accusers);
         if (report.epoch() == 0 && summary.epoch() != 0) {
             // The first answer has only told the collector's time.
             report(member, contact, report.failed());
