@@ -239,7 +239,7 @@ public final class Link {
     private boolean mayLeadToSuccessor(Member known) {
         return process.isAnnounced()
                 && ApiConversion.process(known).restartedSince(process)
-                && ((inbound && isOpen()) || known.address().equals(address));
+                && ((inbound && isOpen()) || known.address().equals(requireNonNull(address)));
     }
 
     /** Returns why the member list forbids new calls on this link, or null if it does not. */
