@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.net.callback.CallbackThreads;
@@ -15,9 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
@@ -118,6 +122,55 @@ class HandoverTest {
             assertEquals(7, second.get().length);
         } finally {
             database.complete(new byte[0]);
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest(name = "a budget of {0} s, a leaveTimeout of {1} s")
+    @CsvSource({"0, 16", "22, 150"})
+    void aBacklogThatOutlastsTheLeaveCostsNoStateAndNoRequest(int budget, int leaveTimeout) throws Exception {
+        int count = 128;
+        RequestType<byte[], byte[]> work = RequestType.of("work").withTimeout(Duration.ofMinutes(1));
+        AtomicInteger held = new AtomicInteger();
+        AtomicInteger inherited = new AtomicInteger();
+        AtomicInteger handled = new AtomicInteger();
+        try (Cluster heir = node("heir").start();
+                Cluster owner = node("owner").tag("weight", "1000000").start()) {
+            owner.join("127.0.0.1:" + heir.self().address().getPort()).get().orThrow();
+            Await.until("the heir knows the owner", () -> heir.members().size() == 2);
+            Partitions.of(owner)
+                    .count(count)
+                    .weightTag("weight")
+                    .leaveTimeout(Duration.ofSeconds(leaveTimeout))
+                    .onAcquire((partition, state) -> held.incrementAndGet())
+                    .onRelease(partition -> new byte[1])
+                    .onRequest(work, request -> {
+                        handled.incrementAndGet();
+                        LockSupport.parkNanos(500_000_000);
+                        return new byte[0];
+                    })
+                    .build();
+            Partitions sender = Partitions.of(heir)
+                    .count(count)
+                    .weightTag("weight")
+                    .onAcquire((partition, state) -> inherited.addAndGet(state.length))
+                    .onRequest(work, request -> {
+                        handled.incrementAndGet();
+                        return new byte[0];
+                    })
+                    .build();
+            Await.until("the owner holds all partitions", () -> held.get() == count);
+            CompletableFuture<?>[] replies = IntStream.range(0, 100)
+                    .mapToObj(key -> sender.request("key-" + key, work, new byte[0]))
+                    .toArray(CompletableFuture<?>[]::new);
+            Await.until("the backlog has arrived", () -> handled.get() > 1);
+
+            GracefulLeave.of(owner).budget(Duration.ofSeconds(budget));
+            owner.leave().get();
+
+            Await.until("the heir has every state", () -> inherited.get() == count);
+            CompletableFuture.allOf(replies).get();
+            assertEquals(replies.length, handled.get());
         }
     }
 

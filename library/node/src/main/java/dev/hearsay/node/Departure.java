@@ -207,7 +207,7 @@ final class Departure implements GracefulLeave, Feature {
             }
             case FINISH_WORK -> running = work.snapshot();
             case HAND_OVER -> {
-                handedOver = features.all(HandsOver::beginHandover);
+                handedOver = features.all(feature -> feature.beginHandover(Math.max(0, deadline() - elapsed)));
                 handedOver.thenRun(this::advanceSoon);
             }
             case FINISH_LISTENERS -> {

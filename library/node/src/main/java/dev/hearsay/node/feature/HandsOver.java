@@ -10,8 +10,12 @@ public interface HandsOver extends Feature {
     /** Stops attracting new work. */
     default void withdraw() {}
 
-    /** Gives other members what they must take over. Completes on the loop, at the latest after the feature's own limit. */
-    default CompletableFuture<Void> beginHandover() {
+    /**
+     * Gives other members what they must take over. Completes on the loop, at the latest after the feature's own limit.
+     *
+     * @param budgetNanos the time until {@link #abandonHandover}
+     */
+    default CompletableFuture<Void> beginHandover(long budgetNanos) {
         return CompletableFuture.completedFuture(null);
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class Application {
     /** The pause before a failed {@code onAcquire} gets its state again. A guess. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** While partitions move, a release follows the previous one within this time. A guess that covers a round trip. */
+    private static final long MOVING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Host host;
     private final HandoverSettings settings;
@@ -35,6 +39,11 @@ final class Application {
     private final CallQueue<Call> waiting;
 
     private final ListenerQueue<Call> calls;
+
+    /** The releases that are under way, or have ended within {@link #MOVING_NANOS}. */
+    private final AtomicInteger recentReleases = new AtomicInteger();
+
+    private volatile boolean hurried;
 
     private static final class Work {
         /** Completes when {@code onRelease} may run. */
@@ -161,16 +170,31 @@ final class Application {
         calls.offer(new Call(
                 "onRequest",
                 partition,
-                () -> begun.complete(
-                        held.unread().length == 0
-                                ? handler.get()
-                                : CompletableFuture.completedFuture(KeyCall.Outcome.FAILED.reply(
-                                        "onAcquire has failed on the state of partition " + partition))),
+                () -> begun.complete(answer(partition, held, handler)),
                 () -> begun.completeExceptionally(new IllegalStateException("the executor is shut down"))));
         return reply;
     }
 
-    /** Completes on the loop once the application has stopped working.  */
+    /** Runs on the executor. */
+    private CompletableFuture<byte[]> answer(int partition, Work held, Supplier<CompletableFuture<byte[]>> handler) {
+        if (hurried && recentReleases.get() > 0) {
+            return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
+        }
+        return held.unread().length == 0
+                ? handler.get()
+                : CompletableFuture.completedFuture(
+                        KeyCall.Outcome.FAILED.reply("onAcquire has failed on the state of partition " + partition));
+    }
+
+    /**
+     * Starts no further handler while partitions move, because a leave is short of time. Each handler delays the next
+     * releases, and a late state is lost, while a request that has not run is repeated at the heir.
+     */
+    void hurry() {
+        hurried = true;
+    }
+
+    /** Completes on the loop once the application has stopped working. */
     CompletableFuture<byte[]> release(int partition) {
         Work held = requireNonNull(work.get(partition));
         if (held.state != null) {
@@ -179,6 +203,8 @@ final class Application {
         CompletableFuture<byte[]> returned = new CompletableFuture<>();
         CompletableFuture<byte[]> state = host.onLoop(returned);
         held.state = state;
+        recentReleases.incrementAndGet();
+        var unusedTimer = state.thenRun(() -> host.loop().schedule(recentReleases::decrementAndGet, MOVING_NANOS));
         Runnable withoutState = () -> {
             if (!returned.isDone() && held.unread().length == 0) {
                 host.loop().execute(() -> log.discarded(partition, Discard.RELEASE_FAILED));

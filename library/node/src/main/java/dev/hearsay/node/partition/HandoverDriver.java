@@ -124,11 +124,12 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     /** Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up. */
-    CompletableFuture<Void> leave() {
+    CompletableFuture<Void> leave(long budgetNanos) {
         if (timedOut) {
             return CompletableFuture.completedFuture(null);
         }
         long nanos = settings.leaveTimeout().toNanos();
+        var unused = ended.thenRun(host.loop().schedule(application::hurry, Math.min(nanos, budgetNanos) / 2));
         input(() -> machine.leave(nanos));
         return awaitEnd(nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
     }
@@ -144,7 +145,7 @@ final class HandoverDriver implements HandoverOutbox {
     /** Like {@link #leave}, but the work ends at once. */
     CompletableFuture<Void> close() {
         input(machine::releaseAll);
-        return leave();
+        return leave(Long.MAX_VALUE);
     }
 
     void stop() {

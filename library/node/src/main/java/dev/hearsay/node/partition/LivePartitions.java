@@ -122,9 +122,9 @@ final class LivePartitions implements Partitions {
     }
 
     /** On the loop: completes when the node may leave. */
-    CompletableFuture<Void> leave() {
+    CompletableFuture<Void> leave(long budgetNanos) {
         leaving = true;
-        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave();
+        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(budgetNanos);
     }
 
     /** On the loop: completes when this map is open, or has handed over. */

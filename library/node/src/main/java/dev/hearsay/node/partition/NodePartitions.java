@@ -180,15 +180,16 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         host.loop().execute(() -> {
             if (!host.loop().stopped()) {
                 withdrawn |= !handovers.isEmpty();
-                var unused = beginHandover().thenRun(() -> host.promises().complete(result, null));
+                var unused = beginHandover(Long.MAX_VALUE)
+                        .thenRun(() -> host.promises().complete(result, null));
             }
         });
         return result;
     }
 
     @Override
-    public CompletableFuture<Void> beginHandover() {
-        CompletableFuture<Void> handedOver = all(LivePartitions::leave);
+    public CompletableFuture<Void> beginHandover(long budgetNanos) {
+        CompletableFuture<Void> handedOver = all(partitions -> partitions.leave(budgetNanos));
         withdrawn |= !handedOver.isDone();
         updateTags();
         return handedOver;
