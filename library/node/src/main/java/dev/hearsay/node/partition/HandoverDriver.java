@@ -181,7 +181,7 @@ final class HandoverDriver implements HandoverOutbox {
     @Override
     public void ask(Question question, Inventory inventory) {
         inputAfter(
-                routes.request(question.member(), Routes.INVENTORY + settings.name(), codec().encode(inventory))
+                routes.request(question.member(), Routes.INVENTORY + settings.name(), () -> codec().encode(inventory))
                         .thenApply(reply -> codec().decode(reply)),
                 answer -> machine.onAnswer(question, answer),
                 failure -> {
@@ -196,7 +196,7 @@ final class HandoverDriver implements HandoverOutbox {
     @Override
     public void take(Transfers.Transfer transfer, Inventory wanted) {
         inputAfter(
-                routes.request(transfer.copy.member(), Routes.TAKE + settings.name(), codec().encode(wanted)),
+                routes.request(transfer.copy.member(), Routes.TAKE + settings.name(), () -> codec().encode(wanted)),
                 reply -> {
                     if (reply.length == 0) {
                         machine.onNotTaken(transfer, null);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Brings a handover's requests to a member: directly, or through a third member if the two cannot reach each other.
@@ -82,12 +83,13 @@ final class Routes {
         return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;
     }
 
-    CompletableFuture<byte[]> request(String member, String name, byte[] payload) {
+    /** Asks for the payload at each attempt, because it holds the ages of states, and a failed attempt takes seconds. */
+    CompletableFuture<byte[]> request(String member, String name, Supplier<byte[]> payload) {
         detours.values().removeIf(detour -> host.loop().nanoTime() - detour.since() > DETOUR_NANOS);
         Detour known = detours.get(member);
         CompletableFuture<byte[]> first = known == null
-                ? host.onLoop(host.context().request(member, timed(RequestType.of(name), name), payload))
-                : through(known.relay(), member, name, payload);
+                ? host.onLoop(host.context().request(member, timed(RequestType.of(name), name), payload.get()))
+                : through(known.relay(), member, name, payload.get());
         return first.exceptionallyCompose(failure -> {
             Throwable cause = Promises.cause(failure);
             if (known != null && !absent(cause)) {
@@ -101,7 +103,8 @@ final class Routes {
         });
     }
 
-    private CompletableFuture<byte[]> detour(String member, String name, byte[] payload, Throwable direct, int tried) {
+    private CompletableFuture<byte[]> detour(
+            String member, String name, Supplier<byte[]> payload, Throwable direct, int tried) {
         List<String> relays = host.members().all().stream()
                 .filter(each -> each.status() == ClusterMember.Status.ALIVE
                         && each.capabilities().contains(Capability.LINKS))
@@ -113,7 +116,7 @@ final class Routes {
             return CompletableFuture.failedFuture(direct);
         }
         String relay = relays.get(Math.floorMod(nextRelay++, relays.size()));
-        return through(relay, member, name, payload)
+        return through(relay, member, name, payload.get())
                 .whenComplete((reply, failure) -> {
                     if (failure == null || absent(failure)) {
                         detours.put(member, new Detour(relay, host.loop().nanoTime()));
