@@ -215,8 +215,12 @@ final class GuardedProcess implements AutoCloseable {
         if (!isAlive()) {
             tell("done");
         }
-        if (watchdog != null && watchdog.isAlive()) {
-            watchdog.getOutputStream().close();
+        try {
+            if (watchdog != null) {
+                watchdog.getOutputStream().close();
+            }
+        } catch (IOException gone) {
+            // It has exited before the last line. That must not replace the command's exit code.
         }
     }
 }
