@@ -2,13 +2,16 @@ package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.net.dns.Lookups;
 import dev.hearsay.net.dns.SmallDns;
 import dev.hearsay.node.join.Seed;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +67,10 @@ class SeedResolverTest {
 
     @Test
     void both_kinds_of_addresses_count() throws Exception {
+        boolean routesIpv6 = NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .anyMatch(own -> own instanceof Inet6Address && !own.isLoopbackAddress() && !own.isLinkLocalAddress());
+        assumeTrue(routesIpv6, "Netty asks for IPv6 addresses only on a machine that has one");
         dns.host("both.test", "10.0.0.1", "fd00::1");
 
         assertEquals(List.of("10.0.0.1:7946", "[fd00::1]:7946"), resolve(resolver(), "both.test"));
