@@ -126,9 +126,10 @@ class HandoverTest {
     }
 
     @Tag("slow")
-    @ParameterizedTest(name = "a budget of {0} s, a leaveTimeout of {1} s")
-    @CsvSource({"0, 16", "22, 150"})
-    void aBacklogThatOutlastsTheLeaveCostsNoStateAndNoRequest(int budget, int leaveTimeout) throws Exception {
+    @ParameterizedTest(name = "a budget of {0} s, a leaveTimeout of {1} s, releases of {2} ms")
+    @CsvSource({"0, 16, 0", "22, 150, 0", "0, 20, 110"})
+    void aBacklogThatOutlastsTheLeaveCostsNoStateAndNoRequest(int budget, int leaveTimeout, int releaseMillis)
+            throws Exception {
         int count = 128;
         RequestType<byte[], byte[]> work = RequestType.of("work").withTimeout(Duration.ofMinutes(1));
         AtomicInteger held = new AtomicInteger();
@@ -143,7 +144,10 @@ class HandoverTest {
                     .weightTag("weight")
                     .leaveTimeout(Duration.ofSeconds(leaveTimeout))
                     .onAcquire((partition, state) -> held.incrementAndGet())
-                    .onRelease(partition -> new byte[1])
+                    .onRelease(partition -> {
+                        LockSupport.parkNanos(releaseMillis * 1_000_000L);
+                        return new byte[1];
+                    })
                     .onRequest(work, request -> {
                         handled.incrementAndGet();
                         LockSupport.parkNanos(500_000_000);

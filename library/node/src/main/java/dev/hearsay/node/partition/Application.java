@@ -43,7 +43,8 @@ final class Application {
     /** The releases that are under way, or have ended within {@link #MOVING_NANOS}. */
     private final AtomicInteger recentReleases = new AtomicInteger();
 
-    private volatile boolean hurried;
+    /** Null until a leave begins. */
+    private volatile @Nullable SpareTime spareTime;
 
     private static final class Work {
         /** Completes when {@code onRelease} may run. */
@@ -177,7 +178,10 @@ final class Application {
 
     /** Runs on the executor. */
     private CompletableFuture<byte[]> answer(int partition, Work held, Supplier<CompletableFuture<byte[]>> handler) {
-        if (hurried && recentReleases.get() > 0) {
+        SpareTime spare = spareTime;
+        if (spare != null
+                && recentReleases.get() > 0
+                && spare.isHalfUsed(host.loop().nanoTime())) {
             return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
         }
         return held.unread().length == 0
@@ -187,11 +191,15 @@ final class Application {
     }
 
     /**
-     * Starts no further handler while partitions move, because a leave is short of time. Each handler delays the next
-     * releases, and a late state is lost, while a request that has not run is repeated at the heir.
+     * Limits handlers to their share of a leave's {@link SpareTime}. After that, none starts while partitions move: each
+     * delays the next releases, and a late state is lost, while a request that has not run is repeated at the heir.
      */
-    void hurry() {
-        hurried = true;
+    void leaveWithin(long nanos) {
+        long now = host.loop().nanoTime();
+        SpareTime earlier = spareTime;
+        if (earlier == null || earlier.endsAfter(now, nanos)) {
+            spareTime = new SpareTime(now, nanos, work.size());
+        }
     }
 
     /** Completes on the loop once the application has stopped working. */
@@ -212,11 +220,16 @@ final class Application {
             returned.complete(held.unread());
         };
         Runnable call = () -> {
+            long began = host.loop().nanoTime();
             try {
                 byte[] result = settings.onRelease().apply(partition);
                 returned.complete(held.unread().length > 0 ? held.unread() : check(result));
             } finally {
                 withoutState.run();
+                SpareTime spare = spareTime;
+                if (spare != null) {
+                    spare.onReleased(host.loop().nanoTime() - began);
+                }
             }
         };
         waiting.promote(partition);

@@ -129,7 +129,7 @@ final class HandoverDriver implements HandoverOutbox {
             return CompletableFuture.completedFuture(null);
         }
         long nanos = settings.leaveTimeout().toNanos();
-        var unused = ended.thenRun(host.loop().schedule(application::hurry, Math.min(nanos, budgetNanos) / 2));
+        application.leaveWithin(Math.min(nanos, budgetNanos));
         input(() -> machine.leave(nanos));
         return awaitEnd(nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
     }
