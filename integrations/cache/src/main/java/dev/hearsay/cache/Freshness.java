@@ -204,6 +204,7 @@ final class Freshness {
         } else if (status.live()) {
             peer.onLive(now);
         }
+        listed.ifPresent(each -> peer.onListed(each, caches));
         // An expired heartbeat reappears when the clock is set back, and must not look new then.
         if (fact == null && (restarted || (overdue && listed.isEmpty()) || status == ClusterMember.Status.LEFT)) {
             peers.remove(member);

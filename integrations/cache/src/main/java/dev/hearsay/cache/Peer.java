@@ -18,6 +18,8 @@ final class Peer {
     private boolean left;
     /** The member at its last heartbeat or leave; null if this node did not list it. */
     private @Nullable ClusterMember known;
+    /** The process that was listed as live at the first heartbeat, until a clear or its leave has covered its end. */
+    private @Nullable ClusterMember presumedSender;
     /** A position that was confirmed before its heartbeat has arrived. */
     private @Nullable Confirmation pending;
 
@@ -67,7 +69,21 @@ final class Peer {
         if (awaited || open) {
             awaited = false;
             open = false;
+            presumedSender = null;
             caches.clear();
+        }
+    }
+
+    /**
+     * Notes which process is listed. A heartbeat does not name its process, and can arrive before the news of a restart.
+     * The first one may therefore have come from the successor of a process that was never heard.
+     */
+    void onListed(ClusterMember member, LocalCaches caches) {
+        if (presumedSender != null && !member.isSameProcess(presumedSender)) {
+            presumedSender = null;
+            caches.clear();
+        } else if (left) {
+            presumedSender = null;
         }
     }
 
@@ -124,6 +140,7 @@ final class Peer {
                 // The end of the earlier session, or a whole session in between, may be missing.
                 caches.clear();
             }
+            presumedSender = previous == null && live ? member : null;
             clock = new HeartbeatClock(group, now);
         }
         // Stores and healed splits bring the heartbeats of dead members, so only a live member's begins a wait.

@@ -1,5 +1,4 @@
-# a cache returns an old value after its writer has ended
-# needs: rolling-restart replace
+# An instance is killed unheard, and its successor's heartbeat arrives before the news of the restart.
 name: successor-hides-unheard-crash
 seed: 613981537
 duration: 911s
