@@ -191,6 +191,7 @@ public final class Invariants {
         return subject.isUp()
                 && engine.now() > excusedUntil[subject.index()]
                 && engine.now() > distrustedUntil[observer.index()]
+                && !engine.links().keysDiffer(observer.index(), subject.index())
                 && !lacksHelpers(subject);
     }
 

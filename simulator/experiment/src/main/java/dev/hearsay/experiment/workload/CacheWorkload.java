@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -94,6 +93,7 @@ public final class CacheWorkload implements WorkloadType {
         private final Stage stage;
         private final Duration bound;
         private final boolean closeFirst;
+        private final CacheWaits waits;
         private final Map<Integer, ClusterCaches> caches = new LinkedHashMap<>();
         private final Map<Pair, Contact> contacts = new LinkedHashMap<>();
         private final List<Change> changes = new ArrayList<>();
@@ -101,10 +101,6 @@ public final class CacheWorkload implements WorkloadType {
         private Duration workedAt = Duration.ZERO;
         private Duration dampedAt = NEVER;
         private Duration regroupedAt = Duration.ZERO;
-
-        /** By machine, until when the others may wait for its last process. */
-        private final Map<Integer, Duration> awaitedUntil = new TreeMap<>();
-
         private int group;
         private long sessions;
 
@@ -112,6 +108,7 @@ public final class CacheWorkload implements WorkloadType {
             this.stage = stage;
             this.bound = bound;
             this.closeFirst = closeFirst;
+            this.waits = new CacheWaits(stage, bound, GIVE_UP_AFTER);
             stage.work(every, this::change);
             stage.every(Duration.ofSeconds(1), this::watchContacts);
             stage.work(Duration.ofSeconds(1), this::checkHit);
@@ -123,7 +120,7 @@ public final class CacheWorkload implements WorkloadType {
 
         @Override
         public void started(Instance instance) {
-            awaitedUntil.remove(instance.machine());
+            waits.started(instance);
             open(instance);
             change(instance);
         }
@@ -172,12 +169,7 @@ public final class CacheWorkload implements WorkloadType {
         @Override
         public void ended(Instance writer) {
             List<Instance> witnesses = witnessesOfLeave.getOrDefault(writer.id(), witnesses(writer));
-            Duration ended = stage.now();
-            boolean retired = writer.phase() == Instance.Phase.LEFT
-                    && readers().stream()
-                            .allMatch(reader ->
-                                    Conditions.between(stage, reader, writer, ended.minus(AFTER_END)) == Excuse.NONE);
-            awaitedUntil.put(writer.machine(), ended.plus(retired ? Duration.ZERO : GIVE_UP_AFTER));
+            waits.ended(writer);
             for (Instance reader : witnesses) {
                 boolean heard = inContact(reader, writer);
                 // A member with the facts of an earlier group does not count as a newcomer.
@@ -202,13 +194,15 @@ public final class CacheWorkload implements WorkloadType {
             steady.get(0, row -> "steady");
             Duration since = stage.now().minus(CONTACT);
             stage.after(Duration.ofSeconds(1), () -> {
+                if (isReader(reader)) {
+                    waits.watch(reader, factKey());
+                }
                 Excuse excuse = Excuse.any(
                                 stage.instances(),
                                 other -> Conditions.ended(reader, other)
                                         .or(Conditions.between(stage, reader, other, since))
                                         .or(Conditions.unlisted(stage, reader, other, since)))
-                        .or(Excuse.ENDED.when(
-                                awaitedUntil.values().stream().anyMatch(until -> until.compareTo(since) >= 0)))
+                        .or(Excuse.ENDED.when(!reader.isUp() || waits.mayClearSince(reader, since)))
                         .or(Excuse.STARTING.when(
                                 regroupedAt.compareTo(since.plus(CONTACT).minus(TRANSIT)) >= 0))
                         .or(Excuse.UNLISTED.when(dampedAt.compareTo(since) >= 0))
@@ -282,6 +276,7 @@ public final class CacheWorkload implements WorkloadType {
             Duration now = stage.now();
 
             for (Instance reader : readers()) {
+                waits.watch(reader, factKey());
                 if (reader.cluster().members().stream().anyMatch(ClusterMember::damped)) {
                     dampedAt = now;
                 }
@@ -304,6 +299,10 @@ public final class CacheWorkload implements WorkloadType {
         private boolean inContact(Instance reader, Instance writer) {
             Contact contact = contacts.get(new Pair(reader.id(), writer.id()));
             return contact != null && stage.now().minus(contact.proven()).compareTo(GIVE_UP_AFTER.minus(CONTACT)) < 0;
+        }
+
+        private String factKey() {
+            return "hearsay.cache/group-" + group;
         }
 
         private List<Instance> witnesses(Instance writer) {

@@ -4,6 +4,7 @@ import static dev.hearsay.experiment.workload.PartitionPool.NEWS;
 import static dev.hearsay.experiment.workload.PartitionPool.SETTLING;
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.experiment.workload.Disturbance.Kind;
 import dev.hearsay.experiment.workload.Instance.Phase;
 import dev.hearsay.experiment.workload.PartitionStates.Beginning;
 import java.nio.ByteBuffer;
@@ -106,9 +107,15 @@ final class HandoverChecks {
         Release release = latest.remove(partition);
         PartitionStates history = histories.get(partition);
         Set<Beginning> content = states.get((int) state);
+        if (release != null && separations.reconcilingSince(release.at())) {
+            history.foundAfterSplit(content);
+        }
         boolean lost = release != null
                 && stage.owes(
-                        Promise.STATE_ARRIVES, split(release, worker, partition).or(mayBeLost(release, partition)))
+                        Promise.STATE_ARRIVES,
+                        split(release, worker, partition)
+                                .or(Excuse.SPLIT.when(state == 0 && mayPrecede(release, worker)))
+                                .or(mayBeLost(release, partition)))
                 && !history.isLatest(content, state);
         worker.contents.put(partition, history.acquired(worker.instance, content, state));
         worker.heldSince.put(partition, stage.now());
@@ -118,6 +125,18 @@ final class HandoverChecks {
                     "it acquired partition " + partition + (state == 0 ? " without state" : " with an old state") + "\n"
                             + release.by().instance.name() + " released it at " + release.at());
         }
+    }
+
+    /**
+     * Returns whether the node may have begun the partition as one side of a split, and its executor has held {@code onAcquire}
+     * back beyond the other side's release. The two states are rivals then.
+     */
+    private boolean mayPrecede(Release release, PartitionWorker next) {
+        Duration cause = Conditions.causeOfCallback(stage, next.instance);
+        return !Conditions.spared(stage, next.instance, release.at(), Set.of(Kind.REJECTED_TASKS, Kind.SLOW_TASKS))
+                && cause.compareTo(release.at()) < 0
+                && separations.splitSince(cause)
+                && !stage.listsSince(next.instance, release.by().instance, cause);
     }
 
     byte[] onRelease(PartitionWorker worker, int partition) {

@@ -52,6 +52,7 @@ final class OwnerChecks {
     void watch() {
         List<PartitionWorker> up = pool.up();
         pool.watch();
+        up.forEach(this::watchList);
         up.forEach(this::checkMap);
         Duration quiet = stage.now().minus(SETTLING).minus(pool.transfer());
         boolean settled = !quiet.isNegative()
@@ -70,35 +71,41 @@ final class OwnerChecks {
         }
     }
 
-    /** An owner needs only the members that it lists, so one side of a split must settle, too. */
-    private void checkHolds(PartitionWorker worker, boolean settled) {
-        Instance owner = worker.instance;
-        boolean deadLinks = stage.disturbedSince(
-                stage.now().minus(Conditions.IDLE_LINK), each -> each.kind() == Kind.DROPPED_CONNECTIONS);
-        Duration since = stage.now()
-                .minus(deadLinks ? SETTLING : FAILOVER_DELAY.plus(NEWS))
-                .minus(pool.transfer());
-        List<String> names = owner.cluster().members().stream()
-                .filter(Separations::answers)
-                .map(ClusterMember::name)
-                .toList();
+    /** A list that has an ended process counts as changing, because a verdict is due. */
+    private void watchList(PartitionWorker worker) {
         List<Instance> listed = stage.instances().stream()
-                .filter(other -> names.contains(other.name()))
+                .filter(other -> stage.listsSince(worker.instance, other, stage.now()))
                 .toList();
-        if (!names.equals(worker.listed) || listed.size() < names.size()) {
-            worker.listed = names;
+        List<ClusterMember> members = worker.instance.cluster().members();
+        // A member that has come and gone between two looks shows only among these.
+        List<ClusterMember> gone =
+                members.stream().filter(member -> !Separations.answers(member)).toList();
+        if (!listed.equals(worker.listed)
+                || !worker.gone.containsAll(gone)
+                || listed.size() + gone.size() < members.size()) {
+            worker.listed = listed;
+            worker.gone = gone;
             worker.listChangedAt = stage.now();
         }
+    }
+
+    /**
+     * An owner needs only the members that it lists, so one side of a split must settle, too. It waits for whomever one of
+     * them waits for.
+     */
+    private void checkHolds(PartitionWorker worker, boolean settled) {
+        Instance owner = worker.instance;
+        Duration since = stage.now().minus(timeToAcquire()).minus(pool.transfer());
+        List<Instance> listed = worker.listed;
         if (awaitsStalledSeed(owner)) {
             worker.awaitsSeedUntil = stage.now().plus(NEWS);
         }
         Excuse excuse = Excuse.RECENT_FAULT
-                .when(worker.listChangedAt.compareTo(since) >= 0
-                        || pool.all().stream()
-                                .anyMatch(each -> listed.contains(each.instance)
-                                        && (each.mapChangedAt.compareTo(since) >= 0
-                                                || each.mapVersion != worker.mapVersion))
-                        || pool.lastVerdictDue().compareTo(since) >= 0)
+                .when(pool.all().stream()
+                        .anyMatch(each -> listed.contains(each.instance)
+                                && (each.listChangedAt.compareTo(since) >= 0
+                                        || each.mapChangedAt.compareTo(since) >= 0
+                                        || each.mapVersion != worker.mapVersion)))
                 .or(Excuse.SILENT_SEED.when(stage.now().compareTo(worker.awaitsSeedUntil) < 0))
                 .or(Excuse.any(
                         listed,
@@ -114,6 +121,19 @@ final class OwnerChecks {
                 }
             }
         }
+    }
+
+    /** Starts and leaves cost no failover delay, but a join may have to time out. */
+    private Duration timeToAcquire() {
+        if (stage.disturbedSince(
+                stage.now().minus(Conditions.IDLE_LINK), each -> each.kind() == Kind.DROPPED_CONNECTIONS)) {
+            return SETTLING;
+        }
+        Duration recently = stage.now().minus(SETTLING);
+        boolean faults = pool.disturbedSince(recently)
+                || separations.splitSince(recently)
+                || pool.lastVerdictDue().compareTo(recently) >= 0;
+        return faults ? FAILOVER_DELAY.plus(NEWS) : Separations.JOINING;
     }
 
     /** Such a member must begin no partition, because the seed may hold it. Its word counts only if a fault explains it. */

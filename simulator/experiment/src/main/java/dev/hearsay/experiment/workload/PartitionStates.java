@@ -35,6 +35,10 @@ final class PartitionStates {
     private final Map<Instance, Set<Beginning>> copies = new LinkedHashMap<>();
 
     private final Set<Beginning> rivals = new LinkedHashSet<>();
+
+    /** The states that seem to have ended with a process since the partition last settled. */
+    private final Set<Beginning> presumedLost = new LinkedHashSet<>();
+
     private final Set<Instance> holders = new HashSet<>();
 
     /** The number of the last release of each state; 0 while it is held. */
@@ -115,8 +119,17 @@ final class PartitionStates {
         if (contested()) {
             excuse = Excuse.ENDED;
         } else {
+            presumedLost.addAll(rivals);
             rivals.clear();
         }
+    }
+
+    /**
+     * Notes a state that turns up as a split heals. If a process ended during its move, the other end may have kept it. It is
+     * then a rival of the state that has begun since.
+     */
+    void foundAfterSplit(Set<Beginning> content) {
+        presumedLost.stream().filter(content::contains).forEach(rivals::add);
     }
 
     private Set<Beginning> promised() {
@@ -152,6 +165,7 @@ final class PartitionStates {
             }
         }
         copies.keySet().retainAll(Set.of(holder));
+        presumedLost.clear();
         rivals.clear();
         rivals.add(oldest(held));
         forked = false;

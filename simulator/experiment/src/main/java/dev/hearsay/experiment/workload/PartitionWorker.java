@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.workload;
 
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.experiment.workload.PartitionStates.Beginning;
 import java.time.Duration;
@@ -26,7 +27,8 @@ final class PartitionWorker {
     Duration mapAgreedAt;
     Duration mapChangedAt;
     long mapVersion;
-    List<String> listed = List.of();
+    List<Instance> listed = List.of();
+    List<ClusterMember> gone = List.of();
     Duration listChangedAt;
     Duration awaitsSeedUntil = Duration.ZERO;
 

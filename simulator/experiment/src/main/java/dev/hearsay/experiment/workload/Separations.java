@@ -29,7 +29,7 @@ final class Separations {
     private static final Duration RECOVERY = Duration.ofSeconds(5);
 
     /** A join's timeout, and the time for asking the members that it found. */
-    private static final Duration JOINING = Duration.ofSeconds(15);
+    static final Duration JOINING = Duration.ofSeconds(15);
 
     private static final Set<Kind> SEPARATING =
             EnumSet.of(Kind.PAUSE, Kind.BLOCK, Kind.CUT, Kind.LOSS, Kind.NETWORK, Kind.SLOW);

@@ -1,5 +1,4 @@
-# it owns partition 1 and does not hold it
-# needs: reject-tasks leave partition
+# An owner waits because its peer still lists the other side's old processes.
 name: restart-in-split-delays-partitions
 seed: 466482114
 duration: 936s

@@ -1,5 +1,4 @@
-# a calm cache has lost a row that nobody changed
-# needs: stores set-clock
+# A dead instance's stored heartbeat appears when the reader's clock is corrected, and costs one clear.
 name: corrected-clock-clears-cache
 seed: 1079494331
 duration: 1242s

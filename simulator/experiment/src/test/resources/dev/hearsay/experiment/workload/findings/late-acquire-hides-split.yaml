@@ -1,5 +1,4 @@
-# it acquired partition 0 without state
-# needs: pause reject-tasks leave
+# A full executor delays onAcquire until the paused holder is back.
 name: late-acquire-hides-split
 seed: 516887282
 duration: 1080s

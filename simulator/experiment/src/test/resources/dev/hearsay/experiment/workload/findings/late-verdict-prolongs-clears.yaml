@@ -1,5 +1,4 @@
-# a calm cache has lost a row that nobody changed
-# needs: replace pause
+# Five of seven machines are lost, and the last verdict comes after give-up-after.
 name: late-verdict-prolongs-clears
 seed: 1229177730
 duration: 1076s

@@ -1,5 +1,4 @@
-# a calm cache has lost a row that nobody changed
-# needs: partition crash power-off
+# A dead instance's heartbeat arrives after a split, and give-up-after counts from then.
 name: late-heartbeat-prolongs-clears
 seed: 1511576041
 duration: 1451s

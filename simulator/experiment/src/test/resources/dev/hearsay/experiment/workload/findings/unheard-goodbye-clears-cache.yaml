@@ -1,5 +1,4 @@
-# a calm cache has lost a row that nobody changed
-# needs: replace full-restart
+# A joining instance misses the goodbyes of all others, and declares them failed.
 name: unheard-goodbye-clears-cache
 seed: 1580859436
 duration: 1031s

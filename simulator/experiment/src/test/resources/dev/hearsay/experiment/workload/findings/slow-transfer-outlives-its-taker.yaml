@@ -1,5 +1,4 @@
-# it acquired partition 0 with an old state
-# needs: bandwidth rolling-restart replace cut
+# An owner is killed while it fetches a state. The giver's copy wins after a split.
 name: slow-transfer-outlives-its-taker
 seed: 222022837
 duration: 1259s

@@ -1,5 +1,4 @@
-# n2 is up and reachable, but declared dead
-# needs: wrong-key-rollout pause
+# A member with a wrong key declares one with the right key failed.
 name: wrong-keys-count-as-reachable
 seed: 462774353
 duration: 919s

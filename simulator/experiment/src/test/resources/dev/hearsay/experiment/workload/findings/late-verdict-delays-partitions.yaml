@@ -1,5 +1,4 @@
-# it owns partition 6 and does not hold it
-# needs: pause leave cut
+# Only one member still lists an old process, and all owners wait for its verdict.
 name: late-verdict-delays-partitions
 seed: 1
 duration: 1060s
