@@ -156,10 +156,12 @@ public final class ClusterCaches implements AutoCloseable {
         }
     }
 
-    /** Stands in for {@link Cluster#beforeLeave} on a cluster that does not implement it. */
     private void onMember(MemberEvent event) {
         if (event.member().name().equals(group.cluster().self().name())) {
+            // This stands in for beforeLeave on a cluster that does not implement it.
             publisher.publish();
+        } else {
+            freshness.onMember(event.member());
         }
     }
 

@@ -159,6 +159,10 @@ final class Freshness {
         judge();
     }
 
+    synchronized void onMember(ClusterMember member) {
+        newcomers.onMember(member, peers.get(member.name()), group.ticker().read());
+    }
+
     synchronized void refresh(String member) {
         Peer peer = peers.get(member);
         boolean resumes = peer != null && !peer.awaited();

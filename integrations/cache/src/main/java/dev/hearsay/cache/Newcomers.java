@@ -3,8 +3,10 @@ package dev.hearsay.cache;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.StateView;
 import dev.hearsay.wire.Capability;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,34 +18,51 @@ final class Newcomers {
     private record Seen(ClusterMember member, long sinceNanos, boolean unheard) {}
 
     private final Group group;
-    private Map<String, Seen> seen = Map.of();
+    private final String self;
+    private final Map<String, Seen> seen = new TreeMap<>();
+    private boolean unreported;
 
     Newcomers(Group group) {
         this.group = group;
+        this.self = group.cluster().self().name();
     }
 
     /** Returns whether a process has crashed unheard since the previous call. */
     boolean crashedUnheard(Map<String, Peer> peers, long now) {
         StateView state = group.cluster().state().snapshot();
-        String self = group.cluster().self().name();
-        Map<String, Seen> next = new HashMap<>();
-        boolean crashed = false;
+        Set<String> listed = new HashSet<>();
         for (ClusterMember member : group.cluster().members()) {
-            if (member.name().equals(self) || !member.capabilities().contains(Capability.STATE)) {
-                continue;
-            }
-            Seen before = seen.get(member.name());
-            Peer peer = peers.get(member.name());
-            long since = before != null && before.member().status().live() ? before.sinceNanos() : now;
-            boolean unheard = peer == null
-                    ? now - since < group.giveUpNanos()
-                            && state.facts(member.name()).isEmpty()
-                    : !peer.awaited();
-            crashed |= (unheard && failedSince(before, member)) || replacedUnheard(before, member);
-            next.put(member.name(), new Seen(member, since, unheard && peer == null));
+            listed.add(member.name());
+            observe(member, peers.get(member.name()), state, now);
         }
-        seen = next;
+        seen.keySet().retainAll(listed);
+        boolean crashed = unreported;
+        unreported = false;
         return crashed;
+    }
+
+    /** Takes the member of an event, because a process may come and go between two calls of {@link #crashedUnheard}. */
+    void onMember(ClusterMember member, @Nullable Peer peer, long now) {
+        Seen before = seen.get(member.name());
+        // An event about a known process may be older than what the list has shown.
+        if (member.status().live() && (before == null || !member.isSameProcess(before.member()))) {
+            observe(member, peer, group.cluster().state().snapshot(), now);
+        }
+    }
+
+    private void observe(ClusterMember member, @Nullable Peer peer, StateView state, long now) {
+        if (member.name().equals(self) || !member.capabilities().contains(Capability.STATE)) {
+            seen.remove(member.name());
+            return;
+        }
+        Seen before = seen.get(member.name());
+        long since = before != null && before.member().status().live() ? before.sinceNanos() : now;
+        boolean unheard = peer == null
+                ? now - since < group.giveUpNanos()
+                        && state.facts(member.name()).isEmpty()
+                : !peer.awaited();
+        unreported |= (unheard && failedSince(before, member)) || replacedUnheard(before, member);
+        seen.put(member.name(), new Seen(member, since, unheard && peer == null));
     }
 
     private static boolean failedSince(@Nullable Seen before, ClusterMember member) {

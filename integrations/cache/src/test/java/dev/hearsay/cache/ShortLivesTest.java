@@ -76,6 +76,19 @@ class ShortLivesTest {
     }
 
     @Test
+    void aJobThatIsKilledAndRestartedBetweenTwoTicksLeavesNoOldValue() {
+        sim.run(ofMillis(100)).await(sim.cluster(2).join("n0"), ofSeconds(5));
+        sim.run(ofMillis(100)).isolate(2);
+        reader.get(1, key -> "old");
+        caches(2).cache("rows").invalidate(1);
+        sim.run(ofMillis(10)).crash(2).heal();
+        sim.await(sim.restart(2).join("n0"), ofSeconds(5));
+        caches(2);
+        sim.run(Instances.BOUND);
+        assertNull(reader.getIfPresent(1));
+    }
+
+    @Test
     void a_job_that_the_reader_never_listed_leaves_no_old_value() {
         reader.get(1, key -> "old");
         sim.isolate(0);
