@@ -41,7 +41,7 @@ final class LeaseLinks implements Links.Receiver {
         this.onLoss = onLoss;
     }
 
-    /** Sends a message, and never calls back from inside. A message about claims arrives, or its loss is reported. */
+    /** Sends a message, and never calls back from inside. A message about claims arrives in order, or its loss is reported. */
     void send(String member, LeaseMessage message) {
         if (member.equals(self)) {
             links.loop.command(() -> onMessage.accept(self, message));
@@ -90,6 +90,10 @@ final class LeaseLinks implements Links.Receiver {
         LeaseMessage message = LeaseCodec.decode(frame.body());
         if (message == null) {
             links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
+            return;
+        }
+        // An Ask or a Held that arrives after its Drop would block the name for good.
+        if (message instanceof LeaseMessage.OfClaims && !link.admitInOrder(Frame.Kind.LEASE)) {
             return;
         }
         boolean asks = message instanceof LeaseMessage.Propose || message instanceof LeaseMessage.Survey;

@@ -12,6 +12,8 @@ import dev.hearsay.wire.Trailer;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,10 +73,11 @@ public final class Link {
     /** The member has opened the connection, so it need not lead to {@link #address}. */
     private boolean inbound;
 
-    private boolean carriesMessages;
+    /** The kinds of ordered frames that have arrived on this connection. */
+    private final Set<Frame.Kind> carried = EnumSet.noneOf(Frame.Kind.class);
 
-    /** The member's one-way messages have moved on to a later link. */
-    private boolean superseded;
+    /** The kinds of ordered frames that have moved on to a later link. */
+    private final Set<Frame.Kind> superseded = EnumSet.noneOf(Frame.Kind.class);
 
     /** The member has failed, left or announced a restart since this link began. */
     private boolean listedAbsent;
@@ -171,18 +174,14 @@ public final class Link {
 
     private void begin() {
         number = Long.MAX_VALUE;
-        carriesMessages = false;
-        superseded = false;
+        carried.clear();
+        superseded.clear();
         liveness.reset();
     }
 
     /** Returns whether this is an earlier link to the same member. */
     boolean precedes(Link other) {
         return number < other.number && member.equals(other.member);
-    }
-
-    void supersede() {
-        superseded = true;
     }
 
     boolean isDoubted() {
@@ -434,9 +433,10 @@ public final class Link {
         lastUse = links.nextUse();
         links.counters.add(LinkCount.LINK_BYTES_IN, chunk.remaining() + 1L);
         int kind = Byte.toUnsignedInt(chunk.get());
-        if (kind == Frame.Kind.MESSAGE.ordinal() && !admitMessage()) {
-            fail("it has moved on to another connection");
-        } else if (kind >= KINDS.length) {
+        if (kind == Frame.Kind.MESSAGE.ordinal() && !admitInOrder(Frame.Kind.MESSAGE)) {
+            return;
+        }
+        if (kind >= KINDS.length) {
             links.counters.add(LinkCount.LINK_FRAMES_DROPPED, type == Chunks.FIRST ? 1 : 0);
         } else if (type == Chunks.FIRST) {
             assemblers[kind].onFirst(chunk);
@@ -445,13 +445,19 @@ public final class Link {
         }
     }
 
-    /** A member sends on one link at a time. What arrives on an earlier one is late, and would break the order. */
-    private boolean admitMessage() {
-        if (!carriesMessages) {
-            carriesMessages = true;
-            links.before(this).forEach(Link::supersede);
+    /**
+     * Admits a frame that must stay in order across connections. A member sends those on one link at a time, so what arrives
+     * on an earlier one is late. That fails the link, and returns false.
+     */
+    public boolean admitInOrder(Frame.Kind kind) {
+        if (carried.add(kind)) {
+            links.before(this).forEach(earlier -> earlier.superseded.add(kind));
         }
-        return !superseded;
+        if (superseded.contains(kind)) {
+            fail("it has moved on to another connection");
+            return false;
+        }
+        return true;
     }
 
     private void onIdle(long received) {
