@@ -112,8 +112,12 @@ final class PartitionStates {
     /** A process has ended, perhaps with a state that it held or was about to acquire. */
     void ended(Instance process, boolean owner) {
         holders.remove(process);
-        boolean had = copies.remove(process) != null;
-        if (rivals.isEmpty() || !(had || owner) || promised().stream().allMatch(this::isHeld)) {
+        Set<Beginning> had = copies.remove(process);
+        if (had != null && process.phase() == Instance.Phase.KILLED) {
+            // A copy that an earlier holder has kept is the latest that is left of this state.
+            releases.remove(had);
+        }
+        if (rivals.isEmpty() || (had == null && !owner) || promised().stream().allMatch(this::isHeld)) {
             return;
         }
         if (contested()) {
