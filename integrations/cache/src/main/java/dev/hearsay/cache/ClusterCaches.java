@@ -160,8 +160,8 @@ public final class ClusterCaches implements AutoCloseable {
         if (event.member().name().equals(group.cluster().self().name())) {
             // This stands in for beforeLeave on a cluster that does not implement it.
             publisher.publish();
-        } else {
-            freshness.onMember(event.member());
+        } else if (event.member().status().live()) {
+            freshness.onLive(event.member());
         }
     }
 

@@ -159,8 +159,10 @@ final class Freshness {
         judge();
     }
 
-    synchronized void onMember(ClusterMember member) {
-        newcomers.onMember(member, peers.get(member.name()), group.ticker().read());
+    /** Notes a live member at once. The next interval could miss a short life, or begin the wait for it too late. */
+    synchronized void onLive(ClusterMember member) {
+        newcomers.onLive(member, peers.get(member.name()), group.ticker().read());
+        refresh(member.name());
     }
 
     synchronized void refresh(String member) {

@@ -42,10 +42,10 @@ final class Newcomers {
     }
 
     /** Takes the member of an event, because a process may come and go between two calls of {@link #crashedUnheard}. */
-    void onMember(ClusterMember member, @Nullable Peer peer, long now) {
+    void onLive(ClusterMember member, @Nullable Peer peer, long now) {
         Seen before = seen.get(member.name());
         // An event about a known process may be older than what the list has shown.
-        if (member.status().live() && (before == null || !member.isSameProcess(before.member()))) {
+        if (before == null || !member.isSameProcess(before.member())) {
             observe(member, peer, group.cluster().state().snapshot(), now);
         }
     }

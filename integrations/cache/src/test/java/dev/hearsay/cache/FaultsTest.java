@@ -118,6 +118,18 @@ class FaultsTest {
         sim.await(() -> app.read(1, 1) == 1, ofSeconds(2));
     }
 
+    @ParameterizedTest(name = "away for {0} ms")
+    @ValueSource(ints = {70_000, 73_300, 76_600})
+    void anInstanceThatWasGivenUpIsWaitedForFromItsReturn(int millis) {
+        sim.isolate(0).run(ofMillis(millis)).heal();
+        sim.await(() -> sim.cluster(1).member("n0").orElseThrow().status().live(), ofSeconds(30));
+        sim.isolate(0).run(ofMillis(1));
+        app.read(1, 1);
+        app.change(0, 1);
+        sim.run(Instances.BOUND);
+        assertEquals(1, app.read(1, 1));
+    }
+
     @Test
     void a_read_after_a_pause_needs_no_timer_or_listener() {
         app.read(1, 1);
