@@ -24,8 +24,14 @@ final class Disputes {
         comparedAt = now;
     }
 
-    /** Notes an answer. Returns whether to compare the lists. */
-    boolean onAnswer(String member, boolean disagrees, long now) {
+    /** Returns whether a dispute with the member has just begun. One that lasts may come from different settings. */
+    boolean isNew(String member, long now) {
+        Dispute known = open.get(member);
+        return known != null && now - known.since <= FORGET_NANOS;
+    }
+
+    /** Notes a question or an answer. Returns whether to compare the lists. */
+    boolean onInventory(String member, boolean disagrees, long now) {
         open.values().removeIf(each -> now - each.seen > FORGET_NANOS);
         Dispute known = open.remove(member);
         if (!disagrees) {

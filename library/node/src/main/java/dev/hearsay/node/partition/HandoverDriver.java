@@ -83,8 +83,10 @@ final class HandoverDriver implements HandoverOutbox {
 
     CompletableFuture<byte[]> onInventory(Request<byte[]> request) {
         Inventory asked = codec().decode(request.payload());
+        String sender = asked.senderOr(request.from());
+        routes.onAsked(sender, request.from());
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
-        input(() -> reply.complete(codec().encode(machine.onInventory(asked.senderOr(request.from()), asked))));
+        input(() -> reply.complete(codec().encode(machine.onInventory(sender, asked))));
         return reply;
     }
 
@@ -216,7 +218,7 @@ final class HandoverDriver implements HandoverOutbox {
     public void compareMembers(String member) {
         host.loop().execute(() -> {
             if (!host.loop().stopped()) {
-                host.loop().turn((node, now, out) -> node.compareMembers(member, out));
+                host.loop().turn((node, now, out) -> node.compareMembers(routes.nextHop(member), out));
             }
         });
     }

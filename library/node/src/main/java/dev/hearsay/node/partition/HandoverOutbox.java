@@ -55,7 +55,7 @@ interface HandoverOutbox {
     /** Leads to {@link PartitionHandover#onGone} if the member's machine refuses a connection. */
     void checkGone(String member);
 
-    /** Has membership compare its list with the member's. */
+    /** Has membership compare its list with the member's, or across a cut link with the relay's. */
     void compareMembers(String member);
 
     /** Answers a take. A repeated answer must wait until the links are free. */

@@ -199,10 +199,13 @@ final class PartitionHandover {
                 roster.nextExpiry(now.nanos + (greeted || !silent.isEmpty() ? CHECK_NANOS : PATIENCE_NANOS)));
     }
 
-    /** Asks the peers that are not known to run the handover. Returns whether there are any. */
+    /**
+     * Asks the peers that are not known to run the handover, and those that have just shown another map: a survey that
+     * waits for a paused member would not ask them again. Returns whether there are any.
+     */
     private boolean greet() {
         List<String> unknown = roster.running().stream()
-                .filter(member -> !roster.is(member, Roster.State.PRESENT))
+                .filter(member -> !roster.is(member, Roster.State.PRESENT) || disputes.isNew(member, now.nanos))
                 .toList();
         unknown.forEach(member -> questions.add(Purpose.GREETING, member, List.of()));
         return !unknown.isEmpty();
@@ -311,9 +314,7 @@ final class PartitionHandover {
         roster.onAnswer(member);
         Optional<String> unknown =
                 theirs.peers().stream().filter(roster::awaitsNewsOf).findFirst();
-        if (disputes.onAnswer(member, unknown.isPresent() || theirs.version() != map.version(), now.nanos)) {
-            out.compareMembers(member);
-        }
+        compareMaps(member, theirs);
         if (theirs.keyspace() != Inventory.keyspace(map)) {
             onUnanswered(question, member + " has another count or keyHash: all members must have the same settings");
         } else if (unknown.isPresent() && question.purpose() == Purpose.SURVEY) {
@@ -322,6 +323,14 @@ final class PartitionHandover {
             theirs.peers().forEach(roster::add);
             theirs.silent().forEach(roster::add);
             answered(question, theirs);
+        }
+    }
+
+    private void compareMaps(String member, Inventory theirs) {
+        boolean disagrees =
+                theirs.version() != map.version() || theirs.peers().stream().anyMatch(roster::awaitsNewsOf);
+        if (disputes.onInventory(member, disagrees, now.nanos)) {
+            out.compareMembers(member);
         }
     }
 
@@ -478,6 +487,7 @@ final class PartitionHandover {
         }
         List<String> silent = roster.in(Roster.State.SILENT);
         roster.onAsked(from, now.nanos);
+        compareMaps(from, asked);
         reportAbsentOwners();
         if (phase != Phase.STOPPED && !roster.in(Roster.State.SILENT).equals(silent)) {
             restart();

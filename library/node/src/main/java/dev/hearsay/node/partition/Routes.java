@@ -21,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings a handover's requests to a member: directly, or through a third member if the two cannot reach each other.
@@ -83,10 +85,29 @@ final class Routes {
         return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;
     }
 
+    /** Notes who has brought a member's inventory. Requests to it go the same way, or they would have to find the cut again. */
+    void onAsked(String member, String carrier) {
+        if (carrier.equals(member)) {
+            detours.remove(member);
+        } else {
+            detours.put(member, new Detour(carrier, host.loop().nanoTime()));
+        }
+    }
+
+    /** Returns the member itself, or the relay through which it is reached. */
+    String nextHop(String member) {
+        Detour known = knownDetour(member);
+        return known == null ? member : known.relay();
+    }
+
+    private @Nullable Detour knownDetour(String member) {
+        detours.values().removeIf(detour -> host.loop().nanoTime() - detour.since() > DETOUR_NANOS);
+        return detours.get(member);
+    }
+
     /** Asks for the payload at each attempt, because it holds the ages of states, and a failed attempt takes seconds. */
     CompletableFuture<byte[]> request(String member, String name, Supplier<byte[]> payload) {
-        detours.values().removeIf(detour -> host.loop().nanoTime() - detour.since() > DETOUR_NANOS);
-        Detour known = detours.get(member);
+        Detour known = knownDetour(member);
         CompletableFuture<byte[]> first = known == null
                 ? host.onLoop(host.context().request(member, timed(RequestType.of(name), name), payload.get()))
                 : through(known.relay(), member, name, payload.get());
@@ -98,33 +119,44 @@ final class Routes {
             // The next attempt's inventory finds a way. Each try with a take would have the state sent once more.
             return !name.startsWith(TAKE)
                             && (cause instanceof MemberUnreachableException || cause instanceof RequestTimeoutException)
-                    ? detour(member, name, payload, cause, 0)
+                    ? detour(member, name, payload.get(), cause)
                     : CompletableFuture.failedFuture(cause);
         });
     }
 
-    private CompletableFuture<byte[]> detour(
-            String member, String name, Supplier<byte[]> payload, Throwable direct, int tried) {
-        List<String> relays = host.members().all().stream()
+    /** Asks several relays at once, because each that is cut off, too, would cost seconds. The first answer counts. */
+    private CompletableFuture<byte[]> detour(String member, String name, byte[] payload, Throwable direct) {
+        List<String> relays = chooseRelays(member);
+        CompletableFuture<byte[]> first = new CompletableFuture<>();
+        CompletableFuture<?>[] all = relays.stream()
+                .map(relay -> through(relay, member, name, payload).whenComplete((reply, failure) -> {
+                    if (first.isDone() || (failure != null && !absent(failure))) {
+                        return;
+                    }
+                    detours.put(member, new Detour(relay, host.loop().nanoTime()));
+                    var unused = failure == null ? first.complete(reply) : first.completeExceptionally(failure);
+                }))
+                .toArray(CompletableFuture<?>[]::new);
+        var unused = CompletableFuture.allOf(all).whenComplete((none, failure) -> first.completeExceptionally(direct));
+        return first;
+    }
+
+    /** Spreads the choice over the list, because neighbors in it often share a zone. */
+    private List<String> chooseRelays(String member) {
+        if (host.members().find(member).filter(Roster::isRunning).isEmpty()) {
+            return List.of();
+        }
+        List<String> others = host.members().all().stream()
                 .filter(each -> each.status() == ClusterMember.Status.ALIVE
                         && each.capabilities().contains(Capability.LINKS))
                 .map(ClusterMember::name)
                 .filter(each -> !each.equals(member) && !each.equals(host.name()))
                 .toList();
-        if (tried >= Math.min(MAX_RELAYS, relays.size())
-                || host.members().find(member).filter(Roster::isRunning).isEmpty()) {
-            return CompletableFuture.failedFuture(direct);
-        }
-        String relay = relays.get(Math.floorMod(nextRelay++, relays.size()));
-        return through(relay, member, name, payload.get())
-                .whenComplete((reply, failure) -> {
-                    if (failure == null || absent(failure)) {
-                        detours.put(member, new Detour(relay, host.loop().nanoTime()));
-                    }
-                })
-                .exceptionallyCompose(failure -> absent(failure)
-                        ? CompletableFuture.failedFuture(failure)
-                        : detour(member, name, payload, direct, tried + 1));
+        int count = Math.min(MAX_RELAYS, others.size());
+        int start = nextRelay++;
+        return IntStream.range(0, count)
+                .mapToObj(i -> others.get(Math.floorMod(start + i * others.size() / count, others.size())))
+                .toList();
     }
 
     private CompletableFuture<byte[]> through(String relay, String member, String name, byte[] payload) {

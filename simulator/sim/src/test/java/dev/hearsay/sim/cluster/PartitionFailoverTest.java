@@ -161,6 +161,49 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
+    @SimulatedTest(nodes = 5, seeds = 3)
+    void aLeaveFindsACutLinkOnlyOnce(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(5);
+        shards.clusters.cutLink(1, 2);
+        assertLeaveCostsOneDeadLink(shards);
+    }
+
+    @SimulatedTest(nodes = 9, seeds = 3)
+    void aLeaveDoesNotWaitForRelaysThatAreCutOffToo(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(9);
+        for (int node = 0; node < 3; node++) {
+            shards.clusters.cutLink(node, 3).cutLink(node, 4).cutLink(node, 5);
+        }
+        assertLeaveCostsOneDeadLink(shards);
+    }
+
+    @SimulatedTest(nodes = 5, seeds = 5)
+    void anHeirBehindACutLinkLearnsOfAMissedLeave(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(5);
+        SimulatedClusters clusters = shards.clusters.run(Duration.ofMinutes(1));
+        clusters.isolate(2).after(Duration.ofMillis(900), () -> clusters.heal().cutLink(1, 2));
+        assertLeaveCostsOneDeadLink(shards);
+    }
+
+    private static void assertLeaveCostsOneDeadLink(Shards shards) {
+        shards.maps.remove(1);
+        shards.clusters.await(shards.clusters.cluster(1).leave(), ofSeconds(14));
+        shards.assertSettlesWithoutFaults(ofSeconds(1));
+    }
+
+    @SimulatedTest(nodes = 5, seeds = 5)
+    void aHolderThatMissedANewOwnerDoesNotWaitForAPausedBystander(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder.tags(node -> Map.of("role", node < 4 ? "shard" : "spare")))
+                .begin(4, settings -> settings.among("role", "shard"));
+        SimulatedClusters clusters = shards.clusters;
+        clusters.await(clusters.cluster(4).join("n0"), LONG).orThrow();
+        Partitions owner = shards.start(4, settings -> settings.among("role", "shard"));
+        var unused = clusters.run(Duration.ofMinutes(1)).isolate(3).cluster(4).tag("role", "shard");
+        clusters.run(Duration.ofMillis(900)).heal().pause(2);
+        assertTrue(owner.mine().stream().anyMatch(shards.held.get(3)::contains));
+        clusters.await(() -> owner.mine().stream().noneMatch(shards.held.get(3)::contains), Duration.ofMillis(1500));
+    }
+
     @SimulatedTest(nodes = 2, seeds = 1)
     void aStateThatTakesLongerThanARequestsTimeoutIsSentOnce(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters =
