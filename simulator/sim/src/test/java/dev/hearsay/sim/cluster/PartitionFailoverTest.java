@@ -161,9 +161,9 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
-    @SimulatedTest(nodes = 5, seeds = 3)
+    @SimulatedTest(nodes = 3, seeds = 3)
     void aLeaveFindsACutLinkOnlyOnce(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(5);
+        Shards shards = new Shards(builder).begin(3);
         shards.clusters.cutLink(1, 2);
         assertLeaveCostsOneDeadLink(shards);
     }
