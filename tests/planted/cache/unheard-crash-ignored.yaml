@@ -8,7 +8,7 @@ cluster:
 network:
   latency: 30ms
 faults:
-  - {at: 5s, leave: n2}
+  - {at: 0s, crash: n2}
   - {at: 30s, restart: n2}
   - {at: 30100ms, crash: n2}
 workload:
