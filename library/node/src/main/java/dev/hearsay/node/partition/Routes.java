@@ -14,15 +14,12 @@ import dev.hearsay.wire.Capability;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Brings a handover's requests to a member: directly, or through a third member if the two cannot reach each other.
@@ -40,11 +37,8 @@ final class Routes {
     /** An inventory and its answer may each wait behind states, on both links of a detour. A guess. */
     private static final Duration INVENTORY_TIMEOUT = Duration.ofMinutes(1);
 
-    /** As many as help with a probe. The next attempt asks others. */
-    private static final int MAX_RELAYS = 3;
-
-    /** A guess: a failed direct attempt costs seconds, and a detour little. */
-    private static final long DETOUR_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** A guess. Few members may reach both ends, and a leave has no time for a second attempt, which asks others. */
+    private static final int MAX_RELAYS = 32;
 
     /** How often a repeated reply looks for its turn. A guess. */
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -53,13 +47,12 @@ final class Routes {
     private static final int BYTES_PER_LOOK = 1000;
 
     private final Host host;
-    private final Map<String, Detour> detours = new LinkedHashMap<>();
+    private final Detours detours;
     private int nextRelay;
-
-    private record Detour(String relay, long since) {}
 
     Routes(Host host) {
         this.host = host;
+        this.detours = new Detours(host);
     }
 
     /** Forwards another member's request. An empty reply says that the target has no handler. */
@@ -85,43 +78,32 @@ final class Routes {
         return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;
     }
 
+    /** Returns whether a request failed because its way to the member does not work. */
+    static boolean unanswered(Throwable failure) {
+        Throwable cause = Promises.cause(failure);
+        return cause instanceof MemberUnreachableException || cause instanceof RequestTimeoutException;
+    }
+
     /** Notes who has brought a member's inventory. Requests to it go the same way, or they would have to find the cut again. */
     void onAsked(String member, String carrier) {
-        if (carrier.equals(member)) {
-            detours.remove(member);
-        } else {
-            detours.put(member, new Detour(carrier, host.loop().nanoTime()));
-        }
+        detours.set(member, carrier);
     }
 
     /** Returns the member itself, or the relay through which it is reached. */
     String nextHop(String member) {
-        Detour known = knownDetour(member);
-        return known == null ? member : known.relay();
-    }
-
-    private @Nullable Detour knownDetour(String member) {
-        detours.values().removeIf(detour -> host.loop().nanoTime() - detour.since() > DETOUR_NANOS);
-        return detours.get(member);
+        return detours.nextHop(member);
     }
 
     /** Asks for the payload at each attempt, because it holds the ages of states, and a failed attempt takes seconds. */
     CompletableFuture<byte[]> request(String member, String name, Supplier<byte[]> payload) {
-        Detour known = knownDetour(member);
-        CompletableFuture<byte[]> first = known == null
+        String hop = detours.nextHop(member);
+        CompletableFuture<byte[]> first = hop.equals(member)
                 ? host.onLoop(host.context().request(member, timed(RequestType.of(name), name), payload.get()))
-                : through(known.relay(), member, name, payload.get());
-        return first.exceptionallyCompose(failure -> {
-            Throwable cause = Promises.cause(failure);
-            if (known != null && !absent(cause)) {
-                detours.remove(member, known);
-            }
-            // The next attempt's inventory finds a way. Each try with a take would have the state sent once more.
-            return !name.startsWith(TAKE)
-                            && (cause instanceof MemberUnreachableException || cause instanceof RequestTimeoutException)
-                    ? detour(member, name, payload.get(), cause)
-                    : CompletableFuture.failedFuture(cause);
-        });
+                : through(hop, member, name, payload.get());
+        // After a failed take, the next inventory finds a way. Each relay would have the state sent once more.
+        return first.exceptionallyCompose(failure -> !name.startsWith(TAKE) && unanswered(failure)
+                ? detour(member, name, payload.get(), Promises.cause(failure))
+                : CompletableFuture.failedFuture(Promises.cause(failure)));
     }
 
     /** Asks several relays at once, because each that is cut off, too, would cost seconds. The first answer counts. */
@@ -133,7 +115,7 @@ final class Routes {
                     if (first.isDone() || (failure != null && !absent(failure))) {
                         return;
                     }
-                    detours.put(member, new Detour(relay, host.loop().nanoTime()));
+                    detours.set(member, relay);
                     var unused = failure == null ? first.complete(reply) : first.completeExceptionally(failure);
                 }))
                 .toArray(CompletableFuture<?>[]::new);

@@ -3,6 +3,7 @@ package dev.hearsay.sim.cluster;
 import static dev.hearsay.sim.cluster.Shards.LONG;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
@@ -169,12 +170,45 @@ class PartitionFailoverTest {
     }
 
     @SimulatedTest(nodes = 9, seeds = 3)
-    void aLeaveDoesNotWaitForRelaysThatAreCutOffToo(SimulatedClustersBuilder builder) {
+    void aLeaveFindsTheOnlyRelayBetweenTwoZones(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder).begin(9);
-        for (int node = 0; node < 3; node++) {
-            shards.clusters.cutLink(node, 3).cutLink(node, 4).cutLink(node, 5);
-        }
+        shards.clusters.partition(List.of(0, 1), List.of(2, 3, 4, 5, 6, 7));
         assertLeaveCostsOneDeadLink(shards);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void aDetourEndsWhenTheCutHeals(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(twoHoldersAndRelays(builder)).begin(2, settings -> settings.among("role", "shard"));
+        SimulatedClusters clusters = shards.clusters.cutLink(0, 1);
+        var unused = clusters.cluster(1).tag("role", "spare");
+        clusters.await(() -> shards.held.get(0).size() == Shards.COUNT, ofSeconds(14));
+        clusters.heal().run(ofSeconds(12)).pause(2);
+        unused = clusters.cluster(1).tag("role", "shard");
+        shards.assertSettlesWithoutFaults(ofSeconds(2));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 6)
+    void aMoveWhoseRelayCrashesDoesNotTryTheCutLinkAgain(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = twoHoldersAndRelays(builder).start();
+        Set<Integer> arrived = new TreeSet<>();
+        for (int node = 0; node < 2; node++) {
+            Partitions.of(clusters.cluster(node))
+                    .among("role", "shard")
+                    .count(32)
+                    .onAcquire((partition, state) -> arrived.add(state.length == 0 ? -1 : partition))
+                    .onRelease(partition -> new byte[200_000])
+                    .build();
+        }
+        clusters.run(ofSeconds(10)).network(Network.lan().withBandwidth(2_500_000));
+        arrived.clear();
+        var left = clusters.cutLink(0, 1).cluster(0).leave();
+        clusters.await(() -> arrived.size() > 4, ofSeconds(12));
+        clusters.crash(3).await(left, ofSeconds(5));
+        assertFalse(arrived.contains(-1), "a partition has begun without state");
+    }
+
+    private static SimulatedClustersBuilder twoHoldersAndRelays(SimulatedClustersBuilder builder) {
+        return builder.together().tags(node -> Map.of("role", node < 2 ? "shard" : "relay"));
     }
 
     @SimulatedTest(nodes = 5, seeds = 5)
