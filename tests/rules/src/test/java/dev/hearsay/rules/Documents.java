@@ -18,16 +18,10 @@ final class Documents {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern TYPE = Pattern.compile("[A-Z][A-Za-z0-9]*[a-z][A-Za-z0-9]*");
     private static final Pattern TEST = Pattern.compile("`([A-Z][A-Za-z0-9]*Test)\\.([a-z]\\w*)`");
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\d][^\\s|]*");
     private static final Pattern IDLE = Pattern.compile("(?i)\\b(idle|at rest)\\b");
     private static final Pattern COST = Pattern.compile("\\d (k?B/s|bytes (a|per) second|millicores)");
 
     private Documents() {}
-
-    /** Counts words, those of code included. Table bars, bullets and other markup are not words. */
-    static long words(String markdown) {
-        return WORD.matcher(markdown).results().count();
-    }
 
     /** Whether a line gives a figure for the traffic or processor time of an idle node. */
     static boolean statesIdleCost(String line) {

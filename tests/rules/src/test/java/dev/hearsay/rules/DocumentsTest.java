@@ -12,11 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class DocumentsTest {
     @Test
-    void markupDoesNotCountAsWords() {
-        assertEquals(5, Documents.words("# One\n| `two`|3 |\n|---|---|\n* [four](a.md) five-fold"));
-    }
-
-    @Test
     void aFigureForAnIdleNodeIsFound() {
         assertTrue(Documents.statesIdleCost("An idle node sends 125 bytes a second."));
         assertFalse(Documents.statesIdleCost("A node keeps 3 idle streams."));

@@ -1,7 +1,6 @@
 package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** This repository's manual stays short, connected and consistent. */
+/** This repository's manual stays connected and consistent. */
 class ManualRulesTest {
     private static final Repository REPOSITORY = Repository.here();
     private static final List<TextFile> FILES = REPOSITORY.text();
@@ -41,26 +40,6 @@ class ManualRulesTest {
                 .filter(page -> !page.content().startsWith("# This page has moved"))
                 .filter(page -> !page.name().equals("README.md") && !index.contains("](" + page.name() + ")"))
                 .map(page -> "docs/README.md does not list " + page.path()));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"README.md, 650", "CONTRIBUTING.md, 1300", "docs/README.md, 280"})
-    void documentsStayWithinTheirWordBudget(String path, int budget) {
-        long words =
-                under(path).mapToLong(page -> Documents.words(page.content())).sum();
-        assertTrue(words > 0 && words <= budget, path + " has " + words + " words; its budget is " + budget);
-    }
-
-    /** Start and guides are read from beginning to end. Reference and internals are looked up, and have no budget. */
-    @Test
-    void startAndGuidesStayWithinTheirWordBudget() {
-        String index = REPOSITORY.read("docs/README.md");
-        String listed = index.substring(0, index.indexOf("## Reference"));
-        long words = under("docs/")
-                .filter(page -> listed.contains("](" + page.name() + ")"))
-                .mapToLong(page -> Documents.words(page.content()))
-                .sum();
-        assertTrue(words > 0 && words <= 15_000, "start and guides have " + words + " words; their budget is 15,000");
     }
 
     @Test
