@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts nodes.
@@ -247,9 +248,14 @@ public final class Hearsay {
             return this;
         }
 
-        /** Replaces all tags; see {@link #tag}. */
+        /** Replaces all tags, and logs a warning if that removes any. {@link #tag} adds to them instead. */
         public Builder tags(Map<String, String> values) {
             Map<String, String> copy = new LinkedHashMap<>(requireNonNull(values, "values is null"));
+            tags.keySet().removeAll(copy.keySet());
+            if (!tags.isEmpty()) {
+                warn("tags(...) discards the tags " + tags.keySet()
+                        + " that were set before. To keep them, use tag(key, value)");
+            }
             tags.clear();
             copy.forEach(this::tag);
             return this;
@@ -264,13 +270,13 @@ public final class Hearsay {
          *   <li>{@code HEARSAY_ADVERTISE}: {@link #advertise}, as {@code host} or {@code host:port}
          *   <li>{@code HEARSAY_SEEDS}: {@link #seeds}, separated by commas
          *   <li>{@code HEARSAY_VOTERS}: {@link #voters}, separated by commas
-         *   <li>{@code HEARSAY_LABEL}: the {@linkplain WireConfig.Builder#label label}
+         *   <li>{@code HEARSAY_LABEL}: {@link #label}
          *   <li>{@code HEARSAY_ENCRYPT}: {@link #encrypt}
          *   <li>{@code HEARSAY_TAGS_ZONE}: the {@link #tag} {@code zone}, and likewise for other tags
          * </ul>
          *
-         * <p>Variables override earlier calls, and later calls override them. Call {@link #wire} first: it replaces key
-         * and label. An absent or empty variable changes nothing, but an empty key is refused.
+         * <p>Variables override earlier calls, and later calls override them. An absent or empty variable
+         * changes nothing, but an empty key is refused.
          *
          * @param variables usually {@link System#getenv()}
          * @throws IllegalArgumentException if an address, the label or the key is malformed; the message names the variable
@@ -301,7 +307,7 @@ public final class Hearsay {
                             .filter(seed -> !seed.isEmpty())
                             .toArray(String[]::new));
                 case VOTERS -> voters(value);
-                case LABEL -> wire(settings.wire.toBuilder().label(value).build());
+                case LABEL -> label(value);
                 case ENCRYPT -> encrypt(value);
                 case TAGS -> tag(variable.tag(), value);
             };
@@ -314,26 +320,51 @@ public final class Hearsay {
         }
 
         /**
-         * Keys, label and compression of messages. They must agree with those of the other members. Default
-         * {@link WireConfig#PLAIN}.
+         * Keys, label and compression of messages. They must agree with those of the other members. If the value has
+         * no keyring, the keys from earlier calls stay, and likewise for the label. Default {@link WireConfig#PLAIN}.
          */
         public Builder wire(WireConfig value) {
-            settings.wire = requireNonNull(value, "value is null");
+            WireConfig.Builder merged = requireNonNull(value, "value is null").toBuilder();
+            if (value.keyring() == null) {
+                merged.keyring(settings.wire.keyring());
+            }
+            if (value.label().length() == 0) {
+                merged.label(settings.wire.label().text());
+            }
+            settings.wire = merged.build();
             return this;
         }
 
         /**
-         * Encrypts all messages with this key and accepts no others, as {@code serf agent -encrypt} does. This changes
-         * the value given to {@link #wire}. For several keys, or to introduce encryption step by step, give
-         * {@code wire} a keyring.
+         * The label that keeps this cluster apart from others on the same network. Members accept only messages with
+         * their own label. It is no secret: use {@link #encrypt} against strangers. Default: empty, for none.
+         *
+         * @throws IllegalArgumentException if it has more than 255 bytes of UTF-8
+         */
+        public Builder label(String value) {
+            settings.wire = settings.wire.toBuilder()
+                    .label(requireNonNull(value, "value is null"))
+                    .build();
+            return this;
+        }
+
+        /**
+         * Encrypts all messages with this key and accepts no others, as {@code serf agent -encrypt} does. For several
+         * keys, or to introduce encryption step by step, give {@link #wire} a keyring instead. If both calls name keys,
+         * the later call wins.
          *
          * @param key 16, 24 or 32 bytes in Base64; {@code hearsay keygen} makes one
          * @throws IllegalArgumentException if the key is malformed; the message does not repeat it
          */
         public Builder encrypt(String key) {
-            settings.wire = settings.wire.toBuilder()
-                    .keyring(Keyring.of(GossipKey.parse(requireNonNull(key, "key is null"))))
-                    .build();
+            GossipKey parsed = GossipKey.parse(requireNonNull(key, "key is null"));
+            Keyring earlier = settings.wire.keyring();
+            if (earlier != null && !earlier.keys().equals(List.of(parsed))) {
+                warn(
+                        "encrypt(...) discards the keys that were set before. To use several keys, give wire(...) one keyring with all of them");
+            }
+            settings.wire =
+                    settings.wire.toBuilder().keyring(Keyring.of(parsed)).build();
             return this;
         }
 
@@ -490,7 +521,7 @@ public final class Hearsay {
         /**
          * Has {@link Cluster#close()} leave the cluster first, as {@link Cluster#leave()} does, so that the others see
          * this node as left and not as failed. An idle node leaves within a second. The time is a budget for all steps,
-         * as in {@link dev.hearsay.api.GracefulLeave#budget}: 30 seconds suit the default timeout of partitions.
+         * as in {@link dev.hearsay.api.GracefulLeave#budget}: 25 seconds fit Kubernetes' default grace period.
          * Default zero: it stops without leaving.
          *
          * @throws IllegalArgumentException if the time is negative
@@ -607,6 +638,10 @@ public final class Hearsay {
             node.transport = transport != null ? transport : tls == null ? TransportMode.UDP : TransportMode.TCP;
             node.credentials = tls == null ? null : tls.load(node.name);
             return node;
+        }
+
+        private static void warn(String message) {
+            LoggerFactory.getLogger(Hearsay.class).warn(message);
         }
 
         private static String hostName() {

@@ -6,7 +6,6 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.text.HostPort;
-import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -112,10 +111,7 @@ final class ClusterFactory {
             HostPort address = address(text, 0);
             return builder.advertise(address.host(), address.port());
         });
-        apply(
-                "hearsay.label",
-                properties.label(),
-                label -> builder.wire(WireConfig.PLAIN.toBuilder().label(label).build()));
+        apply("hearsay.label", properties.label(), builder::label);
         if (properties.encrypt() != null && properties.encrypt().isBlank()) {
             throw new InvalidPropertyException(
                     "hearsay.encrypt", "the key is empty. Remove the property to gossip without encryption");

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.text.HostPort;
+import dev.hearsay.wire.WireConfig;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -186,5 +187,17 @@ class PropertiesTest {
 
         assertThat(properties.findValuesAsText("name")).contains("hearsay.seeds", "hearsay.state.file");
         assertThat(properties).allMatch(property -> property.has("description"));
+    }
+
+    @Test
+    void customizerThatCallsWireKeepsTheKey() {
+        HearsayCustomizer compression = builder ->
+                builder.wire(WireConfig.PLAIN.toBuilder().compress(true).build());
+        Contexts.runner()
+                .withPropertyValues("hearsay.encrypt=AAECAwQFBgcICQoLDA0ODw==")
+                .withBean("compression", HearsayCustomizer.class, () -> compression)
+                .run(context -> assertThat(
+                                context.getBean(Cluster.class).stats().get("encrypted"))
+                        .hasToString("true"));
     }
 }

@@ -30,6 +30,7 @@ public final class SimulatedClustersBuilder {
     final int nodes;
     long seed = 1;
     Network network = Network.lan();
+    private double loss;
     Config config = Config.lan();
     SerfConfig serf = SerfConfig.DEFAULTS;
     StateConfig state = StateConfig.DEFAULTS;
@@ -59,15 +60,16 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
-    /** Sets the initial network. Default {@link Network#lan()}. */
+    /** Sets the initial network. If it loses no packets, an earlier {@link #loss} stays. Default {@link Network#lan()}. */
     public SimulatedClustersBuilder network(Network value) {
-        network = value;
+        network = loss > 0 && value.loss() == 0 ? value.withLoss(loss) : value;
         return this;
     }
 
     /** Sets the network's share of lost packets, 0 to 1. */
     public SimulatedClustersBuilder loss(double share) {
         network = network.withLoss(share);
+        loss = share;
         return this;
     }
 
