@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -98,7 +100,7 @@ class StompTest {
 
         @Override
         public void configureMessageBroker(MessageBrokerRegistry registry) {
-            registry.setApplicationDestinationPrefixes("/app").enableSimpleBroker("/topic", "/queue");
+            registry.setApplicationDestinationPrefixes("/app").enableSimpleBroker("/topic", "/queue", "/user/bob");
             registry.configureBrokerChannel().interceptors(this);
         }
 
@@ -119,7 +121,7 @@ class StompTest {
             SimpMessageHeaderAccessor head = SimpMessageHeaderAccessor.wrap(message);
             if (handler instanceof SimpleBrokerMessageHandler
                     && head.getMessageType() == SimpMessageType.SUBSCRIBE
-                    && !head.getDestination().startsWith("/user")) {
+                    && !head.getDestination().startsWith("/user/queue")) {
                 subscriptions.incrementAndGet();
             }
         }
@@ -193,6 +195,33 @@ class StompTest {
                 .containsEntry("content-type", "text/plain;charset=UTF-8");
         assertHeard("for-ann end", "for-ann end", "for-bob end");
         assertThat(elsewhere.heard).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/queue/*",
+                "/queue/**",
+                "/queue/{name}",
+                "/topic/inbox*",
+                "/user/bob/**",
+                "/user/bob/queue/inbox"
+            })
+    void subscriptionOfAnotherUserGetsNoPrivateMessage(String pattern) throws Exception {
+        StompClient eve = new StompClient(instances.get(2), "eve");
+        clients.add(eve);
+        clients.add(new StompClient(instances.get(2), "bob"));
+        AtomicInteger subscriptions = instances.get(2).getBean(App.class).subscriptions;
+        // The broker sees a user destination twice: as it is, and resolved.
+        int expected = subscriptions.get() + (pattern.startsWith("/user") ? 2 : 1);
+        eve.session.subscribe(pattern, eve);
+        eventually(() -> assertThat(subscriptions).hasValue(expected));
+
+        template(2).convertAndSendToUser("bob", "/queue/inbox", "local");
+        template(0).convertAndSendToUser("bob", "/queue/inbox", "relayed");
+        template(0).convertAndSendToUser("bob", "/topic/inbox", "unsubscribed");
+
+        assertHeard("end", "end", "local relayed end", "end", "local relayed end");
     }
 
     @Test

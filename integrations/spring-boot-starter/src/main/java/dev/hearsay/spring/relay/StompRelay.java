@@ -56,6 +56,8 @@ final class StompRelay
     public void afterSingletonsInstantiated() {
         // Otherwise a pool of threads writes to each socket, in any order.
         broker.setPreservePublishOrder(true);
+        broker.setSubscriptionRegistry(
+                new PrivateUserDestinations(broker.getSubscriptionRegistry(), users.getUserDestinationResolver()));
         ((InterceptableChannel) broker.getBrokerChannel()).addInterceptor(this);
         ((InterceptableChannel) broker.getClientInboundChannel()).addInterceptor(this);
         subscription = topic.subscribe(this);
