@@ -13,7 +13,8 @@ import org.springframework.core.ResolvableType;
  * The codecs of {@link HearsayListener} methods, as a bean for those who send to them. Thread-safe. Keep what it returns in a field.
  *
  * <p>{@code String} is UTF-8, and {@code byte[]} stays as it is. Any other type has its {@link Codec} bean, or else is JSON from the
- * application's Jackson mapper. Added and missing fields are accepted even if that mapper refuses them, because two versions meet in a deploy.
+ * application's Jackson mapper. Two versions meet in a deploy, so unknown fields are ignored. Missing fields get their defaults, unless
+ * the application has set the mapper to refuse them.
  */
 public final class HearsayCodecs {
     private final ConfigurableListableBeanFactory beans;

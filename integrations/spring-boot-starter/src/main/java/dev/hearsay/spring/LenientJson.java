@@ -10,15 +10,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** Makes JSON codecs from the application's mapper, without changing it. Reflection serves Jackson 2 and 3, which differ in their packages. */
 final class LenientJson {
     private static final List<String> MAPPERS =
             List.of("tools.jackson.databind.json.JsonMapper", "com.fasterxml.jackson.databind.ObjectMapper");
-    private static final List<String> STRICT_FEATURES =
-            List.of("FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES", "FAIL_ON_MISSING_CREATOR_PROPERTIES");
+    private static final String NULL_FOR_PRIMITIVES = "spring.jackson.deserialization.fail-on-null-for-primitives";
 
     /** Other parts of Spring unwrap these. Jackson would write their getters, and the reader would get a value with empty fields. */
     private static final List<String> WRAPPERS = List.of(
@@ -47,7 +49,10 @@ final class LenientJson {
                         new IllegalStateException("define a bean of type Codec<" + type + ">, or a Jackson mapper"));
         Type resolved = withoutVariables(type).getType();
         try {
-            Object reader = lenientReader(mapper, resolved);
+            Object reader = lenientReader(
+                    mapper,
+                    resolved,
+                    beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class));
             Method read = reader.getClass().getMethod("readValue", byte[].class);
             boolean optional = type.toClass() == Optional.class;
             return Codec.of(
@@ -78,17 +83,25 @@ final class LenientJson {
         return type.getType() instanceof TypeVariable ? ResolvableType.forClass(type.toClass()) : type;
     }
 
-    private static Object lenientReader(Object mapper, Type type) throws ReflectiveOperationException {
+    /** Returns a reader that ignores unknown fields, and accepts missing ones unless the application has chosen otherwise. */
+    private static Object lenientReader(Object mapper, Type type, Environment environment)
+            throws ReflectiveOperationException {
         Method construct = mapper.getClass().getMethod("constructType", Type.class);
         Class<?> javaType = construct.getReturnType();
         Class<?> features =
                 ClassUtils.forName(javaType.getPackageName() + ".DeserializationFeature", javaType.getClassLoader());
         Object reader =
                 mapper.getClass().getMethod("readerFor", javaType).invoke(mapper, construct.invoke(mapper, type));
-        for (String feature : STRICT_FEATURES) {
-            reader = reader.getClass()
-                    .getMethod("without", features)
-                    .invoke(reader, features.getField(feature).get(null));
+        Method without = reader.getClass().getMethod("without", features);
+        reader = without.invoke(
+                reader, features.getField("FAIL_ON_UNKNOWN_PROPERTIES").get(null));
+        // Jackson 3 has this check on by default, so there only the property shows a choice.
+        Object primitives = features.getField("FAIL_ON_NULL_FOR_PRIMITIVES").get(null);
+        if ((boolean) features.getMethod("enabledByDefault").invoke(primitives)
+                && !Binder.get(environment)
+                        .bind(NULL_FOR_PRIMITIVES, Boolean.class)
+                        .orElse(false)) {
+            reader = without.invoke(reader, primitives);
         }
         return reader;
     }

@@ -63,7 +63,6 @@ import reactor.core.scheduler.Schedulers;
             "spring.main.lazy-initialization=true",
             "spring.cloud.bus.enabled=false",
             "spring.jackson.deserialization.fail-on-unknown-properties=true",
-            "spring.jackson.deserialization.fail-on-null-for-primitives=true",
             "spring.jackson.property-naming-strategy=SNAKE_CASE"
         })
 class ListenerCallsTest {
