@@ -15,6 +15,7 @@ import dev.hearsay.agent.handler.EventHandlers;
 import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.log.AgentLog;
 import dev.hearsay.agent.log.ConsoleLog;
+import dev.hearsay.agent.log.DetachedOutput;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.log.Syslog;
@@ -55,6 +56,10 @@ public final class Agent {
     private final CurrentSettings current;
 
     private final ConfigSource source;
+
+    /** The standard output itself, which can block. Only the log's own thread writes to it. */
+    private final PrintStream console;
+
     private final PrintStream out;
     private final PrintStream err;
     private final LogRing ring = new LogRing();
@@ -66,22 +71,29 @@ public final class Agent {
     private volatile @Nullable DnsServer dnsServer;
     private volatile HttpSecurity security = HttpSecurity.NONE;
 
-    /**
-     * Prepares an agent without starting it.
-     *
-     * @param source where the settings came from; a reload reads it again
-     */
-    public Agent(AgentSettings settings, ConfigSource source, PrintStream out, PrintStream err) {
+    private Agent(AgentSettings settings, ConfigSource source, PrintStream console, PrintStream out, PrintStream err) {
         this.settings = settings;
         this.source = source;
+        this.console = console;
         this.out = out;
         this.err = err;
         this.current = new CurrentSettings(settings);
         this.lifecycle = new Lifecycle(current, out, err);
     }
 
-    /** Runs until there is a reason to stop; returns the exit code. */
-    public int run() {
+    /**
+     * Runs an agent until there is a reason to stop; returns the exit code.
+     *
+     * @param source where the settings came from; a reload reads it again
+     */
+    public static int run(AgentSettings settings, ConfigSource source, PrintStream stdout, PrintStream stderr) {
+        try (PrintStream out = DetachedOutput.start(stdout, "stdout");
+                PrintStream err = DetachedOutput.start(stderr, "stderr")) {
+            return new Agent(settings, source, stdout, out, err).run();
+        }
+    }
+
+    private int run() {
         AgentLog.install(ring, level());
         started.push(VitalThreads.install(lifecycle, err));
         Signals.on("INT", lifecycle::interrupted);
@@ -279,7 +291,7 @@ public final class Agent {
         out.println("==> Log data will now stream in as it occurs:");
         out.println();
         // Closed last, so that it shows how the others end.
-        started.addLast(ConsoleLog.start(ring, this::level, out));
+        started.addLast(ConsoleLog.start(ring, this::level, console));
     }
 
     private Map<String, Long> counters(EventHandlers handlers) {

@@ -80,7 +80,7 @@ final class AgentCommand extends CliCommand {
         } catch (ConfigException e) {
             throw new UsageException(e);
         }
-        return new Agent(settings, source, out, err).run();
+        return Agent.run(settings, source, out, err);
     }
 
     /** Returns the values of each flag, in the order in which they were given. */
