@@ -91,11 +91,7 @@ public final class HearsayAutoConfiguration {
 
     @Bean
     JobShutdown hearsayJobs(Cluster cluster, HearsayProperties properties, ConfigurableApplicationContext context) {
-        return new JobShutdown(
-                cluster,
-                context,
-                InvalidPropertyException.requireWait(
-                        "hearsay.jobs.shutdown-timeout", properties.jobs().shutdownTimeout()));
+        return new JobShutdown(cluster, context, properties);
     }
 
     @Bean

@@ -32,7 +32,7 @@ import org.springframework.util.unit.DataSize;
  * @param datacenter Name of the datacenter. Members that name different ones do not join.
  * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
  * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
- * @param leaveBudget How long all steps of the leave may take together. With 0 only each step has a limit.
+ * @param leaveBudget How long all steps of the leave may take together. With 0 the default deadlines apply, which fit 25 seconds.
  */
 @ConfigurationProperties("hearsay")
 record HearsayProperties(
@@ -96,7 +96,7 @@ record HearsayProperties(
      *
      * @param namespace Keeps ShedLock's names apart from those of other applications. Changing it renames all locks.
      * @param enforceLockAtMostFor Whether a task that passes lockAtMostFor loses its lock. Otherwise it gets a warning.
-     * @param shutdownTimeout How long the shutdown waits for listeners and locked work before beans are destroyed.
+     * @param shutdownTimeout How long the shutdown waits for locked work before beans are destroyed. If set, it also applies to listeners, and the handover of partitions waits for both.
      */
     record Jobs(
             @DefaultValue("") String namespace,

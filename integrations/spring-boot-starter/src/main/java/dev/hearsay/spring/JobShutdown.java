@@ -13,26 +13,47 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.scheduling.TaskScheduler;
 
-/** Holds the shutdown until the node has drained and locked work has ended, while the node renews its leases and all beans still work. */
-final class JobShutdown extends LifecycleStep {
+/**
+ * Holds the shutdown until the node has drained and locked work has ended, while the node renews its leases and all beans still work.
+ *
+ * <p>This step follows the web server, which waits 30 s for an open long poll: all of Kubernetes' grace period. So unless the application
+ * has set its own times, the node drains and leaves on time even if this step has not had its turn.
+ */
+final class JobShutdown extends LifecycleStep implements ApplicationListener<ContextClosedEvent> {
+    private static final String TIMEOUT = "hearsay.jobs.shutdown-timeout";
+    private static final Duration LATEST_DRAIN = Duration.ofSeconds(10);
+    private static final Duration LATEST_LEAVE = Duration.ofSeconds(22);
     private static final Logger log = LoggerFactory.getLogger(JobShutdown.class);
 
     private final Cluster cluster;
     private final ConfigurableApplicationContext context;
     private final Duration timeout;
     private final Set<Work> open = ConcurrentHashMap.newKeySet();
+    private final Duration drain;
+    private final boolean defaultDeadlines;
+    private volatile @Nullable ShutdownClock clock;
     private boolean stopping;
 
     private record Work(String name, Thread thread, CompletableFuture<Void> ended) {}
 
-    JobShutdown(Cluster cluster, ConfigurableApplicationContext context, Duration timeout) {
+    JobShutdown(Cluster cluster, ConfigurableApplicationContext context, HearsayProperties properties) {
         super(JOBS);
         this.cluster = cluster;
         this.context = context;
-        this.timeout = timeout;
+        this.timeout =
+                InvalidPropertyException.requireWait(TIMEOUT, properties.jobs().shutdownTimeout());
+        this.drain = properties.drain();
+        this.defaultDeadlines = properties.leaveBudget().isZero() && !isSet(TIMEOUT);
+    }
+
+    private boolean isSet(String property) {
+        return Binder.get(context.getEnvironment()).bind(property, String.class).isBound();
     }
 
     /** Has the shutdown wait for work on this thread. Once it waits, it admits only work that is nested in other work. */
@@ -51,6 +72,34 @@ final class JobShutdown extends LifecycleStep {
     void onStart() {}
 
     @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        if (event.getApplicationContext().equals(context)
+                && defaultDeadlines
+                && !isSet("spring.lifecycle.timeout-per-shutdown-phase")) {
+            ShutdownClock started = new ShutdownClock(drain);
+            clock = started;
+            started.at(LATEST_DRAIN, this::drainOutOfTurn);
+            started.at(LATEST_LEAVE, this::leaveOutOfTurn);
+        }
+    }
+
+    private void drainOutOfTurn() {
+        GracefulLeave leave = isRunning() ? leave() : null;
+        if (leave != null) {
+            log.warn(
+                    "The shutdown is still waiting for open HTTP requests or another bean, so the member leaves meanwhile."
+                            + " To make the member wait, set spring.lifecycle.timeout-per-shutdown-phase");
+            var unused = drain(leave);
+        }
+    }
+
+    private void leaveOutOfTurn() {
+        if (isRunning()) {
+            var unused = stopAdmitting().thenCompose(tasksEnded -> cluster.leave());
+        }
+    }
+
+    @Override
     void onStop() {
         // A drain is final, and a context that is only stopped may start again.
         if (!context.isClosed()) {
@@ -64,10 +113,10 @@ final class JobShutdown extends LifecycleStep {
             Waiting.join(tasks.copy().completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS));
         }
         if (leave != null) {
-            drain(leave);
+            Waiting.join(drain(leave));
             // Events of members and of shared state keep coming, and must not reach beans that have stopped.
             context.getBeanProvider(ListenerSubscriptions.class).ifAvailable(ListenerSubscriptions::stop);
-            drain(leave);
+            Waiting.join(drain(leave));
         }
         if (!tasks.isDone()) {
             log.warn(
@@ -77,8 +126,10 @@ final class JobShutdown extends LifecycleStep {
         }
     }
 
-    private void drain(GracefulLeave leave) {
-        Waiting.join(leave.drain(timeout).exceptionally(nodeClosed -> null));
+    private CompletableFuture<Void> drain(GracefulLeave leave) {
+        Duration spent = clock == null ? Duration.ZERO : clock.spent();
+        return (defaultDeadlines ? leave.drainByDefaultDeadlines(spent) : leave.drain(timeout))
+                .exceptionally(nodeClosed -> null);
     }
 
     /** A task that closes the context itself cannot end first. */

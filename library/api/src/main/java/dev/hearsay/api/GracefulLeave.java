@@ -25,7 +25,9 @@ public interface GracefulLeave {
      * Limits the time of all steps together. If it runs out, the node logs what it abandons, and still says goodbye.
      * The time between the end of {@link #drain} and the rest of the leave does not count.
      *
-     * @param time a little less than the supervisor's grace period. Zero, the default, leaves only each step's own limit
+     * @param time a little less than the supervisor's grace period. With zero, the default, a leave ends
+     *     within 25 seconds, unless a step has a timeout of its own, a job still holds its lock, or shared state is
+     *     still being transferred
      * @throws IllegalArgumentException if it is negative
      */
     void budget(Duration time);
@@ -43,10 +45,20 @@ public interface GracefulLeave {
      * its services, refuses new calls, lets running work finish and hands its partitions over. It still accepts
      * writes. There is no way back. A repeated call waits for the listeners that have started since.
      *
-     * @param workTimeout how long handlers, listeners and jobs may take, in place of the usual 30 seconds
+     * @param workTimeout how long handlers, listeners and jobs may take, in place of the default deadlines
      * @throws IllegalArgumentException if it is negative
      */
     CompletableFuture<Void> drain(Duration workTimeout);
+
+    /**
+     * Like {@link #drain}, but without a timeout of its own, so that the whole shutdown fits the default 25 seconds.
+     *
+     * @param spent how long the process has been shutting down. Up to 10 seconds count against the default deadlines
+     * @throws IllegalArgumentException if it is negative
+     */
+    default CompletableFuture<Void> drainByDefaultDeadlines(Duration spent) {
+        return drain(Duration.ofSeconds(10));
+    }
 
     /** Takes all steps of a leave except the goodbye. If the node then stops, the others report it as failed. */
     CompletableFuture<Void> handOff();

@@ -3,6 +3,7 @@ package dev.hearsay.net;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -10,15 +11,19 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.message.RequestType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** What virtual time cannot show of a leave: threads that block, and the log. */
@@ -143,5 +149,34 @@ class LeaveWithBlockingCallbacksTest {
         assertEquals(List.of(), logged("only copy"));
         stays.leave().get();
         assertFalse(logged("'stays' leaves with the only copy").isEmpty(), lines::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leaveWaitsForTheRunningCallOfAStateOrMemberListenerButNotForItsBacklog(boolean state) throws Exception {
+        Cluster goes = join(Nodes.builder("goes"));
+        Semaphore calls = new Semaphore(0);
+        if (state) {
+            goes.state().map("orders", Codec.TEXT).watch((key, value) -> calls.acquireUninterruptibly());
+        } else {
+            goes.listen(event -> calls.acquireUninterruptibly());
+        }
+        for (int i = 0; i < 100; i++) {
+            goes.state().map("orders", Codec.TEXT).put("k" + i, "paid").get();
+            var unused = goes.changeTags(Map.of("round", "r" + i), List.of());
+        }
+        Await.until("the listener runs", calls::hasQueuedThreads);
+        GracefulLeave.of(goes).budget(Duration.ofMinutes(10));
+        try {
+            CompletableFuture<Void> left = goes.leave();
+            assertThrows(TimeoutException.class, () -> left.get(1, SECONDS));
+            for (int i = 0; i < 20 && !left.isDone(); i++) {
+                calls.release();
+                left.copy().completeOnTimeout(null, 1, SECONDS).get();
+            }
+            assertTrue(left.isDone());
+        } finally {
+            calls.release(1000);
+        }
     }
 }

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.core.Config;
+import dev.hearsay.core.state.SharedState;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -21,6 +23,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,8 +42,11 @@ import org.slf4j.LoggerFactory;
 final class Departure implements GracefulLeave, Feature {
     private static final Logger log = LoggerFactory.getLogger(Departure.class);
 
-    /** How long handlers, listeners and jobs may take without a budget. Kubernetes and Spring allow as much by default. */
-    private static final long WORK_NANOS = 30_000_000_000L;
+    /** How long a leave without a budget waits for a job that may hold a lock. Kubernetes and Spring allow as much. */
+    private static final long LOCKED_JOB_NANOS = 30_000_000_000L;
+
+    /** How long a leave waits for a join. A silent seed takes 10 s, but a failing seed source never answers. */
+    private static final long JOIN_NANOS = 15_000_000_000L;
 
     /** How long work may take that perhaps waits for the leave, or for a thread that never comes. A guess. */
     private static final long STALLED_NANOS = 1_000_000_000;
@@ -54,11 +61,13 @@ final class Departure implements GracefulLeave, Feature {
         FINISH_WORK,
         /** Serves partitions until others have taken them. */
         HAND_OVER,
-        /** Stops topics, which a partition's holder needs to the end. Waits for the listeners that have run since. */
+        /** Stops topics, which a partition's holder needs to the end. Waits for the work that remains or has begun since. */
         FINISH_LISTENERS,
         /** Runs the actions of {@code beforeLeave}. */
         LAST_WRITES,
-        /** Refuses writes, and waits until a member that stays has the shared state. */
+        /** Refuses writes. If some are unconfirmed, waits for a join under way, which may find their heir. */
+        FINISH_JOIN,
+        /** Waits until a member that stays has the shared state. */
         HAND_OFF,
         /** Tells the others. */
         GOODBYE
@@ -77,6 +86,7 @@ final class Departure implements GracefulLeave, Feature {
 
     private final List<Waiter> waiters = new ArrayList<>();
     private final Map<String, Integer> abandoned = new LinkedHashMap<>();
+    private final DefaultDeadlines defaults = new DefaultDeadlines();
     private LeaveBudget closeBudget = LeaveBudget.NONE;
     private @Nullable Long workNanos;
     private Step step = Step.WITHDRAW;
@@ -141,6 +151,16 @@ final class Departure implements GracefulLeave, Feature {
     public CompletableFuture<Void> drain(Duration workTimeout) {
         long nanos = LeaveBudget.toNanos("workTimeout", workTimeout);
         return call(Step.FINISH_LISTENERS, () -> workNanos = nanos);
+    }
+
+    @Override
+    public CompletableFuture<Void> drainByDefaultDeadlines(Duration spent) {
+        long nanos = LeaveBudget.toNanos("spent", spent);
+        return call(Step.FINISH_LISTENERS, () -> {
+            if (step == Step.WITHDRAW) {
+                defaults.startEarlier(nanos);
+            }
+        });
     }
 
     @Override
@@ -219,6 +239,7 @@ final class Departure implements GracefulLeave, Feature {
                 // The writes so far are in the loop's queue, ahead of this.
                 loop.command(() -> context.lifecycle().depart(Phase.HANDING_OFF));
             }
+            case FINISH_JOIN -> {}
             case HAND_OFF ->
                 features.get(NodeSharedState.class).handOff(Long.MAX_VALUE, () -> {
                     handedOff = true;
@@ -236,6 +257,7 @@ final class Departure implements GracefulLeave, Feature {
             // A handover that was abandoned still calls onRelease.
             case FINISH_LISTENERS -> running.isFinished() && handedOver.isDone();
             case LAST_WRITES -> context.lifecycle().phase() != Phase.DRAINING;
+            case FINISH_JOIN -> !context.joining() || !testState(SharedState::hasUnconfirmedData);
             case HAND_OFF -> handedOff;
             case GOODBYE -> saidGoodbye;
         };
@@ -243,22 +265,61 @@ final class Departure implements GracefulLeave, Feature {
 
     /** Returns when the step is abandoned. Handover, handoff and goodbye also have limits of their own. */
     private long deadline() {
-        long deadline = Math.min(budget.deadline(step), closeBudget.deadline(step));
-        if (step != Step.FINISH_WORK && step != Step.FINISH_LISTENERS) {
-            return deadline;
+        long deadline =
+                hasExplicitLimit() ? Math.min(budget.deadline(step), closeBudget.deadline(step)) : defaultDeadline();
+        return switch (step) {
+            case FINISH_WORK, FINISH_LISTENERS -> Math.min(deadline, workDeadline());
+            case FINISH_JOIN -> Math.min(deadline, stepBegan + JOIN_NANOS);
+            case WITHDRAW, HAND_OVER, LAST_WRITES, HAND_OFF, GOODBYE -> deadline;
+        };
+    }
+
+    /** Returns whether the application has set a time for this step, which then replaces the default. */
+    private boolean hasExplicitLimit() {
+        if (budget.nanos() > 0 || closeBudget.nanos() > 0) {
+            return true;
         }
+        return switch (step) {
+            case FINISH_WORK, FINISH_LISTENERS -> workNanos != null;
+            case HAND_OVER -> features.handing().anyMatch(HandsOver::hasExplicitTimeout);
+            case GOODBYE ->
+                context.setup().config().leaveTimeoutNanos() > Config.lan().leaveTimeoutNanos();
+            case WITHDRAW, LAST_WRITES, FINISH_JOIN, HAND_OFF -> false;
+        };
+    }
+
+    /** A punctual goodbye is worth neither the lock of a running job nor the writes that are on their way. */
+    private long defaultDeadline() {
+        if (step == Step.FINISH_LISTENERS
+                && running.hasJob()
+                && features.handing().anyMatch(HandsOver::holdsLock)) {
+            return Math.max(defaults.of(step), LOCKED_JOB_NANOS);
+        }
+        return step == Step.HAND_OFF && testState(SharedState::isTransferringToHeir)
+                ? Long.MAX_VALUE
+                : defaults.of(step);
+    }
+
+    private long workDeadline() {
         if (!running.isStalled(context.callbacks().isShutdown())) {
             lastActive = elapsed;
         }
-        if (workNanos != null) {
-            deadline = Math.min(deadline, stepBegan + workNanos);
-        } else if (deadline == Long.MAX_VALUE) {
-            deadline = stepBegan + WORK_NANOS;
-        }
-        return Math.min(deadline, lastActive + STALLED_NANOS);
+        return Math.min(lastActive + STALLED_NANOS, workNanos == null ? Long.MAX_VALUE : stepBegan + workNanos);
+    }
+
+    private boolean testState(Predicate<SharedState> condition) {
+        AtomicBoolean holds = new AtomicBoolean();
+        loop.turn((node, now, out) -> holds.set(condition.test(node.state())));
+        return holds.get();
     }
 
     private void abandon() {
+        if (step == Step.FINISH_WORK && !hasExplicitLimit() && elapsed >= defaults.of(step)) {
+            log.info(
+                    "node '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
+                    context.name());
+            return;
+        }
         switch (step) {
             case FINISH_WORK, FINISH_LISTENERS ->
                 running.abandon().forEach(kind -> count(kind.name().toLowerCase(Locale.ROOT), 1));
@@ -269,7 +330,7 @@ final class Departure implements GracefulLeave, Feature {
             case HAND_OFF ->
                 loop.turn((node, now, out) ->
                         count("unconfirmed write", node.state().vitals().alone()));
-            case WITHDRAW, LAST_WRITES, GOODBYE -> {}
+            case WITHDRAW, LAST_WRITES, FINISH_JOIN, GOODBYE -> {}
         }
     }
 
@@ -346,6 +407,7 @@ final class Departure implements GracefulLeave, Feature {
             }
             abandon();
         }
+        defaults.onEnded(step, elapsed);
         if (step == Step.GOODBYE) {
             context.lifecycle().depart(Phase.GONE);
         }

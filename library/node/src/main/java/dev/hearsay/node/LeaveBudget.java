@@ -31,7 +31,7 @@ record LeaveBudget(long start, long nanos) {
         long share = switch (step) {
             case WITHDRAW, FINISH_WORK -> nanos / 2;
             case HAND_OVER -> beforeGoodbye * 3 / 4;
-            case FINISH_LISTENERS, LAST_WRITES -> beforeGoodbye * 7 / 8;
+            case FINISH_LISTENERS, LAST_WRITES, FINISH_JOIN -> beforeGoodbye * 7 / 8;
             case HAND_OFF -> beforeGoodbye;
             case GOODBYE -> nanos;
         };

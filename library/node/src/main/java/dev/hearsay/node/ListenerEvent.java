@@ -44,13 +44,19 @@ record ListenerEvent(Event event, @Nullable IncomingQuery query) {
                         heard -> 1,
                         () -> Math.max(
                                 Listener.MAX_PENDING,
-                                2L * loop.snapshot().members().size())),
+                                2L * loop.snapshot().members().size()),
+                        ListenerEvent::isMessage),
                 callbacks,
                 dropped,
                 () -> listeners.remove(self.get()));
         self.set(queue);
         listeners.add(queue);
         return queue;
+    }
+
+    /** Returns whether a member has sent this to the application, unlike news about members. */
+    private boolean isMessage() {
+        return event instanceof Event.UserEvent || query != null;
     }
 
     void tell(Listener listener) {

@@ -447,7 +447,7 @@ public enum Setting {
                     "-leave-budget",
                     "TIME",
                     "How long a leave or the announcement of a restart may take after the drain. Set it below the "
-                            + "supervisor's grace period. With 0s only each step has a limit.")),
+                            + "supervisor's grace period. With 0s the default deadlines apply, which fit 25s.")),
     RESTART_TIME(
             time("restart_time", "1m")
                     .zeroCounts()

@@ -339,6 +339,16 @@ public final class SharedState {
         handoff.begin(limitNanos, now, out);
     }
 
+    /** See {@link StateHandoff#hasUnconfirmedData}. */
+    public boolean hasUnconfirmedData() {
+        return handoff.hasUnconfirmedData();
+    }
+
+    /** See {@link StateHandoff#isTransferring}. */
+    public boolean isTransferringToHeir() {
+        return handoff.isTransferring();
+    }
+
     /** Returns whether a member that stays has confirmed the {@linkplain #handOff handoff}. */
     public boolean hasHeir() {
         return handoff.hasReceipt();

@@ -15,4 +15,9 @@ public interface EventBuffer<E> {
     @Nullable E poll();
 
     int size();
+
+    /** Returns how many of the next events a leave waits for. */
+    default int awaited() {
+        return size();
+    }
 }

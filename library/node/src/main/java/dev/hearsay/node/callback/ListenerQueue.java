@@ -94,7 +94,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
 
     private int awaited() {
         synchronized (pending) {
-            return awaitedUntilIdle ? Integer.MAX_VALUE : pending.size();
+            return awaitedUntilIdle ? Integer.MAX_VALUE : pending.awaited();
         }
     }
 

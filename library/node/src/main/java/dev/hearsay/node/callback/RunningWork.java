@@ -115,6 +115,11 @@ public final class RunningWork {
             return awaited.isEmpty();
         }
 
+        /** Returns whether a job is among what remains. */
+        public boolean hasJob() {
+            return awaited.stream().anyMatch(each -> each.task.kind == Kind.JOB);
+        }
+
         /** Returns whether waiting may be futile: all that remains is the leave's caller, or may never get a thread. */
         public boolean isStalled(boolean executorShutDown) {
             return awaited.stream().allMatch(each -> each.task.needsThread() || each.task.isCaller())

@@ -27,6 +27,16 @@ public interface HandsOver extends Feature {
     /** Brings no further messages to the application. Repeating it has no effect. */
     default void stopDelivery() {}
 
+    /** On the loop: returns whether the application has set a time for the handover. */
+    default boolean hasExplicitTimeout() {
+        return false;
+    }
+
+    /** On the loop: returns whether the application holds a lease or claim, which the goodbye would end. */
+    default boolean holdsLock() {
+        return false;
+    }
+
     /** On the loop: completes when all that the application has closed by itself is handed over. */
     default CompletableFuture<Void> closing() {
         return CompletableFuture.completedFuture(null);

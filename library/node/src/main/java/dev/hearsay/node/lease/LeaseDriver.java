@@ -101,6 +101,11 @@ final class LeaseDriver {
         counters.addTo(figures);
     }
 
+    /** Returns whether a lease or claim has been granted and not given back. */
+    boolean holdsAny() {
+        return requests.values().stream().anyMatch(request -> request.handle != null);
+    }
+
     /** Returns an id for a request. Any thread. */
     long newId() {
         return lastId.incrementAndGet();

@@ -378,6 +378,11 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     @Override
+    public boolean holdsLock() {
+        return driver.holdsAny();
+    }
+
+    @Override
     public void addFigures(Map<String, Object> figures) {
         driver.addFigures(figures);
     }

@@ -121,6 +121,10 @@ final class HandoverDriver implements HandoverOutbox {
         return settings.leaveTimeout().toNanos() + LAST_RELEASES_NANOS;
     }
 
+    boolean hasExplicitTimeout() {
+        return settings.explicitLeaveTimeout() != null;
+    }
+
     boolean ending() {
         return machine.ending();
     }

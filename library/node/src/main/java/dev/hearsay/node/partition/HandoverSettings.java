@@ -19,5 +19,11 @@ record HandoverSettings(
         @Nullable BinaryOperator<byte[]> onConflict,
         boolean amongService,
         Map<String, KeyCall.Handler<?, ?>> handlers,
-        Duration leaveTimeout,
-        Duration failoverDelay) {}
+        @Nullable Duration explicitLeaveTimeout,
+        Duration failoverDelay) {
+    private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(20);
+
+    Duration leaveTimeout() {
+        return explicitLeaveTimeout != null ? explicitLeaveTimeout : DEFAULT_LEAVE_TIMEOUT;
+    }
+}

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -197,11 +198,16 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     @Override
     public int abandonHandover() {
-        return open.stream()
-                .map(LivePartitions::handover)
-                .filter(Objects::nonNull)
-                .mapToInt(HandoverDriver::timeOut)
-                .sum();
+        return openHandovers().mapToInt(HandoverDriver::timeOut).sum();
+    }
+
+    @Override
+    public boolean hasExplicitTimeout() {
+        return openHandovers().anyMatch(HandoverDriver::hasExplicitTimeout);
+    }
+
+    private Stream<HandoverDriver> openHandovers() {
+        return open.stream().map(LivePartitions::handover).filter(Objects::nonNull);
     }
 
     @Override

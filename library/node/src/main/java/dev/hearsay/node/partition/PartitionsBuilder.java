@@ -29,7 +29,7 @@ final class PartitionsBuilder implements Partitions.Builder {
     private final Map<String, KeyCall.Handler<?, ?>> handlers = new TreeMap<>();
     private Host host;
     private String name = "default";
-    private Duration leaveTimeout = Duration.ofSeconds(20);
+    private @Nullable Duration leaveTimeout;
     private Duration failoverDelay = Duration.ofSeconds(15);
     private @Nullable String service;
     private BiConsumer<Integer, byte[]> onAcquire = (partition, state) -> {};

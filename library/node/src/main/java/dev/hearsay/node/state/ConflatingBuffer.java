@@ -99,4 +99,10 @@ final class ConflatingBuffer implements EventBuffer<StateNews> {
     public int size() {
         return exact.size() + conflated.size();
     }
+
+    /** The changes stay in the shared state, so a leave loses nothing by skipping them. */
+    @Override
+    public int awaited() {
+        return 0;
+    }
 }

@@ -14,6 +14,7 @@ import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.State;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
@@ -30,6 +31,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -295,5 +298,109 @@ class DepartureTest {
         count(pool.cluster(0).request("n4", RequestType.ECHO, new byte[0]));
         pool.run(ofMillis(1)).resume(4).run(ofSeconds(20));
         assertEquals(Map.of("ok", 1000, "not run", 1), outcomes);
+    }
+
+    /** Starts partitions everywhere, and returns their states, each of which is "cart". */
+    private Map<Integer, String> startCarts(UnaryOperator<Partitions.Builder> settings) {
+        Map<Integer, String> states = new TreeMap<>();
+        pool.clusters()
+                .forEach(each -> settings.apply(Partitions.of(each))
+                        .count(64)
+                        .onAcquire(Codec.TEXT, (partition, state) -> states.put(partition, state.orElse("")))
+                        .onRelease(Codec.TEXT, partition -> String.valueOf(states.remove(partition)))
+                        .build());
+        pool.run(ofSeconds(5));
+        states.replaceAll((partition, none) -> "cart");
+        return states;
+    }
+
+    @Test
+    void defaultLeaveWithAStuckHandlerHandsEverythingOverWithin25Seconds() {
+        Map<Integer, String> states = startCarts(defaults -> defaults);
+        leaver.onRequestAsync(WORK, request -> new CompletableFuture<>());
+        leaver.beforeLeave(() -> map(1).put("last", "v".repeat(5000)));
+        pool.await(pool.cluster(0).send("n1", WORK, new byte[1]), MINUTE);
+
+        pool.await(leaver.leave(), ofSeconds(25));
+        pool.crash(1).run(MINUTE);
+
+        assertEquals(64, Collections.frequency(states.values(), "cart"));
+        assertEquals(1, map(0).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 10})
+    void defaultDeadlinesHoldWhenEveryStepIsStuck(int secondsSpent) {
+        startCarts(defaults -> defaults);
+        pool.isolate(1);
+        map(1).put("last", "v");
+        GracefulLeave.of(leaver).admit(new CompletableFuture<>());
+
+        GracefulLeave.of(leaver).drainByDefaultDeadlines(ofSeconds(secondsSpent));
+
+        pool.await(leaver.leave(), ofSeconds(25 - secondsSpent));
+    }
+
+    @Test
+    void slowHandlerFinishesBesideTheHandover() {
+        leaver.onRequestAsync(
+                WORK,
+                request -> delay(18_000)
+                        .thenCompose(over -> map(1).put("last", "v"))
+                        .thenApply(written -> new byte[0]));
+        pool.await(pool.cluster(0).send("n1", WORK, new byte[1]), MINUTE);
+
+        stop(Way.LEAVE);
+
+        pool.await(() -> map(0).size() == 1, MINUTE);
+    }
+
+    @Test
+    void runningJobKeepsItsLockWhileThePartitionsMove() {
+        Map<Integer, String> states = startCarts(defaults -> defaults);
+        pool.await(Leases.of(leaver).claim(List.of("report")), MINUTE);
+        GracefulLeave.of(leaver).admit(new CompletableFuture<>());
+        CompletableFuture<?> rival = Leases.of(pool.cluster(0)).claim(List.of("report"));
+
+        leaver.leave();
+        pool.run(ofSeconds(29));
+        assertFalse(rival.isDone());
+        pool.crash(1).run(MINUTE);
+
+        assertEquals(64, Collections.frequency(states.values(), "cart"));
+    }
+
+    @Test
+    void explicitWorkTimeoutOutlastsTheDefaultAndLeavesTimeForPartitions() {
+        Map<Integer, String> states = startCarts(defaults -> defaults);
+        GracefulLeave.of(leaver).admit(delay(45_000));
+        GracefulLeave.of(leaver).drain(MINUTE);
+
+        assertEquals(45, stop(Way.LEAVE).toSeconds());
+        pool.run(MINUTE);
+
+        assertEquals(64, Collections.frequency(states.values(), "cart"));
+    }
+
+    @Test
+    void explicitLeaveTimeoutOutlastsTheDefault() {
+        Map<Integer, String> states = startCarts(settings -> settings.leaveTimeout(MINUTE));
+        pool.rejectTasks(1, true).after(ofSeconds(40), () -> pool.rejectTasks(1, false));
+
+        stop(Way.LEAVE);
+        pool.run(MINUTE);
+
+        assertEquals(64, Collections.frequency(states.values(), "cart"));
+    }
+
+    @Test
+    void handoffThatMakesProgressOutlastsTheDefault() {
+        pool.network(Network.lan().withBandwidth(200_000));
+        GracefulLeave.of(leaver).admit(new CompletableFuture<>());
+        leaver.beforeLeave(() -> IntStream.range(0, 30).forEach(i -> count(map(1).put("k" + i, "v".repeat(40_000)))));
+
+        assertTrue(stop(Way.LEAVE).toSeconds() > 25);
+
+        pool.await(() -> map(0).size() == 30, MINUTE);
     }
 }

@@ -1,0 +1,45 @@
+package dev.hearsay.sim.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.State;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A job starts, writes and leaves before its join has finished. n0 is a healthy seed, n1 the job, and n2 is off. */
+class EarlyLeaveTest {
+    private static final Duration SOON = Duration.ofSeconds(3);
+
+    private static State.SharedMap<String> orders(Cluster cluster) {
+        return cluster.state().map("orders", Codec.TEXT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n0", "n2,n0"})
+    void writeReachesTheSeed(String seeds) {
+        for (int seed = 1; seed <= 40; seed++) {
+            SimulatedClusters pool = SimulatedClusters.of(3).seed(seed).start().powerOff(2);
+            Cluster job = pool.cluster(1);
+            job.seeds(Seeds.of(seeds));
+
+            pool.await(orders(job).put("k", "paid"), SOON);
+            pool.await(job.leave(), SOON);
+            pool.crash(1).run(SOON);
+
+            assertEquals("paid", orders(pool.cluster(0)).get("k"), "seed " + seed);
+        }
+    }
+
+    @Test
+    void jobWithoutWritesDoesNotWaitForASilentSeed() {
+        SimulatedClusters pool = SimulatedClusters.of(3).start().powerOff(2);
+        pool.cluster(1).seeds(Seeds.of("n2"));
+
+        pool.await(pool.cluster(1).leave(), SOON);
+    }
+}
