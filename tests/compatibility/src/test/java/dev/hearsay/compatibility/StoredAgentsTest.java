@@ -263,6 +263,21 @@ class StoredAgentsTest {
         }
     }
 
+    @Test
+    void accessFileWithPrefixesAndBackupWithClearedCollectionsOpen() throws Exception {
+        Path files = stored("aa49342b");
+        String host = "127.94.83.1";
+        List<String> flags =
+                List.of("-bind=" + host, "-rpc-addr=" + host, "-http-addr=" + host, "-http-access-file=access.txt");
+        try (AgentRun agent = new AgentRun(build, files, host, "fixture-token-deploy", flags)) {
+            assertHas(
+                    "{\"written\": 107, \"expired\": 1}",
+                    agent.upload("/v1/state/backup", files.resolve("state.backup")));
+            assertHas("{\"value\": 3}", agent.json("/v1/state/counters/refilled"));
+            assertAbsent(agent, "/v1/state/sets/cleared/a");
+        }
+    }
+
     private static Set<String> names(JsonNode object) {
         return object.properties().stream().map(Map.Entry::getKey).collect(Collectors.toSet());
     }

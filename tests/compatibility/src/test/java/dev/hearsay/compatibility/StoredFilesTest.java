@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What each release has written opens, and all of it is there. The files lie in {@code stored} of a release's baseline, and never change. */
 class StoredFilesTest {
@@ -90,6 +91,16 @@ class StoredFilesTest {
                 Files.readAllLines(release.resolve("sweep/results.csv")).stream()
                         .map(row -> String.join(",", List.of(row.split(",", -1)).subList(0, 4)))
                         .collect(Collectors.joining(" ")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rollout", "workloads"})
+    void scenariosWithWorkloadsRun(String name) throws Exception {
+        succeeds(
+                "no invariant broke",
+                "sim",
+                "run",
+                scratch.resolve("aa49342b/sim/" + name + ".yaml").toString());
     }
 
     /** The earlier copy has greater stamps. A correction or a floor makes the later writes win. */

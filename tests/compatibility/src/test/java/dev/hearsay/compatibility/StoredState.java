@@ -26,7 +26,11 @@ final class StoredState {
     /** Starts a node with the file, alone on a loopback address, and lists what its application finds. */
     static List<String> read(Path store) throws Exception {
         try (Cluster cluster = open("reader", store)) {
-            assertEquals("0", cluster.state().stats().get("store_damaged"), "damaged records");
+            // A power cut has torn the last commit of this one.
+            assertEquals(
+                    store.endsWith("torn.db") ? "1" : "0",
+                    cluster.state().stats().get("store_damaged"),
+                    "damaged records");
             return lines(cluster.state().snapshot());
         }
     }
