@@ -7,6 +7,7 @@ import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.SharedState;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -65,7 +66,7 @@ final class Departure implements GracefulLeave, Feature {
         FINISH_LISTENERS,
         /** Runs the actions of {@code beforeLeave}. */
         LAST_WRITES,
-        /** Refuses writes. If some are unconfirmed, waits for a join under way, which may find their heir. */
+        /** Refuses writes. A newcomer with data finishes its join: those it has met so far may be leaving too. */
         FINISH_JOIN,
         /** Waits until a member that stays has the shared state. */
         HAND_OFF,
@@ -257,7 +258,8 @@ final class Departure implements GracefulLeave, Feature {
             // A handover that was abandoned still calls onRelease.
             case FINISH_LISTENERS -> running.isFinished() && handedOver.isDone();
             case LAST_WRITES -> context.lifecycle().phase() != Phase.DRAINING;
-            case FINISH_JOIN -> !context.joining() || !testState(SharedState::hasUnconfirmedData);
+            case FINISH_JOIN ->
+                context.lifecycle().hasArrived() || !context.joining() || !testState(Departure::hasData);
             case HAND_OFF -> handedOff;
             case GOODBYE -> saidGoodbye;
         };
@@ -305,6 +307,11 @@ final class Departure implements GracefulLeave, Feature {
             lastActive = elapsed;
         }
         return Math.min(lastActive + STALLED_NANOS, workNanos == null ? Long.MAX_VALUE : stepBegan + workNanos);
+    }
+
+    private static boolean hasData(SharedState state) {
+        return state.entries().values().stream()
+                .anyMatch(entry -> StateKind.isData(entry.id().kind()));
     }
 
     private boolean testState(Predicate<SharedState> condition) {

@@ -339,11 +339,6 @@ public final class SharedState {
         handoff.begin(limitNanos, now, out);
     }
 
-    /** See {@link StateHandoff#hasUnconfirmedData}. */
-    public boolean hasUnconfirmedData() {
-        return handoff.hasUnconfirmedData();
-    }
-
     /** See {@link StateHandoff#isTransferring}. */
     public boolean isTransferringToHeir() {
         return handoff.isTransferring();

@@ -146,6 +146,11 @@ public final class NodeLifecycle implements Lifecycle, Feature {
         return searched;
     }
 
+    /** Returns whether the member is ready, or was when it began to leave. */
+    public synchronized boolean hasArrived() {
+        return arrived;
+    }
+
     public synchronized boolean isHeld() {
         return holds > 0;
     }

@@ -11,9 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A job starts, writes and leaves before its join has finished. n0 is a healthy seed, n1 the job, and n2 is off. */
+/** A job starts, writes and leaves before its join has finished. n0 is a healthy seed, and n1 the job. */
 class EarlyLeaveTest {
     private static final Duration SOON = Duration.ofSeconds(3);
+    private static final Duration SILENT_SEED = Duration.ofSeconds(12);
 
     private static State.SharedMap<String> orders(Cluster cluster) {
         return cluster.state().map("orders", Codec.TEXT);
@@ -28,7 +29,7 @@ class EarlyLeaveTest {
             job.seeds(Seeds.of(seeds));
 
             pool.await(orders(job).put("k", "paid"), SOON);
-            pool.await(job.leave(), SOON);
+            pool.await(job.leave(), seeds.contains("n2") ? SILENT_SEED : SOON);
             pool.crash(1).run(SOON);
 
             assertEquals("paid", orders(pool.cluster(0)).get("k"), "seed " + seed);
@@ -41,5 +42,24 @@ class EarlyLeaveTest {
         pool.cluster(1).seeds(Seeds.of("n2"));
 
         pool.await(pool.cluster(1).leave(), SOON);
+    }
+
+    @Test
+    void writeSurvivesTwoJobsThatMeetEachOtherFirst() {
+        for (int seed = 1; seed <= 20; seed++) {
+            SimulatedClusters pool = SimulatedClusters.of(3).seed(seed).start();
+            pool.pause(0).after(SOON, () -> pool.resume(0));
+            pool.cluster(1).seeds(Seeds.of("n0,n2"));
+            pool.cluster(2).seeds(Seeds.of("n0,n1"));
+            pool.await(orders(pool.cluster(1)).put("k", "paid"), SOON);
+
+            for (int job = 1; job <= 2; job++) {
+                pool.await(pool.cluster(job).leave(), SILENT_SEED);
+                pool.crash(job);
+            }
+            pool.run(SILENT_SEED);
+
+            assertEquals("paid", orders(pool.cluster(0)).get("k"), "seed " + seed);
+        }
     }
 }

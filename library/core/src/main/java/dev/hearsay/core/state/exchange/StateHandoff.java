@@ -182,13 +182,9 @@ public final class StateHandoff {
 
     /** A verdict takes less time than a long pause, and must not cost the writes that only this node has. */
     private boolean awaitsFailedMember(long now) {
-        return partners.anyFailedSince(now - PATIENCE_NANOS) && hasUnconfirmedData();
-    }
-
-    /** Returns whether the application has written data that no other member is known to have. */
-    public boolean hasUnconfirmedData() {
-        return unreplicated.entries().stream()
-                .anyMatch(entry -> StateKind.isData(entry.id().kind()));
+        return partners.anyFailedSince(now - PATIENCE_NANOS)
+                && unreplicated.entries().stream()
+                        .anyMatch(entry -> StateKind.isData(entry.id().kind()));
     }
 
     /** Returns whether a member has begun to take the entries. */
