@@ -10,10 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
@@ -22,22 +22,18 @@ import org.springframework.scheduling.TaskScheduler;
 /**
  * Holds the shutdown until the node has drained and locked work has ended, while the node renews its leases and all beans still work.
  *
- * <p>This step follows the web server, which waits 30 s for an open long poll: all of Kubernetes' grace period. So unless the application
- * has set its own times, the node drains and leaves on time even if this step has not had its turn.
+ * <p>The web server before this step waits 30 s for an open long poll, and a scheduler after it as long for a task. That is all of
+ * Kubernetes' grace period, so the node drains and leaves out of turn when the {@link ShutdownClock} says so.
  */
 final class JobShutdown extends LifecycleStep implements ApplicationListener<ContextClosedEvent> {
-    private static final String TIMEOUT = "hearsay.jobs.shutdown-timeout";
-    private static final Duration LATEST_DRAIN = Duration.ofSeconds(10);
-    private static final Duration LATEST_LEAVE = Duration.ofSeconds(22);
     private static final Logger log = LoggerFactory.getLogger(JobShutdown.class);
 
     private final Cluster cluster;
     private final ConfigurableApplicationContext context;
     private final Duration timeout;
     private final Set<Work> open = ConcurrentHashMap.newKeySet();
-    private final Duration drain;
-    private final boolean defaultDeadlines;
-    private volatile @Nullable ShutdownClock clock;
+    private final ShutdownClock clock;
+    private volatile boolean draining;
     private boolean stopping;
 
     private record Work(String name, Thread thread, CompletableFuture<Void> ended) {}
@@ -46,14 +42,9 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
         super(JOBS);
         this.cluster = cluster;
         this.context = context;
-        this.timeout =
-                InvalidPropertyException.requireWait(TIMEOUT, properties.jobs().shutdownTimeout());
-        this.drain = properties.drain();
-        this.defaultDeadlines = properties.leaveBudget().isZero() && !isSet(TIMEOUT);
-    }
-
-    private boolean isSet(String property) {
-        return Binder.get(context.getEnvironment()).bind(property, String.class).isBound();
+        this.timeout = InvalidPropertyException.requireWait(
+                ShutdownClock.JOBS_TIMEOUT, properties.jobs().shutdownTimeout());
+        this.clock = new ShutdownClock(properties, context.getEnvironment());
     }
 
     /** Has the shutdown wait for work on this thread. Once it waits, it admits only work that is nested in other work. */
@@ -73,13 +64,8 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        if (event.getApplicationContext().equals(context)
-                && defaultDeadlines
-                && !isSet("spring.lifecycle.timeout-per-shutdown-phase")) {
-            ShutdownClock started = new ShutdownClock(drain);
-            clock = started;
-            started.at(LATEST_DRAIN, this::drainOutOfTurn);
-            started.at(LATEST_LEAVE, this::leaveOutOfTurn);
+        if (event.getApplicationContext().equals(context)) {
+            clock.start(this::drainOutOfTurn, this::leaveOutOfTurn);
         }
     }
 
@@ -87,16 +73,24 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
         GracefulLeave leave = isRunning() ? leave() : null;
         if (leave != null) {
             log.warn(
-                    "The shutdown is still waiting for open HTTP requests or another bean, so the member leaves meanwhile."
-                            + " To make the member wait, set spring.lifecycle.timeout-per-shutdown-phase");
+                    "The shutdown is still waiting for open HTTP requests or a bean, so the member hands its partitions over meanwhile");
+            leave.admit(stopAdmitting());
             var unused = drain(leave);
         }
     }
 
+    /** A drain that takes this long has been allowed to, and beans may still write after it. */
     private void leaveOutOfTurn() {
-        if (isRunning()) {
-            var unused = stopAdmitting().thenCompose(tasksEnded -> cluster.leave());
+        if (context.isActive() && !draining && !holdsLock()) {
+            log.warn("The shutdown is still waiting for open HTTP requests or a bean, so the member leaves meanwhile."
+                    + " To make the member wait, set hearsay.leave-budget");
+            var unused = cluster.leave();
         }
+    }
+
+    private boolean holdsLock() {
+        return Stream.of("hearsay.leases_held", "hearsay.claims_held")
+                .anyMatch(gauge -> !cluster.stats().getOrDefault(gauge, "0").equals("0"));
     }
 
     @Override
@@ -105,6 +99,7 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
         if (!context.isClosed()) {
             return;
         }
+        draining = true;
         closeSchedulersBeforeNode();
         CompletableFuture<Void> tasks = stopAdmitting();
         GracefulLeave leave = leave();
@@ -118,6 +113,7 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
             context.getBeanProvider(ListenerSubscriptions.class).ifAvailable(ListenerSubscriptions::stop);
             Waiting.join(drain(leave));
         }
+        draining = false;
         if (!tasks.isDone()) {
             log.warn(
                     "The shutdown goes on without waiting for {} (hearsay.jobs.shutdown-timeout, hearsay.leave-budget)."
@@ -127,8 +123,7 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
     }
 
     private CompletableFuture<Void> drain(GracefulLeave leave) {
-        Duration spent = clock == null ? Duration.ZERO : clock.spent();
-        return (defaultDeadlines ? leave.drainByDefaultDeadlines(spent) : leave.drain(timeout))
+        return (clock.hasDefaultDeadlines() ? leave.drainByDefaultDeadlines(clock.spent()) : leave.drain(timeout))
                 .exceptionally(nodeClosed -> null);
     }
 

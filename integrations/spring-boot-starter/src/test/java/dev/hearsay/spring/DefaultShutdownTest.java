@@ -1,6 +1,5 @@
 package dev.hearsay.spring;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.Hearsay;
@@ -12,21 +11,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** With default settings, the member leaves on time even if the shutdown is stuck ahead of it. */
+/** With default settings, the member leaves on time even if another bean holds up the shutdown. */
 @Tag("slow")
 @Timeout(180)
 class DefaultShutdownTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Stands in for a web server with an open long poll. */
-    static final class StuckServer extends LifecycleStep {
+    /** Stands in for a web server with an open long poll, or in a lower phase for a scheduler with a long task. */
+    static final class StuckBean extends LifecycleStep {
         final CompletableFuture<Void> mayStop = new CompletableFuture<>();
 
-        StuckServer() {
-            super(DEFAULT_PHASE - 1024);
+        StuckBean(int phase) {
+            super(phase);
         }
 
         @Override
@@ -38,8 +38,10 @@ class DefaultShutdownTest {
         }
     }
 
-    @Test
-    void memberHandsOverAndLeavesWhileTheWebServerWaits() {
+    @ParameterizedTest
+    @CsvSource({"1024, hearsay.drain=2s, LEFT", "-1024, hearsay.drain=2s, LEFT", "1024, hearsay.leave-budget=25s, ALIVE"
+    })
+    void memberHandsOverWhileABeanIsStuck(int phaseAboveJobs, String setting, Status status) {
         Set<Integer> held = ConcurrentHashMap.newKeySet();
         Set<Integer> arrived = ConcurrentHashMap.newKeySet();
         try (Cluster heir = Hearsay.builder().name("heir").bind("127.0.0.1", 0).start()) {
@@ -55,9 +57,10 @@ class DefaultShutdownTest {
                     .withPropertyValues(
                             "hearsay.name=a",
                             "hearsay.seeds=127.0.0.1:" + heir.self().address().getPort())
-                    .withBean(StuckServer.class)
+                    .withPropertyValues(setting)
+                    .withBean(StuckBean.class, () -> new StuckBean(LifecycleStep.JOBS + phaseAboveJobs))
                     .run(context -> {
-                        StuckServer server = context.getBean(StuckServer.class);
+                        StuckBean server = context.getBean(StuckBean.class);
                         CompletableFuture<Void> closed;
                         try {
                             Partitions.of(context.getBean(Cluster.class))
@@ -70,8 +73,8 @@ class DefaultShutdownTest {
                             closed = CompletableFuture.runAsync(context::close);
 
                             await().atMost(PATIENCE)
-                                    .until(() -> heir.member("a").orElseThrow().status() == Status.LEFT);
-                            assertThat(arrived).isEqualTo(held);
+                                    .until(() ->
+                                            heir.member("a").orElseThrow().status() == status && arrived.equals(held));
                         } finally {
                             server.mayStop.complete(null);
                         }
