@@ -13,6 +13,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +35,7 @@ public final class Link {
             ByteBuffer.allocate(Long.BYTES).putLong(-1).array();
 
     /** A member that was only paused answers on its old link about as soon as on a new one. A guess. */
-    private static final long PREDECESSOR_NANOS = 200_000_000;
+    static final long PREDECESSOR_NANOS = 200_000_000;
 
     private enum Phase {
         DIALING,
@@ -88,6 +89,11 @@ public final class Link {
     /** Frames wait until a doubted link has answered or failed, so that they cannot overtake its frames. */
     private boolean awaitsPredecessor;
 
+    /** Frames wait while it runs. */
+    private @Nullable HalfOpenCheck check;
+
+    private boolean replaced;
+
     Link(Links links) {
         this.links = links;
         this.liveness = new Liveness(links, this);
@@ -109,6 +115,32 @@ public final class Link {
         return true;
     }
 
+    /**
+     * Makes further frames wait for a sign of life, if the connection may be {@linkplain HalfOpenCheck half-open}. Call it
+     * before sending a frame that must not be repeated.
+     */
+    public void checkIfQuiet() {
+        if (check == null && (isOpen() || phase == Phase.RETIRING) && isQuiet()) {
+            check = HalfOpenCheck.start(links, this);
+            // A proposal to close is answered like a ping.
+            if (isOpen()) {
+                liveness.probe();
+            }
+        }
+    }
+
+    /** Returns whether the link has gone down in that check, and its unsent frames keep their order on the next link. */
+    public boolean isReplaced() {
+        return replaced;
+    }
+
+    private void endCheck() {
+        if (check != null) {
+            check.cancel();
+            check = null;
+        }
+    }
+
     /** Returns how many bytes of this kind wait for the connection. */
     public long queuedBytes(Frame.Kind kind) {
         return queues[kind.ordinal()].bytes();
@@ -124,6 +156,7 @@ public final class Link {
 
     private void goDown(String reason) {
         log.debug("the link to '{}' is down: {}", member, reason);
+        replaced = check != null && check.handOver();
         discard();
         links.onDown(this, reason);
     }
@@ -176,6 +209,7 @@ public final class Link {
         number = Long.MAX_VALUE;
         carried.clear();
         superseded.clear();
+        endCheck();
         liveness.reset();
     }
 
@@ -186,6 +220,10 @@ public final class Link {
 
     boolean isDoubted() {
         return doubted;
+    }
+
+    boolean isQuiet() {
+        return liveness.isQuiet();
     }
 
     boolean isOpen() {
@@ -277,6 +315,7 @@ public final class Link {
     private void discard() {
         phase = Phase.CLOSED;
         cancelTimer.run();
+        endCheck();
         liveness.reset();
         Arrays.stream(queues).forEach(FrameQueue::clear);
         Arrays.stream(assemblers).forEach(FrameAssembler::clear);
@@ -328,11 +367,11 @@ public final class Link {
         pump(false);
     }
 
-    private void pump(boolean beyondWindow) {
+    private void pump(boolean closing) {
         Connection open = requireNonNull(connection);
         while (phase == Phase.OPEN
                 && !awaitsPredecessor
-                && (beyondWindow || !liveness.windowFull())
+                && (closing || (check == null && !liveness.windowFull()))
                 && nextTurn(open)) {
             chunksOut++;
             lastUse = links.nextUse();
@@ -373,7 +412,10 @@ public final class Link {
         boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
         liveness.onHeard(true);
         doubted = false;
-        boolean waiting = liveness.windowFull();
+        boolean waiting = check != null || liveness.windowFull();
+        if (type == Chunks.STAY) {
+            endCheck();
+        }
         if (type == Chunks.STAY && liveness.onAnswer()) {
             if (waiting) {
                 resume();
@@ -388,12 +430,7 @@ public final class Link {
             onHello(new String(Chunks.field(chunk), UTF_8), Chunks.text(chunk));
         } else if ((phase == Phase.AWAITING_WELCOME && type == Chunks.WELCOME)
                 || (phase == Phase.RETIRING && type == Chunks.STAY)) {
-            enter(Phase.OPEN);
-            if (links.before(this).stream().anyMatch(Link::isDoubted)) {
-                awaitsPredecessor = true;
-                links.loop.schedule(this::replaceDoubted, PREDECESSOR_NANOS);
-            }
-            resume();
+            onOpened();
         } else if (phase == Phase.RETIRING && type == Chunks.BYE) {
             onRetired();
         } else if (type == Chunks.REFUSE) {
@@ -401,6 +438,21 @@ public final class Link {
         } else {
             fail("it sent an unexpected chunk of type " + type);
         }
+    }
+
+    private void onOpened() {
+        enter(Phase.OPEN);
+        List<Link> earlier = links.before(this);
+        for (Link old : earlier) {
+            if (old.check != null) {
+                old.check.onOpened(this);
+            }
+        }
+        if (earlier.stream().anyMatch(Link::isDoubted)) {
+            awaitsPredecessor = true;
+            links.loop.schedule(this::replaceDoubted, PREDECESSOR_NANOS);
+        }
+        resume();
     }
 
     private void replaceDoubted() {
@@ -507,6 +559,9 @@ public final class Link {
 
         @Override
         public void onClosed(String reason) {
+            if (check != null) {
+                check.onReset();
+            }
             fail(reason);
         }
     }

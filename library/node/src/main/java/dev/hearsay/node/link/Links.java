@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's links, by member. They open on demand, and both sides use them. Two members that dial each other at once get two links, and each
@@ -118,6 +119,29 @@ public final class Links {
         index.put(member, link);
         link.dial(member, address);
         return link;
+    }
+
+    /** Dials a link that may {@linkplain #replace replace} this one. Returns null if there is no use or no room for it. */
+    @Nullable Link openSpare(Link link) {
+        Member known = loop.member(link.member());
+        if (sending.get(link.member()) != link
+                || known == null
+                || !known.claimed().live()
+                || all.size() >= config.maxLinks()) {
+            return null;
+        }
+        Link spare = add();
+        spare.dial(known.name(), known.address());
+        return spare;
+    }
+
+    /** Sends the next frames on the spare, or on a new link. Returns false if later frames may have taken another link. */
+    boolean replace(Link link, @Nullable Link spare) {
+        boolean current = sending.remove(link.member(), link);
+        if (current && spare != null && all.contains(spare)) {
+            sending.put(link.member(), spare);
+        }
+        return current;
     }
 
     /**
@@ -248,7 +272,7 @@ public final class Links {
         return all.stream().filter(other -> other.precedes(link)).toList();
     }
 
-    /** A member dials only when it has no link to send on, so it may have aborted the earlier one unheard. */
+    /** A member dials only when it has no link that answers, so it may have aborted the earlier one unheard. */
     void onAdmitted(Link link) {
         sending.merge(
                 link.member(),

@@ -25,6 +25,7 @@ final class Liveness {
     private int bytesSincePing;
     private int silentTicks;
     private boolean heard;
+    private long heardAt;
 
     /** Whether a chunk is arriving bit by bit. Its sender needs signs of life meanwhile. */
     private boolean trickling;
@@ -47,6 +48,7 @@ final class Liveness {
     /** Something has arrived: a whole chunk, or a part of one. */
     void onHeard(boolean whole) {
         heard = true;
+        heardAt = links.loop.nanoTime();
         trickling = !whole;
         watch();
     }
@@ -58,6 +60,11 @@ final class Liveness {
             window.onAnswer(links.loop.nanoTime());
         }
         return due;
+    }
+
+    /** Returns whether nothing has arrived for so long that the peer may have failed the link. Its first tick can be short. */
+    boolean isQuiet() {
+        return links.loop.nanoTime() - heardAt > (SILENT_TICKS - 1) * tickNanos;
     }
 
     boolean pinging() {

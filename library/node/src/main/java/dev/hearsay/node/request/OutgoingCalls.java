@@ -97,6 +97,12 @@ final class OutgoingCalls {
     }
 
     void onDown(Link link, String reason) {
+        if (link.isReplaced()) {
+            // These go first, because the callback of a failed call may send a later message.
+            calls().filter(each -> each.link == link && !each.frame.begun())
+                    .toList()
+                    .forEach(Call::enqueue);
+        }
         for (Call<?> call : calls().filter(each -> each.link == link).toList()) {
             call.end();
             call.fail(Links.unreachable(call.member, reason, call.frame.begun()));
@@ -178,6 +184,11 @@ final class OutgoingCalls {
         void send() {
             // Here, because the caller's thread would take the counters out of the loop's cache with each call.
             links.counters.add(LinkCount.REQUESTS_OUT, 1);
+            enqueue();
+        }
+
+        void enqueue() {
+            detach();
             if (result.isDone() || loop.stopped()) {
                 end();
                 return;
@@ -185,6 +196,7 @@ final class OutgoingCalls {
             try {
                 links.listen(receiver);
                 Link open = links.to(member);
+                open.checkIfQuiet();
                 if (!open.send(frame)) {
                     throw new OverloadedException(member, this + " was not sent: " + Requests.QUEUE_FULL);
                 }
@@ -218,6 +230,10 @@ final class OutgoingCalls {
 
         void end() {
             release();
+            detach();
+        }
+
+        void detach() {
             if (link != null) {
                 link.release();
                 link = null;
