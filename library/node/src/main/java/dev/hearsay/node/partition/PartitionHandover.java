@@ -93,6 +93,7 @@ final class PartitionHandover {
     private @Nullable Discard stoppedFor;
     private Time now;
     private long restartedAt;
+    private int comparisons;
     private long retryNanos = FIRST_RETRY_NANOS;
 
     PartitionHandover(String self, HandoverSettings settings, PartitionMap map, Time now, HandoverOutbox out) {
@@ -189,6 +190,9 @@ final class PartitionHandover {
         // A paused process may be killed later, so its machine is asked again.
         List<String> silent = roster.in(Roster.State.SILENT);
         silent.forEach(out::checkGone);
+        if (!silent.isEmpty()) {
+            recheckVerdicts();
+        }
         boolean greeted = greet();
         reportAbsentOwners();
         if (!transfers.sources().isEmpty()) {
@@ -197,6 +201,18 @@ final class PartitionHandover {
         wake(
                 Timer.Kind.CHECK,
                 roster.nextExpiry(now.nanos + (greeted || !silent.isEmpty() ? CHECK_NANOS : PATIENCE_NANOS)));
+    }
+
+    /**
+     * Compares member lists with each running member in turn. Behind a cut link, only a third member can tell the accused of
+     * a verdict, or this node of the refutation. Gossip may have missed either, and the periodic push/pull can come after
+     * the failover.
+     */
+    private void recheckVerdicts() {
+        List<String> relays = roster.possibleRelays();
+        if (!relays.isEmpty()) {
+            out.compareMembers(relays.get(Math.floorMod(salt + comparisons++, relays.size())));
+        }
     }
 
     /**

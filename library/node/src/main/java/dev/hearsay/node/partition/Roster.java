@@ -107,6 +107,15 @@ final class Roster {
         return select(peer -> peer.state.isRunning());
     }
 
+    /** Returns the other members that are listed as alive, whether or not they are peers. */
+    List<String> possibleRelays() {
+        return members.values().stream()
+                .filter(member -> member.status() == ClusterMember.Status.ALIVE && !member.restarting())
+                .map(ClusterMember::name)
+                .filter(name -> !name.equals(self))
+                .toList();
+    }
+
     boolean inMap(String name) {
         return Collections.binarySearch(map.members(), name) >= 0;
     }

@@ -207,6 +207,16 @@ class PartitionFailoverTest {
         assertFalse(arrived.contains(-1), "a partition has begun without state");
     }
 
+    /** n1 lacks its relay just while the gossip says that n0 is back. The relay runs no handover. */
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void aVerdictAcrossACutLinkEndsWhenTheRelayReturns(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(twoHoldersAndRelays(builder)).begin(2, settings -> settings.among("role", "shard"));
+        SimulatedClusters clusters = shards.clusters.cutLink(0, 1).run(ofSeconds(30));
+        clusters.pause(0).run(ofSeconds(12)).cutLink(1, 2).resume(0).run(Duration.ofMillis(1500));
+        clusters.heal().cutLink(0, 1).run(ofSeconds(30));
+        shards.assertSettlesWithoutFaults(ofSeconds(1));
+    }
+
     private static SimulatedClustersBuilder twoHoldersAndRelays(SimulatedClustersBuilder builder) {
         return builder.together().tags(node -> Map.of("role", node < 2 ? "shard" : "relay"));
     }
