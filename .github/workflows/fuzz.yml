@@ -22,11 +22,7 @@ jobs:
           java-version: 17
           cache: maven
       - name: Run scenarios from a new seed
-        run: |
-          status=0
-          ./hearsay sim fuzz -seed="$GITHUB_RUN_ID" -minutes=45 -members=100 -keep-going -out=target/findings || status=$?
-          [ "$status" -eq 2 ] || exit "$status"
-          tests/fuzz/triage target/findings/finding-*[0-9].yaml
+        run: ./hearsay sim fuzz -seed="$GITHUB_RUN_ID" -minutes=45 -members=100 -keep-going -out=target/findings
       - uses: actions/upload-artifact@v5
         if: always()
         with:
@@ -76,6 +72,7 @@ jobs:
           java-version: 17
       - uses: mamba-org/setup-micromamba@v2
         with:
+          micromamba-version: 2.9.0-0
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: .ci/install
