@@ -30,7 +30,9 @@ public final class Operator {
         /** It leaves, closes its node and exits. */
         LEAVE,
         /** It is killed. */
-        KILL
+        KILL,
+        /** Like {@link #LEAVE}, but it is killed if it still runs after 30 s, as in Kubernetes. */
+        TERM
     }
 
     /**
@@ -122,6 +124,9 @@ public final class Operator {
     }
 
     private CompletableFuture<Void> end(int node, Stop how) {
+        if (isUp(node) && how == Stop.TERM) {
+            return clusters.terminate(node).thenAccept(exited -> {});
+        }
         if (isUp(node) && how == Stop.LEAVE) {
             return leave(clusters.cluster(node))
                     .thenCompose(closed -> after(Duration.ZERO))
@@ -159,7 +164,7 @@ public final class Operator {
             IntStream.of(running).forEach(clusters::crash);
         } else {
             CompletableFuture<?>[] closed = IntStream.of(running)
-                    .mapToObj(node -> leave(clusters.cluster(node)))
+                    .mapToObj(node -> how == Stop.TERM ? clusters.terminate(node) : leave(clusters.cluster(node)))
                     .toArray(CompletableFuture<?>[]::new);
             clusters.await(CompletableFuture.allOf(closed), PATIENCE);
             IntStream.of(running).forEach(clusters::exit);

@@ -23,8 +23,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +40,12 @@ import org.jspecify.annotations.Nullable;
  * from another thread while time passes are refused.
  *
  * <p>An exception in a listener, a watcher or a timer ends the current {@code run} or {@code await} with an
- * {@link InvariantViolation}, whereas production logs it. So a listener may contain assertions.
+ * {@link InvariantViolation}, whereas production logs it. So a listener may contain assertions. A callback that
+ * {@linkplain SimulatedClustersBuilder#blockingLimit does not return} fails the test in the same way.
+ *
+ * <p>With {@link SimulatedClustersBuilder#callbackThreads}, callbacks run on other threads, and can {@link #sleep}.
  */
-public final class SimulatedClusters {
+public final class SimulatedClusters implements AutoCloseable {
     private final FixtureSettings settings;
     private final Timeline timeline;
     private final Simulation simulation;
@@ -51,12 +56,20 @@ public final class SimulatedClusters {
     private @Nullable Thread runner;
     private @Nullable TcpModel tcp;
     private @Nullable InvariantViolation failure;
+    private boolean closed;
+
+    final Watchdog watchdog;
+
+    /** Null if callbacks run on the test's thread. */
+    final @Nullable CallbackThreads threads;
 
     /** Sees what links carry, for transcripts. */
     VirtualConnection.Tap tap = (from, to, chunk) -> {};
 
     SimulatedClusters(SimulatedClustersBuilder builder) {
         this.settings = builder.common();
+        this.watchdog = new Watchdog(builder.blockingLimit);
+        this.threads = builder.callbackThreads ? new CallbackThreads(watchdog) : null;
         this.timeline = new Timeline(
                 new Simulation.Listener() {
                     @Override
@@ -211,7 +224,56 @@ public final class SimulatedClusters {
         return at(node).process().nanos();
     }
 
+    /**
+     * Lets the calling listener, handler, job or task take virtual time, as a call to a database does. Everything else goes on
+     * meanwhile, so do not hold a lock that other code needs. An interrupt ends the sleep early, and stays set. In a killed process,
+     * the sleep lasts until {@link #close}.
+     *
+     * @throws IllegalArgumentException if the time is negative
+     * @throws IllegalStateException without {@link SimulatedClustersBuilder#callbackThreads}, or outside a callback
+     */
+    public void sleep(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("time is " + time + ": must not be negative");
+        }
+        if (threads == null) {
+            throw new IllegalStateException(
+                    "a callback cannot sleep on the test's thread: set callbackThreads() on the builder");
+        }
+        if (!threads.isCurrent()) {
+            throw new IllegalStateException(
+                    "only listeners, handlers, jobs and tasks can sleep. A test calls run, and code on the node's thread must not block");
+        }
+        threads.sleep(time.toNanos());
+    }
+
     // ---- faults
+
+    /** Like {@link #terminate(int, Duration, Supplier)}, for a process that leaves at the signal and is killed after 30 s. */
+    public CompletableFuture<Boolean> terminate(int node) {
+        return terminate(node, Supervisor.GRACE, at(node)::leave);
+    }
+
+    /**
+     * Sends the stop signal, and kills the process if it still runs after the grace period, as Kubernetes does.
+     *
+     * @param shutdown the application's shutdown hook, which runs as a callback. When its stage completes, the process closes its
+     *     node and exits. A failed stage fails the test
+     * @return completes with true when the process has exited by itself, or else with false after the grace period
+     * @throws IllegalArgumentException if the grace period is negative
+     * @throws IllegalStateException if no process runs
+     */
+    public CompletableFuture<Boolean> terminate(
+            int node, Duration grace, Supplier<? extends CompletionStage<?>> shutdown) {
+        if (grace.isNegative()) {
+            throw new IllegalArgumentException("grace is " + grace + ": must not be negative");
+        }
+        if (!at(node).process().alive()) {
+            throw new IllegalStateException("n" + node + " runs no process: restart it first");
+        }
+        note(node, "stop signal");
+        return new Supervisor(at(node)).terminate(grace, shutdown);
+    }
 
     /**
      * Kills the process with its node, listeners and timers, as {@code kill -9} does. Its pending futures never
@@ -503,6 +565,23 @@ public final class SimulatedClusters {
                 within);
     }
 
+    /**
+     * Ends the {@linkplain SimulatedClustersBuilder#callbackThreads callbacks' threads}: {@link #sleep} throws an {@link Error} in
+     * each. No time can pass afterwards. A fixture without such threads need not be closed.
+     *
+     * @throws IllegalStateException while time passes
+     */
+    @Override
+    public void close() {
+        if (runner != null) {
+            throw new IllegalStateException("time is passing: call close from the test, not from listeners and timers");
+        }
+        closed = true;
+        if (threads != null) {
+            threads.close();
+        }
+    }
+
     // ---- inside
 
     /**
@@ -513,6 +592,9 @@ public final class SimulatedClusters {
         if (runner != null) {
             throw new IllegalStateException(
                     "time is already passing: call run and await from the test, not from listeners and timers");
+        }
+        if (closed) {
+            throw new IllegalStateException("the simulation is closed");
         }
         runner = Thread.currentThread();
         try {
@@ -537,7 +619,11 @@ public final class SimulatedClusters {
 
     /** Records an application's uncaught exception. The first one fails the test. */
     void failed(SimNode node, Throwable thrown) {
-        if (failure == null && thrown instanceof InvariantViolation violation) {
+        if (thrown instanceof BlockedCallback) {
+            // This replaces what the interrupted callback has thrown.
+            failure = timeline.violation(node, String.valueOf(thrown.getMessage()));
+            failure.initCause(thrown);
+        } else if (failure == null && thrown instanceof InvariantViolation violation) {
             failure = violation;
         } else if (failure == null) {
             failure = timeline.violation(node, "the application failed: " + thrown);
@@ -548,7 +634,7 @@ public final class SimulatedClusters {
     /** Refuses a call from another thread while time passes. */
     void enter() {
         Thread now = runner;
-        if (now != null && now != Thread.currentThread()) {
+        if (now != null && now != Thread.currentThread() && (threads == null || !threads.isCurrent())) {
             throw new IllegalStateException("called on " + Thread.currentThread() + " while time passes on " + now
                     + ": work on an application's own threads is not repeatable; run it on scheduler(...)");
         }

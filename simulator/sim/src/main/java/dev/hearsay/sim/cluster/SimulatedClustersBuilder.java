@@ -38,6 +38,8 @@ public final class SimulatedClustersBuilder {
     private MessageConfig messages = MessageConfig.DEFAULTS;
     boolean together;
     boolean streamsCounted;
+    boolean callbackThreads;
+    Duration blockingLimit = Duration.ofSeconds(20);
     IntPredicate durable = node -> false;
     List<String> seeds = List.of();
 
@@ -197,6 +199,29 @@ public final class SimulatedClustersBuilder {
     /** Supplies how long each machine has been up. See {@link SimulationBuilder#uptimes}. */
     public SimulatedClustersBuilder uptimes(IntFunction<Duration> value) {
         uptimes = value;
+        return this;
+    }
+
+    /**
+     * Runs the applications' callbacks on other threads than the test's, so that they can {@linkplain SimulatedClusters#sleep take
+     * virtual time}. Only one thread runs at a time, and a seed still repeats the run. {@link SimulatedClusters#close} ends the threads.
+     */
+    public SimulatedClustersBuilder callbackThreads() {
+        callbackThreads = true;
+        return this;
+    }
+
+    /**
+     * Sets how much real time a callback may wait or compute before it fails the test. Time in which its thread lacks a processor
+     * does not count, and no time counts under a debugger. Default 20 s; zero for no limit.
+     *
+     * @throws IllegalArgumentException if the limit is negative
+     */
+    public SimulatedClustersBuilder blockingLimit(Duration value) {
+        if (value.isNegative()) {
+            throw new IllegalArgumentException("blockingLimit is " + value + ": must not be negative");
+        }
+        blockingLimit = value;
         return this;
     }
 

@@ -1,7 +1,6 @@
 package dev.hearsay.sim.cluster;
 
 import dev.hearsay.node.callback.Callbacks;
-import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Timeline;
 import java.util.concurrent.RejectedExecutionException;
@@ -42,6 +41,7 @@ final class VirtualProcess {
 
     /** Returns the machine's monotonic clock, in nanoseconds. */
     long nanos() {
+        clusters.watchdog.onClockRead();
         return timeline.nanoTime(node);
     }
 
@@ -65,16 +65,38 @@ final class VirtualProcess {
     void later(long delayNanos, Runnable action) {
         timeline.schedule(node, delayNanos, () -> {
             if (alive()) {
-                run(action);
+                runWatched(action);
             }
         });
+    }
+
+    /** Like {@link #later}, for the application's code. */
+    void callLater(long delayNanos, Runnable callback) {
+        later(delayNanos, () -> call(callback));
+    }
+
+    /** Runs the application's code until it returns or sleeps. Call it only as the last thing in an action of {@link #later}. */
+    void call(Runnable callback) {
+        CallbackThreads threads = clusters.threads;
+        if (threads == null) {
+            callback.run();
+        } else {
+            threads.run(this, () -> run(callback));
+        }
+    }
+
+    private void runWatched(Runnable action) {
+        clusters.watchdog.begin();
+        run(action);
+        BlockedCallback blocked = clusters.watchdog.end();
+        if (blocked != null) {
+            failed(blocked);
+        }
     }
 
     private void run(Runnable action) {
         try {
             action.run();
-        } catch (InvariantViolation e) {
-            throw e;
         } catch (RuntimeException | Error e) {
             failed(e);
         }
@@ -88,7 +110,7 @@ final class VirtualProcess {
     /** Returns the executors on which the application is called. */
     Callbacks callbacks() {
         return new Callbacks(
-                this::executeForListeners, action -> later(0, action), (event, failure) -> failed(failure));
+                this::executeForListeners, action -> callLater(0, action), (event, failure) -> failed(failure));
     }
 
     /** Runs a task on the application's executor, with its faults. Tasks keep their order when the delay shrinks. */
@@ -98,7 +120,7 @@ final class VirtualProcess {
         }
         long now = timeline.elapsed(node);
         lastTaskAt = Math.max(lastTaskAt, now + machine.taskDelayNanos);
-        later(lastTaskAt - now, task);
+        callLater(lastTaskAt - now, task);
     }
 
     /** Refuses a call from another thread while time passes. */

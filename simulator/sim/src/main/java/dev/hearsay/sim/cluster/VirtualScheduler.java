@@ -1,9 +1,11 @@
 package dev.hearsay.sim.cluster;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
@@ -20,12 +22,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * One thread of a process, in virtual time. A task takes no time, and tasks run in the order of their times. An
+ * One thread of a process, in virtual time. Tasks run in the order of their times, and wait for one that sleeps. An
  * exception in an executed or scheduled task fails the test. That of a submitted task goes to its future.
  */
 final class VirtualScheduler extends AbstractExecutorService implements ScheduledExecutorService {
     private final VirtualProcess process;
     private final Set<Task<?>> pending = new LinkedHashSet<>();
+
+    /** The tasks whose time has come. The first one is running. */
+    private final Queue<Runnable> ready = new ArrayDeque<>();
+
     private boolean shutdown;
 
     VirtualScheduler(VirtualProcess process) {
@@ -35,7 +41,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     @Override
     public void execute(Runnable command) {
         admit(command);
-        process.later(0, command);
+        runLater(0, command);
     }
 
     @Override
@@ -68,8 +74,28 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     private <V> Task<V> begin(Task<V> task) {
         admit(task);
         pending.add(task);
-        process.later(task.due - process.nanos(), task);
+        runLater(task.due - process.nanos(), task);
         return task;
+    }
+
+    private void runLater(long delayNanos, Runnable task) {
+        process.later(delayNanos, () -> {
+            ready.add(task);
+            if (ready.size() == 1) {
+                process.call(this::runFirst);
+            }
+        });
+    }
+
+    private void runFirst() {
+        try {
+            ready.element().run();
+        } finally {
+            ready.remove();
+            if (!ready.isEmpty()) {
+                process.callLater(0, this::runFirst);
+            }
+        }
     }
 
     private void admit(Runnable task) {
@@ -147,7 +173,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
 
     @Override
     public boolean isTerminated() {
-        return shutdown && pending.isEmpty();
+        return shutdown && pending.isEmpty() && ready.isEmpty();
     }
 
     /** Returns at once whether all tasks are done, because time does not pass while the caller waits. */
@@ -183,7 +209,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
             } else if (runAndReset()) {
                 long now = process.nanos();
                 due = period > 0 ? due + period : now - period;
-                process.later(due - now, this);
+                runLater(due - now, this);
             }
         }
 

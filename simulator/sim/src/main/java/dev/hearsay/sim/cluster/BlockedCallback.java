@@ -1,0 +1,35 @@
+package dev.hearsay.sim.cluster;
+
+import java.util.regex.Pattern;
+
+/** Names a callback that does not return, and has its stack. As an {@link Error}, it passes the callback's usual catch clauses. */
+final class BlockedCallback extends Error {
+    private static final long serialVersionUID = 1;
+
+    /** The classes between a process and its application's callback. */
+    private static final Pattern CALLERS = Pattern.compile("(java|jdk|sun)\\..*|.*\\$\\$Lambda.*"
+            + "|dev\\.hearsay\\.(api\\.|node\\.|sim\\.cluster\\.(Virtual|Supervisor\\b|Watchdog\\b)).*");
+
+    BlockedCallback(StackTraceElement[] stack) {
+        super("the callback " + name(stack) + " does not return, so virtual time cannot pass. To let it take virtual "
+                + "time, set callbackThreads() on the builder and call SimulatedClusters.sleep in the callback. If it "
+                + "only needs more real time, raise blockingLimit");
+        setStackTrace(stack);
+    }
+
+    /** Returns the outermost frame of the application above the process that has called it. */
+    private static String name(StackTraceElement[] stack) {
+        String name = "at the top of the cause's stack";
+        for (StackTraceElement frame : stack) {
+            if (frame.getClassName().equals(VirtualProcess.class.getName())
+                    && frame.getMethodName().equals("run")) {
+                break;
+            }
+            if (!CALLERS.matcher(frame.getClassName()).matches()) {
+                name = frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
+                        + frame.getLineNumber() + ")";
+            }
+        }
+        return name;
+    }
+}
