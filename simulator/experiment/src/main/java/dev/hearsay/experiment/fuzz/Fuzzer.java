@@ -21,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs random scenarios until one fails, or until there have been enough. Which scenarios there are follows from the seed, and which
@@ -29,7 +30,7 @@ import java.util.function.Consumer;
 public final class Fuzzer {
     private static final long LOOK_MILLIS = 200;
 
-    private final Runner runner;
+    private final Runners runners;
     private final Plan plan;
     private final Consumer<Finding> found;
 
@@ -40,10 +41,11 @@ public final class Fuzzer {
     private final NavigableSet<Long> running = new TreeSet<>();
 
     /** Failures by place, until all earlier scenarios have ended: one of those may fail in the same way. */
-    private final NavigableMap<Long, Finding> waiting = new TreeMap<>();
+    private final NavigableMap<Long, List<Finding>> waiting = new TreeMap<>();
 
     private final long begun = System.nanoTime();
     private final Coverage coverage = new Coverage();
+    private final long first;
     private long next;
     private long runs;
     private double seconds;
@@ -85,6 +87,15 @@ public final class Fuzzer {
     }
 
     /**
+     * What runs at each place. Both together count as one run.
+     *
+     * @param unrestricted runs a scenario with any faults; null for none
+     * @param survivable performs a survivable run; null for none
+     */
+    public record Runners(
+            @Nullable Runner unrestricted, @Nullable SurvivableRunner survivable) {}
+
+    /**
      * How far it is.
      *
      * @param runs that are over
@@ -115,8 +126,15 @@ public final class Fuzzer {
      *     UncheckedIOException} from it ends {@link #run}
      */
     public Fuzzer(Runner runner, Plan plan, Consumer<Finding> found) {
+        this(new Runners(runner, null), plan, 0, found);
+    }
+
+    /** Also chooses the kinds of runs, and the place of the first one, from 0. */
+    public Fuzzer(Runners runners, Plan plan, long first, Consumer<Finding> found) {
         this.found = found;
-        this.runner = runner;
+        this.runners = runners;
+        this.first = first;
+        this.next = first;
         this.plan = plan;
     }
 
@@ -189,10 +207,7 @@ public final class Fuzzer {
         boolean done = false;
         try {
             for (long place = take(); place >= 0; place = take()) {
-                String text = RandomScenario.text(number(plan.seed(), place), plan.members(), plan.workloads());
-                Scenario scenario = ScenarioFile.read("scenario " + place, text);
-                Coverage checks = new Coverage();
-                count(place, text, scenario.seed(), runner.run(scenario, scenario.seed(), checks), checks);
+                end(place, runAt(place));
             }
             done = true;
         } finally {
@@ -208,7 +223,7 @@ public final class Fuzzer {
             boolean late = !plan.time().isZero()
                     && System.nanoTime() - begun > plan.time().toNanos();
             boolean enough = !plan.keepGoing() && !(findings.isEmpty() && waiting.isEmpty());
-            if (broken || late || enough || next >= plan.runs()) {
+            if (broken || late || enough || next - first >= plan.runs()) {
                 return -1;
             }
             running.add(next);
@@ -216,21 +231,51 @@ public final class Fuzzer {
         }
     }
 
-    private void count(long place, String text, long seed, Outcome outcome, Coverage checks) {
+    private List<Finding> runAt(long place) {
+        List<Finding> failed = new ArrayList<>();
+        Runner unrestricted = runners.unrestricted();
+        if (unrestricted != null) {
+            String text = RandomScenario.text(number(plan.seed(), place), plan.members(), plan.workloads());
+            Scenario scenario = ScenarioFile.read("scenario " + place, text);
+            Coverage checks = new Coverage();
+            Outcome outcome = unrestricted.run(scenario, scenario.seed(), checks);
+            count(outcome, checks);
+            outcome.failure().ifPresent(failure -> failed.add(new Finding(place, text, scenario.seed(), failure)));
+        }
+        SurvivableRunner survivable = runners.survivable();
+        if (survivable != null) {
+            Outcome outcome = survivable.run(plan.seed(), place);
+            count(outcome, new Coverage());
+            outcome.failure().ifPresent(failure -> failed.add(new Finding(place, "", plan.seed(), failure)));
+        }
+        return failed;
+    }
+
+    private void count(Outcome outcome, Coverage checks) {
         synchronized (lock) {
-            runs++;
             coverage.add(checks);
             seconds += outcome.seconds();
             inputs += outcome.inputs();
+        }
+    }
+
+    private void end(long place, List<Finding> failed) {
+        synchronized (lock) {
+            runs++;
             running.remove(place);
-            outcome.failure().ifPresent(failure -> waiting.put(place, new Finding(place, text, seed, failure)));
-            while (!waiting.isEmpty() && running.lower(waiting.firstKey()) == null) {
-                Finding finding = waiting.pollFirstEntry().getValue();
-                if ((plan.keepGoing() || findings.isEmpty())
-                        && findings.putIfAbsent(finding.failure().kind(), finding) == null) {
-                    found.accept(finding);
-                }
+            if (!failed.isEmpty()) {
+                waiting.put(place, failed);
             }
+            while (!waiting.isEmpty() && running.lower(waiting.firstKey()) == null) {
+                waiting.pollFirstEntry().getValue().forEach(this::tell);
+            }
+        }
+    }
+
+    private void tell(Finding finding) {
+        if ((plan.keepGoing() || findings.isEmpty())
+                && findings.putIfAbsent(finding.failure().kind(), finding) == null) {
+            found.accept(finding);
         }
     }
 }

@@ -45,7 +45,7 @@ public final class SimulatorRunner implements Runner {
         return Optional.empty();
     }
 
-    private static Failure violation(String message, double seconds) {
+    static Failure violation(String message, double seconds) {
         String first = message.lines().findFirst().orElse("");
         Matcher member = MEMBER.matcher(first);
         return new Failure(kind(first), message, seconds, member.find() ? member.group(1) : "");

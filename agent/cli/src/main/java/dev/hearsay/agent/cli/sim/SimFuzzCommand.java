@@ -7,7 +7,9 @@ import dev.hearsay.experiment.fuzz.Fuzzer;
 import dev.hearsay.experiment.fuzz.RandomScenario;
 import dev.hearsay.experiment.fuzz.Runner;
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
+import dev.hearsay.experiment.fuzz.SurvivableRunner;
 import dev.hearsay.experiment.run.Metric.Unit;
+import dev.hearsay.experiment.survivable.SwitchedOff;
 import dev.hearsay.experiment.sweep.LocalEngine;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -33,7 +35,8 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay sim fuzz [options]",
         description = {
             "",
-            "Makes random scenarios and runs them: clusters of any kind, with overlapping faults and operators' actions. "
+            "Makes random runs of two kinds. Survivable runs have deploys and at most one fault, and must lose nothing. "
+                    + "Unrestricted scenarios have clusters of any kind, with overlapping faults and operators' actions. "
                     + "Workloads check the promises of the library. All invariants are checked after every "
                     + "input, and in the end all members must agree. A failing scenario is shrunk and saved. "
                     + "A table at the end shows how often each promise was checked, and how often it was excused.",
@@ -43,6 +46,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  hearsay sim fuzz -runs=200",
+            "  hearsay sim fuzz -only=survivable -switch-on=all",
             "  hearsay sim fuzz -minutes=60 -keep-going -out=findings",
             "",
             "Exits with 0 if nothing went wrong, 2 if something did, 1 if the input is invalid."
@@ -62,7 +66,7 @@ final class SimFuzzCommand extends SimTask {
             names = "-runs",
             order = 1,
             paramLabel = "N",
-            description = "Maximum number of scenarios. Default: 1000, or no limit with -minutes.")
+            description = "Maximum number of runs of each kind. Default: 1000, or no limit with -minutes.")
     private String runs = "";
 
     @Option(
@@ -83,7 +87,7 @@ final class SimFuzzCommand extends SimTask {
             names = "-members",
             order = 4,
             paramLabel = "N",
-            description = "Maximum size of a cluster, 2 to 1000. Default: 50.")
+            description = "Maximum size of an unrestricted cluster, 2 to 1000. Default: 50.")
     private String members = "50";
 
     @Option(
@@ -118,8 +122,30 @@ final class SimFuzzCommand extends SimTask {
             order = 9,
             paramLabel = "A,B",
             completionCandidates = WorkloadNames.class,
-            description = "What the scenarios run: ${COMPLETION-CANDIDATES}. Default: all.")
+            description = "What the scenarios run: ${COMPLETION-CANDIDATES}. Implies -only=unrestricted. Default: all.")
     private String workloads = "";
+
+    @Option(
+            names = "-only",
+            order = 10,
+            paramLabel = "KIND",
+            description = "One kind of runs: survivable or unrestricted. Default: both.")
+    private String only = "";
+
+    @Option(
+            names = "-first",
+            order = 11,
+            paramLabel = "N",
+            description = "The number of the first run among those of the seed. Default: 0.")
+    private String first = "0";
+
+    @Option(
+            names = "-switch-on",
+            order = 12,
+            paramLabel = "A,B",
+            description =
+                    "Also draws these survivable cases, which are known to fail, or all of them with 'all'. Default: none.")
+    private String switchOn = "";
 
     @Parameters(arity = "0..*", hidden = true)
     private final List<String> words = new ArrayList<>();
@@ -139,14 +165,18 @@ final class SimFuzzCommand extends SimTask {
     int run() throws UsageException, IOException {
         Fuzzer.Plan plan = plan();
         Duration reducing = FlagValues.durationOrZero("-reduce", reduce);
+        SwitchedOff off = switchedOff();
+        Fuzzer.Runners runners = runners(off);
+        int firstPlace = FlagValues.number("-first", first, 0, MAX_RUNS);
         Path kept = Path.of(folder);
-        if (Files.exists(kept.resolve("finding-1.yaml"))) {
+        if (Files.exists(kept.resolve("finding-1.yaml")) || Files.exists(kept.resolve("finding-1.txt"))) {
             throw UsageException.invalid("-out", folder, "has findings already, which are not replaced");
         }
-        out.println("Seed " + plan.seed() + ", at most " + plan.members() + " members");
+        out.println("Seed " + plan.seed()
+                + (runners.unrestricted() == null ? "" : ", at most " + plan.members() + " members"));
         try (FuzzLine line = new FuzzLine(err, Terminal.err(), plan.runs(), System::nanoTime)) {
-            FuzzFindings findings = new FuzzFindings(runner, reducing, kept, out, line);
-            Fuzzer fuzzer = new Fuzzer(runner, plan, findings::save);
+            FuzzFindings findings = new FuzzFindings(runner, reducing, switchOn, kept, out, line);
+            Fuzzer fuzzer = new Fuzzer(runners, plan, firstPlace, findings::save);
             Fuzzer.Result result = fuzzer.run(state -> {
                 if (keepGoing) {
                     findings.report();
@@ -156,7 +186,11 @@ final class SimFuzzCommand extends SimTask {
             findings.report();
             line.clear();
             fuzzer.coverage().table().forEach(out::println);
-            out.println(summary(result));
+            if (runners.survivable() != null && !off.names().isEmpty()) {
+                out.println("Switched off, because they are known to fail (see -switch-on): "
+                        + String.join(", ", off.names()));
+            }
+            out.println(summary(result, runners));
             return result.findings().isEmpty() ? PASSED : FAILED;
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
@@ -185,6 +219,34 @@ final class SimFuzzCommand extends SimTask {
                 workloads());
     }
 
+    private Fuzzer.Runners runners(SwitchedOff off) throws UsageException {
+        if (!List.of("", "survivable", "unrestricted").contains(only)) {
+            throw UsageException.invalid("-only", only, "must be survivable or unrestricted");
+        }
+        boolean unrestricted = !only.equals("survivable");
+        boolean survivable = !only.equals("unrestricted") && workloads.isEmpty();
+        if (!unrestricted && !survivable) {
+            throw UsageException.invalid("-workloads", workloads, "applies only to unrestricted runs");
+        }
+        if (!survivable && !switchOn.isEmpty()) {
+            throw UsageException.invalid("-switch-on", switchOn, "applies only to survivable runs");
+        }
+        return new Fuzzer.Runners(unrestricted ? runner : null, survivable ? new SurvivableRunner(off) : null);
+    }
+
+    private SwitchedOff switchedOff() throws UsageException {
+        SwitchedOff listed = SwitchedOff.listed();
+        if (switchOn.isEmpty()) {
+            return listed;
+        }
+        List<String> asked = switchOn.equals("all") ? listed.names() : List.of(switchOn.split(",", -1));
+        if (!listed.names().containsAll(asked)) {
+            throw UsageException.invalid(
+                    "-switch-on", switchOn, "must be all, or some of " + String.join(", ", listed.names()));
+        }
+        return listed.except(asked);
+    }
+
     private List<String> workloads() throws UsageException {
         List<String> known = RandomScenario.workloads();
         if (workloads.isEmpty()) {
@@ -211,13 +273,15 @@ final class SimFuzzCommand extends SimTask {
         return seed.isEmpty() ? new SecureRandom().nextInt(SEEDS) : FlagValues.seed("-seed", seed);
     }
 
-    private String summary(Fuzzer.Result result) {
+    private String summary(Fuzzer.Result result, Fuzzer.Runners runners) {
         Fuzzer.State state = result.state();
         int found = result.findings().size();
         String failed = found == 0
                 ? "nothing went wrong"
                 : (found == 1 ? "1 failure" : found + " kinds of failures") + ", in " + folder;
-        return Unit.COUNT.show((double) state.runs()) + " scenarios, "
+        String count = Unit.COUNT.show((double) state.runs());
+        return (runners.unrestricted() == null ? "" : count + " scenarios, ")
+                + (runners.survivable() == null ? "" : count + " survivable runs, ")
                 + Unit.SECONDS.show(Math.rint(state.virtualSeconds()))
                 + " of virtual time, " + Unit.COUNT.show((double) state.inputs()) + " inputs in "
                 + Unit.SECONDS.show(Math.rint(state.seconds())) + ": " + failed;

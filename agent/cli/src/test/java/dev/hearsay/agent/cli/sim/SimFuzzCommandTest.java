@@ -55,7 +55,7 @@ class SimFuzzCommandTest {
         assertEquals(0, run("-runs=3", "--seed", "7", "-members=4", "-threads=2", "-out=" + kept), said());
         String text = out.toString(StandardCharsets.UTF_8);
         assertTrue(text.startsWith("Seed 7, at most 4 members\nPromise, from the first fault "), text);
-        assertTrue(text.contains("\n3 scenarios, "), text);
+        assertTrue(text.contains("\n3 scenarios, 3 survivable runs, "), text);
         assertTrue(text.endsWith(": nothing went wrong\n"), text);
         assertFalse(Files.exists(kept));
     }
@@ -70,6 +70,9 @@ class SimFuzzCommandTest {
                 "-threads=many | Error: invalid value 'many' for -threads: ",
                 "-minutes=-1   | Error: invalid value '-1' for -minutes: ",
                 "-workloads=x  | Error: invalid value 'x' for -workloads: must be some of protocol, shared-data, ",
+                "-only=x       | Error: invalid value 'x' for -only: must be survivable or unrestricted",
+                "-first=-1     | Error: invalid value '-1' for -first: ",
+                "-switch-on=x  | Error: invalid value 'x' for -switch-on: must be all, or some of ",
                 "-seed=x       | Error: invalid value 'x' for -seed: must be a whole number of 64 bits",
                 "-reduce=soon  | Error: invalid value 'soon' for -reduce: ",
                 "rack-loss     | Error: 'rack-loss': scenarios are made here, none can be given",
@@ -102,7 +105,8 @@ class SimFuzzCommandTest {
             return new Outcome(Optional.of(new Failure(kind, kind, 1, "")), 1, 1);
         };
         SimFuzzCommand command = new SimFuzzCommand(watched, watched, failing);
-        new CommandLine(command).parseArgs("-keep-going", "-runs=4", "-threads=1", "-reduce=0", "-out=" + folder);
+        new CommandLine(command)
+                .parseArgs("-only=unrestricted", "-keep-going", "-runs=4", "-threads=1", "-reduce=0", "-out=" + folder);
 
         assertEquals(2, command.run());
 

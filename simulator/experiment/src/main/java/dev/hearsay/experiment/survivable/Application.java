@@ -1,0 +1,276 @@
+package dev.hearsay.experiment.survivable;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.GracefulLeave;
+import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.State;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.api.topic.Gap;
+import dev.hearsay.api.topic.TopicListener;
+import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.cache.ClusterCache;
+import dev.hearsay.cache.ClusterCaches;
+import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.survivable.Script.Trait;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The program of one process, as the manual teaches it. Apart from the count of partitions, all settings are the defaults. */
+@SuppressWarnings("FutureReturnValueIgnored") // The ledger hears of each call's result.
+final class Application {
+    /** The name of the map, topic, cache, service and requests, and the tag of replicas. */
+    static final String NAME = "shop";
+
+    private static final Codec<Long> NUMBER =
+            Codec.of(number -> Codec.TEXT.encode(number.toString()), bytes -> Long.valueOf(Codec.TEXT.decode(bytes)));
+
+    /** The time that callers get to notice a deregistration. */
+    private static final int DRAIN_MILLIS = 1_000;
+
+    /** A cached row that nobody invalidates. */
+    private static final int CONSTANT_ROW = 0;
+
+    private final SimulatedClusters clusters;
+    private final int machine;
+    private final Script script;
+    private final Ledger ledger;
+    private final Dice dice;
+    private final Cluster cluster;
+    private final State.SharedMap<String> map;
+    private final Set<Integer> received = new LinkedHashSet<>();
+    private CompletableFuture<?> openCalls = CompletableFuture.completedFuture(null);
+    private @Nullable Partitions partitions;
+    private @Nullable ClusterCache<Integer, String> cache;
+    private int subscribedAt = Integer.MAX_VALUE;
+    private boolean replica;
+    private boolean cacheHasHit;
+    private boolean stopping;
+
+    Application(SimulatedClusters clusters, int machine, Script script, Ledger ledger) {
+        this.clusters = clusters;
+        this.machine = machine;
+        this.script = script;
+        this.ledger = ledger;
+        this.dice = new Dice(script.seed() + ledger.nextId());
+        this.cluster = clusters.cluster(machine);
+        this.map = cluster.state().map(NAME, Codec.TEXT);
+    }
+
+    // ---- start
+
+    void startReplica() {
+        replica = true;
+        if (script.partitions() > 0) {
+            partitions = startPartitions();
+        }
+        if (script.has(Trait.REQUESTS)) {
+            cluster.onRequest(NAME, request -> {
+                waitForDatabase(script.pace().handler());
+                return request.payload();
+            });
+            track("a registration", cluster.services().register(Service.of(NAME, 8080)));
+        }
+        if (script.has(Trait.TOPIC)) {
+            subscribe();
+        }
+        if (script.has(Trait.WATCHER)) {
+            map.watch((key, value) -> waitForDatabase(script.pace().listener()));
+        }
+        if (script.has(Trait.CACHE)) {
+            cache = ClusterCaches.builder(cluster)
+                    .scheduler(clusters.scheduler(machine), () -> clusters.nanoTime(machine))
+                    .random(dice::nextLong)
+                    .start()
+                    .cache(NAME);
+        }
+    }
+
+    private Partitions startPartitions() {
+        return Partitions.of(cluster)
+                .among("role", NAME)
+                .count(script.partitions())
+                .onAcquire(NUMBER, (partition, state) -> {
+                    ledger.onAcquire(machine, partition, state.orElse(0L));
+                    waitForDatabase(script.pace().onAcquire());
+                })
+                .onRelease(NUMBER, partition -> {
+                    waitForDatabase(script.pace().onRelease());
+                    return ledger.onRelease(machine, partition);
+                })
+                .onRequest(NAME, request -> {
+                    waitForDatabase(script.pace().keyHandler());
+                    ledger.onUpdate(machine, request.partition());
+                    return request.payload();
+                })
+                .build();
+    }
+
+    private void subscribe() {
+        subscribedAt = ledger.nextId();
+        cluster.topic(NAME, NUMBER).subscribe(new TopicListener<>() {
+            @Override
+            public void onMessage(TopicMessage<Long> message) {
+                received.add(message.payload().intValue());
+                waitForDatabase(script.pace().listener());
+            }
+
+            @Override
+            public void onGap(Gap gap) {
+                ledger.onDisruption(machine, "a topic has a gap: " + gap.count() + " messages of " + gap.publisher());
+            }
+        });
+    }
+
+    private void waitForDatabase(int mostMillis) {
+        if (mostMillis > 0) {
+            clusters.sleep(Duration.ofMillis(mostMillis)
+                    .multipliedBy(dice.between(25, 100))
+                    .dividedBy(100));
+        }
+    }
+
+    /** The readiness probe. */
+    boolean isReady() {
+        return Lifecycle.of(cluster).phase() == Lifecycle.Phase.READY;
+    }
+
+    // ---- work
+
+    /** Serves one customer, if this is a replica that a load balancer would choose. */
+    void serve() {
+        if (!replica || stopping || !isReady()) {
+            return;
+        }
+        track("a write", write(1));
+        if (partitions != null) {
+            track("a request to a key", partitions.request("cart-" + ledger.nextId(), NAME, new byte[0]));
+        }
+        cluster.services()
+                .roundRobin(NAME)
+                .ifPresent(instance -> track("a request", cluster.request(instance.member(), NAME, new byte[0])));
+        if (script.has(Trait.TOPIC)) {
+            publish();
+        }
+        if (cache != null) {
+            use(cache);
+        }
+    }
+
+    private CompletableFuture<Void> write(int count) {
+        Map<String, String> values = new LinkedHashMap<>();
+        while (values.size() < count) {
+            values.put("key " + ledger.nextId() + " of n" + machine, "value");
+        }
+        return map.putAll(values).thenRun(() -> ledger.onWritten(values.keySet()));
+    }
+
+    private void publish() {
+        int message = ledger.nextId();
+        track(
+                "a publish",
+                cluster.topic(NAME, NUMBER).publish((long) message).thenRun(() -> ledger.onPublished(message)));
+    }
+
+    private void use(ClusterCache<Integer, String> rows) {
+        boolean hit = rows.getIfPresent(CONSTANT_ROW) != null;
+        if (cacheHasHit && !hit) {
+            ledger.onDisruption(machine, "the cache was cleared");
+        }
+        cacheHasHit = hit;
+        var unused = rows.get(CONSTANT_ROW, row -> "value");
+        for (int left = script.has(Trait.EVICTS_BATCHES) && dice.chance(5) ? 100 : 1; left > 0; left--) {
+            rows.invalidate(ledger.nextId());
+        }
+    }
+
+    private void track(String what, CompletableFuture<?> call) {
+        openCalls = CompletableFuture.allOf(openCalls, call.exceptionally(failure -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            ledger.onDisruption(machine, what + " has failed\n" + cause);
+            return null;
+        }));
+    }
+
+    // ---- stop
+
+    /** A job's whole life. */
+    CompletableFuture<?> runJob() {
+        stopping = true;
+        track("a write", write(script.burst()));
+        if (script.has(Trait.TOPIC) && script.has(Trait.JOBS_PUBLISH)) {
+            publish();
+        }
+        return script.has(Trait.JOBS_ONLY_CLOSE) ? openCalls : openCalls.thenCompose(done -> cluster.leave());
+    }
+
+    /** A replica's shutdown hook. */
+    CompletableFuture<?> shutDown() {
+        stopping = true;
+        CompletableFuture<Void> drained = new CompletableFuture<>();
+        if (script.has(Trait.REQUESTS)) {
+            track("a deregistration", cluster.services().deregister(NAME));
+            later(DRAIN_MILLIS, () -> drained.complete(null));
+        } else {
+            drained.complete(null);
+        }
+        return drained.thenCompose(done -> leave());
+    }
+
+    private CompletableFuture<Void> leave() {
+        if (!script.has(Trait.LEAVES_WITH_OPEN_CALLS)) {
+            var unused = GracefulLeave.of(cluster).admit(openCalls);
+        }
+        if (partitions != null && script.has(Trait.CLOSES_PARTITIONS_FIRST)) {
+            partitions.close();
+        }
+        writeUntilRefused(script.burst());
+        return cluster.leave();
+    }
+
+    /** A background thread, which knows nothing of the leave. The leave must refuse a write, or keep it. */
+    private void writeUntilRefused(int count) {
+        write(count).thenRun(() -> later((int) dice.spread(1, 200), () -> writeUntilRefused(1)));
+    }
+
+    private void later(int millis, Runnable task) {
+        clusters.scheduler(machine).schedule(task, millis, TimeUnit.MILLISECONDS);
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    // ---- the end of the run
+
+    Set<String> keys() {
+        return map.all().keySet();
+    }
+
+    /** Compares with the ledger once all is calm. After a fault, the final round starts afresh with topic and cache. */
+    void verify() {
+        ledger.verifyWrites(machine, keys());
+        ledger.verifyMessages(machine, subscribedAt, received);
+        subscribedAt = Math.max(subscribedAt, ledger.nextId());
+        cacheHasHit &= script.isFaultless();
+    }
+
+    void verifyFinalRound() {
+        if (!openCalls.isDone()) {
+            ledger.onDisruption(machine, "a call has not ended");
+        }
+        if (cache != null && !cacheHasHit) {
+            ledger.onDisruption(machine, "the cache never hits");
+        }
+        verify();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.hearsay.experiment.survivable;
+
+import dev.hearsay.sim.InvariantViolation;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records what the applications were told, and ends the run at the first entry that does not balance. It has no model of time, and
+ * does not ask Hearsay what has happened. A process is given by the index of its machine.
+ */
+final class Ledger {
+    private static final int NOBODY = -1;
+
+    private final SimulatedClusters clusters;
+    private final boolean faultless;
+    private final List<Partition> partitions;
+    private final Set<String> writes = new LinkedHashSet<>();
+    private final Set<String> writtenOff = new LinkedHashSet<>();
+    private final List<Integer> published = new ArrayList<>();
+    private int lastId;
+    private boolean finalRound;
+    private @Nullable InvariantViolation violation;
+
+    /** A partition's state is the number of its updates. It is held from the start of onAcquire to the end of onRelease. */
+    private static final class Partition {
+        int holder = NOBODY;
+        long updates;
+        long acquiredWith;
+        boolean writtenOff;
+    }
+
+    Ledger(SimulatedClusters clusters, Script script) {
+        this.clusters = clusters;
+        this.faultless = script.isFaultless();
+        this.partitions =
+                Stream.generate(Partition::new).limit(script.partitions()).toList();
+    }
+
+    /** Returns a number for a key or a message, higher than all before. */
+    int nextId() {
+        return ++lastId;
+    }
+
+    void onWritten(Collection<String> keys) {
+        writes.addAll(keys);
+    }
+
+    void onPublished(int message) {
+        published.add(message);
+    }
+
+    /** Counts as an update, so that the loss of any state shows. */
+    void onAcquire(int process, int index, long updates) {
+        Partition partition = partitions.get(index);
+        if (partition.holder != NOBODY) {
+            fail(process, "partition " + index + " has two holders: n" + partition.holder + " has not released it");
+        }
+        // After a kill, the holder before may still have the state that it handed over.
+        boolean restarts = partition.writtenOff && (updates == 0 || updates == partition.acquiredWith);
+        if (updates != partition.updates && !restarts) {
+            fail(
+                    process,
+                    "partition " + index + " has lost updates: " + updates + " of " + partition.updates + " arrived");
+        }
+        partition.holder = process;
+        partition.acquiredWith = updates;
+        partition.updates = updates + 1;
+        partition.writtenOff = false;
+    }
+
+    void onUpdate(int process, int index) {
+        heldBy(process, index).updates++;
+    }
+
+    /** Returns the state to hand over. */
+    long onRelease(int process, int index) {
+        Partition partition = heldBy(process, index);
+        partition.holder = NOBODY;
+        return partition.updates;
+    }
+
+    private Partition heldBy(int process, int index) {
+        if (partitions.get(index).holder != process) {
+            fail(process, "a callback for partition " + index + " ran at a member that does not hold it");
+        }
+        return partitions.get(index);
+    }
+
+    /** Writes off the keys that only this process had, its partitions, and those that may have been on their way to or from it. */
+    void onKilled(int process, Set<String> soleCopies) {
+        writtenOff.addAll(soleCopies);
+        for (Partition partition : partitions) {
+            if (partition.holder == process || partition.holder == NOBODY) {
+                partition.holder = NOBODY;
+                partition.writtenOff = true;
+            }
+        }
+    }
+
+    void onStopped(int process, boolean inTime) {
+        if (!inTime) {
+            fail(process, "the supervisor had to kill the process");
+        }
+        if (partitions.stream().anyMatch(partition -> partition.holder == process)) {
+            fail(process, "the process has ended without onRelease");
+        }
+    }
+
+    /** Reports a failed call, a gap or a cleared cache, which only a fault may cause. */
+    void onDisruption(int process, String what) {
+        if (faultless || finalRound) {
+            fail(process, what);
+        }
+    }
+
+    /** From here on, the fault is long over, and nothing may fail. */
+    void beginFinalRound() {
+        finalRound = true;
+    }
+
+    void verifyHolders() {
+        for (int index = 0; index < partitions.size(); index++) {
+            if (partitions.get(index).holder == NOBODY) {
+                fail(NOBODY, "partition " + index + " has no holder");
+            }
+        }
+    }
+
+    void verifyWrites(int process, Set<String> keys) {
+        List<String> lost = writes.stream()
+                .filter(key -> !keys.contains(key) && !writtenOff.contains(key))
+                .toList();
+        if (!lost.isEmpty()) {
+            fail(process, "an acknowledged write is lost: " + lost.get(0) + ", and " + (lost.size() - 1) + " more");
+        }
+    }
+
+    /** Demands each acknowledged message that was published after the one with that number. */
+    void verifyMessages(int process, int since, Set<Integer> received) {
+        for (int message : published) {
+            if (message > since && !received.contains(message)) {
+                onDisruption(process, "a topic has a gap: message " + message + " is missing without notice");
+            }
+        }
+    }
+
+    void throwIfBroken() {
+        if (violation != null) {
+            throw violation;
+        }
+    }
+
+    /** Ends the run from outside the caller, because a handler or a future would swallow the exception. */
+    private void fail(int process, String what) {
+        if (violation == null) {
+            violation = clusters.violation(process, what);
+            clusters.after(Duration.ZERO, this::throwIfBroken);
+        }
+    }
+}

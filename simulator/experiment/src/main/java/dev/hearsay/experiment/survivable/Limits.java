@@ -1,0 +1,70 @@
+package dev.hearsay.experiment.survivable;
+
+import dev.hearsay.experiment.survivable.Script.Action;
+import dev.hearsay.experiment.survivable.Script.Fault;
+import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.experiment.survivable.Script.Step;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The conditions of docs/guarantees.md and docs/lifecycle.md, as conditions on a script. Times are in milliseconds. */
+final class Limits {
+    /** The longest pause or isolation: less than {@code failoverDelay}. */
+    static final int OUTAGE = 12_000;
+
+    /** The most time for the {@code onRelease} calls of all partitions. Twice that time and a fault fit into {@code leaveTimeout}. */
+    static final int ALL_RELEASES = 4_000;
+
+    /** The most time for the {@code onAcquire} calls of all partitions: 200 ms for each of the default 1,024. */
+    static final int ALL_LOADS = 204_800;
+
+    private Limits() {}
+
+    static boolean allow(Script script) {
+        return (script.seeding() != Seeding.FIRST_REPLICA || soleSeedSuffices(script)) && faultIsSurvivable(script);
+    }
+
+    /** A starting member must reach a seed. A restarted sole seed reaches none, and would acquire all partitions. */
+    private static boolean soleSeedSuffices(Script script) {
+        List<Step> steps = script.steps();
+        for (int i = 0; i < steps.size(); i++) {
+            boolean stopsSeed = steps.get(i).action() == Action.STOP
+                    && steps.get(i).machines().contains(0);
+            boolean returns =
+                    i + 1 < steps.size() && steps.get(i + 1).machines().contains(0);
+            if (stopsSeed && (!returns || script.partitions() > 0)) {
+                return false;
+            }
+        }
+        return script.isFaultless();
+    }
+
+    private static boolean faultIsSurvivable(Script script) {
+        Fault fault = script.fault();
+        List<Integer> staying = script.replicasThroughoutFault(0);
+        return switch (fault.kind()) {
+            case NONE, DROP_CONNECTIONS, PACKET_LOSS -> true;
+            case KILL, POWER_OFF -> anotherReplicaIsReady(script, script.steps().size());
+            case PAUSE ->
+                anotherReplicaIsReady(
+                        script, fault.step() + script.stepsDuringFault(0).size());
+            // A leaver must reach a member, and a newcomer a seed.
+            case ISOLATE ->
+                staying.contains(fault.victim())
+                        && anotherReplicaIsReady(
+                                script,
+                                fault.step() + script.stepsDuringFault(0).size());
+            // Without a third member that relays, a cut link is a split.
+            case CUT_LINK ->
+                fault.victim() != fault.peer()
+                        && staying.stream().anyMatch(relay -> relay != fault.victim() && relay != fault.peer());
+        };
+    }
+
+    /** An old member may stop only while another is ready. The victim does not count, from the fault until that step. */
+    private static boolean anotherReplicaIsReady(Script script, int untilStep) {
+        return IntStream.rangeClosed(script.fault().step(), untilStep)
+                .mapToObj(step -> Script.replicasAfter(script.steps().subList(0, step)))
+                .noneMatch(List.of(script.fault().victim())::equals);
+    }
+}

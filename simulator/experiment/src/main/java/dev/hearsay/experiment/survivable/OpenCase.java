@@ -1,0 +1,53 @@
+package dev.hearsay.experiment.survivable;
+
+import dev.hearsay.experiment.survivable.Script.Action;
+import dev.hearsay.experiment.survivable.Script.Fault.Kind;
+import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.experiment.survivable.Script.Trait;
+import java.util.List;
+
+/** The conditions of the cases in {@code switched-off.txt}, which describes them. Delete a constant together with its line. */
+enum OpenCase {
+    CLOSE_WITHOUT_LEAVE,
+    PUBLISH_BEFORE_READY,
+    OWN_CALLS_DURING_LEAVE,
+    SOLE_SEED_RESTART,
+    OUTAGE_DURING_REPLACEMENT,
+    SLOW_LOADS,
+    CACHE_RESTART_SAME_NAME,
+    CACHE_EVICTION_BATCH;
+
+    /** Returns the name in the list. */
+    String key() {
+        return Script.words(this).replace(' ', '-');
+    }
+
+    boolean appliesTo(Script script) {
+        boolean faultless = script.isFaultless();
+        boolean jobs = !script.machines(Action.RUN_JOB).isEmpty();
+        return switch (this) {
+            case CLOSE_WITHOUT_LEAVE -> jobs && script.has(Trait.JOBS_ONLY_CLOSE);
+            case PUBLISH_BEFORE_READY -> faultless && jobs && script.has(Trait.TOPIC) && script.has(Trait.JOBS_PUBLISH);
+            case OWN_CALLS_DURING_LEAVE -> faultless && script.has(Trait.LEAVES_WITH_OPEN_CALLS);
+            case SOLE_SEED_RESTART ->
+                script.seeding() == Seeding.FIRST_REPLICA
+                        && script.machines(Action.STOP).contains(0);
+            case OUTAGE_DURING_REPLACEMENT ->
+                script.partitions() > 0 && script.hasFault(Kind.PAUSE, Kind.ISOLATE) && replacesAllWitnesses(script);
+            case SLOW_LOADS -> script.allLoads() > 8_000;
+            case CACHE_RESTART_SAME_NAME -> faultless && script.has(Trait.CACHE) && reusesName(script);
+            case CACHE_EVICTION_BATCH -> faultless && script.has(Trait.CACHE) && script.has(Trait.EVICTS_BATCHES);
+        };
+    }
+
+    private static boolean replacesAllWitnesses(Script script) {
+        return !Script.machines(script.stepsDuringFault(0), Action.START).isEmpty()
+                && script.replicasThroughoutFault(2_000).stream()
+                        .allMatch(replica -> replica == script.fault().victim());
+    }
+
+    private static boolean reusesName(Script script) {
+        List<Integer> started = script.machines(Action.START);
+        return started.stream().distinct().count() < started.size();
+    }
+}

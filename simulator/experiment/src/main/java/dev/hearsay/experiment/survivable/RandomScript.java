@@ -1,0 +1,131 @@
+package dev.hearsay.experiment.survivable;
+
+import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.survivable.Script.Action;
+import dev.hearsay.experiment.survivable.Script.Fault;
+import dev.hearsay.experiment.survivable.Script.Pace;
+import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.experiment.survivable.Script.Step;
+import dev.hearsay.experiment.survivable.Script.Trait;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Draws a script: two to five replicas, up to three operations, and in two of three scripts a fault beside one of the steps. */
+final class RandomScript {
+    private final Dice dice;
+    private final Seeding seeding;
+    private final List<Step> steps = new ArrayList<>();
+    private int machines;
+
+    private RandomScript(Dice dice) {
+        this.dice = dice;
+        this.seeding = Seeding.values()[dice.weighted(4, 5, 1)];
+        this.machines = seeding == Seeding.SEPARATE_MEMBER ? 1 : 0;
+    }
+
+    /** Draws until a script is inside the limits and not switched off. The kind of fault stays, so that each kind gets its share. */
+    static Script draw(long number, SwitchedOff off) {
+        Dice dice = new Dice(number);
+        Fault.Kind kind = dice.chance(25) ? Fault.Kind.NONE : dice.pick(Fault.Kind.values());
+        while (true) {
+            Script script = new RandomScript(dice).script(kind);
+            if (Limits.allow(script) && !off.excludes(script)) {
+                return script;
+            }
+        }
+    }
+
+    private Script script(Fault.Kind kind) {
+        add(Action.START, newMachines(dice.pick(2, 2, 3, 3, 4, 5)));
+        for (int left = dice.between(1, 3); left > 0; left--) {
+            addOperation();
+        }
+        Set<Trait> traits = EnumSet.allOf(Trait.class);
+        traits.removeIf(trait -> dice.chance(50));
+        int partitions = dice.pick(0, 8, 64, 1024);
+        int burst = dice.chance(5) ? 1_000 : (int) dice.spread(1, 50);
+        return new Script(
+                dice.nextLong(), seeding, traits, partitions, burst, pace(partitions), List.copyOf(steps), fault(kind));
+    }
+
+    private void addOperation() {
+        List<Integer> replicas = shuffled(Script.replicasAfter(steps));
+        List<Integer> allButOne = replicas.subList(1, replicas.size());
+        List<Integer> rolled = dice.chance(50) ? replicas : allButOne;
+        switch (dice.weighted(3, 3, 1, 1, 2, 2, 1)) {
+            case 0 -> rolled.forEach(this::replace);
+            case 1 -> (allButOne.isEmpty() ? allButOne : rolled).forEach(this::restart);
+            case 2 -> {
+                add(Action.START, newMachines(replicas.size()));
+                add(Action.STOP, replicas);
+            }
+            case 3 -> add(Action.START, newMachines(dice.between(1, 3)));
+            case 4 -> add(Action.STOP, allButOne.subList(0, Math.min(allButOne.size(), dice.between(1, 4))));
+            case 5 -> add(Action.RUN_JOB, newMachines(dice.between(1, 2)));
+            default -> add(Action.START_AND_ABORT, newMachines(1));
+        }
+    }
+
+    private void replace(int replica) {
+        add(Action.START, newMachines(1));
+        add(Action.STOP, List.of(replica));
+    }
+
+    private void restart(int replica) {
+        add(Action.STOP, List.of(replica));
+        add(Action.START, List.of(replica));
+    }
+
+    private void add(Action action, List<Integer> targets) {
+        int pause = dice.chance(50) ? (int) dice.spread(1, 2_000) : dice.between(0, 12_000);
+        if (!targets.isEmpty()) {
+            steps.add(new Step(pause, action, List.copyOf(targets)));
+        }
+    }
+
+    private List<Integer> newMachines(int count) {
+        machines += count;
+        return IntStream.range(machines - count, machines).boxed().toList();
+    }
+
+    private List<Integer> shuffled(List<Integer> items) {
+        List<Integer> result = new ArrayList<>();
+        items.forEach(item -> result.add(dice.between(0, result.size()), item));
+        return result;
+    }
+
+    private Pace pace(int partitions) {
+        if (dice.chance(40)) {
+            return Pace.INSTANT;
+        }
+        int count = Math.max(1, partitions);
+        return new Pace(
+                upTo(50),
+                upTo(5_000),
+                upTo(20),
+                upTo(Math.min(2_000, Limits.ALL_LOADS / count)),
+                upTo(Limits.ALL_RELEASES / count));
+    }
+
+    private int upTo(int millis) {
+        return dice.chance(30) ? millis : (int) dice.spread(1, millis);
+    }
+
+    private Fault fault(Fault.Kind kind) {
+        if (kind == Fault.Kind.NONE) {
+            return Fault.NONE;
+        }
+        int step = dice.between(1, steps.size() - 1);
+        int offset = dice.chance(50) ? -dice.between(0, steps.get(step).pause()) : (int) dice.spread(1, 3_000);
+        List<Integer> replicas = Script.replicasAfter(steps.subList(0, step));
+        int lasts = switch (kind) {
+            case PAUSE, ISOLATE -> dice.chance(50) ? Limits.OUTAGE : dice.between(100, Limits.OUTAGE);
+            case CUT_LINK, PACKET_LOSS -> dice.between(1_000, 60_000);
+            default -> 0;
+        };
+        return new Fault(kind, dice.pick(replicas), dice.pick(replicas), step, offset, lasts);
+    }
+}

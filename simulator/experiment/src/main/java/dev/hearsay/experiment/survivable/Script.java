@@ -1,0 +1,161 @@
+package dev.hearsay.experiment.survivable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * All that happens in one run. Times are in milliseconds, and machines are indexes from 0.
+ *
+ * @param seed of the network, and of the applications' choices
+ * @param partitions their count; 0 if the application has none
+ * @param burst how many keys a process writes just before it stops
+ */
+record Script(
+        long seed,
+        Seeding seeding,
+        Set<Trait> traits,
+        int partitions,
+        int burst,
+        Pace pace,
+        List<Step> steps,
+        Fault fault) {
+    /** The supervisor's grace period, and so the longest time for which a process outlives its stop signal. */
+    static final int GRACE = 30_000;
+
+    /** Which members are the seeds. */
+    enum Seeding {
+        /** Machine 0 runs a member without the application, which no step or fault touches. */
+        SEPARATE_MEMBER,
+        ALL_REPLICAS,
+        FIRST_REPLICA
+    }
+
+    /** What the application does, apart from writing to a map. */
+    enum Trait {
+        REQUESTS,
+        TOPIC,
+        CACHE,
+        WATCHER,
+        EVICTS_BATCHES,
+        CLOSES_PARTITIONS_FIRST,
+        LEAVES_WITH_OPEN_CALLS,
+        JOBS_PUBLISH,
+        JOBS_ONLY_CLOSE
+    }
+
+    /** The longest time of each kind of callback. A call takes between a quarter of that time and all of it. */
+    record Pace(int listener, int handler, int keyHandler, int onAcquire, int onRelease) {
+        static final Pace INSTANT = new Pace(0, 0, 0, 0, 0);
+    }
+
+    /** What the operator does. */
+    enum Action {
+        /** Starts replicas once their machines are free, and waits until they are ready. */
+        START,
+        /** Sends replicas the stop signal, and does not wait. */
+        STOP,
+        /** Starts a replica, and sends the stop signal within a second. */
+        START_AND_ABORT,
+        /** Starts a process that writes at once, and stops when the writes are acknowledged. */
+        RUN_JOB
+    }
+
+    /** An action, which follows the pause. */
+    record Step(int pause, Action action, List<Integer> machines) {}
+
+    /**
+     * The one fault.
+     *
+     * @param peer the other end of a cut link
+     * @param offset from the end of that step's pause; not before the pause begins
+     */
+    record Fault(Kind kind, int victim, int peer, int step, int offset, int lasts) {
+        static final Fault NONE = new Fault(Kind.NONE, -1, -1, 0, 0, 0);
+
+        enum Kind {
+            NONE,
+            KILL,
+            POWER_OFF,
+            PAUSE,
+            ISOLATE,
+            CUT_LINK,
+            DROP_CONNECTIONS,
+            PACKET_LOSS
+        }
+    }
+
+    /** Returns the longest time that one member needs to acquire all partitions. */
+    int allLoads() {
+        return partitions * pace.onAcquire;
+    }
+
+    boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    boolean hasFault(Fault.Kind... kinds) {
+        return List.of(kinds).contains(fault.kind);
+    }
+
+    boolean isFaultless() {
+        return hasFault(Fault.Kind.NONE);
+    }
+
+    /** Returns the machines of all steps with that action, in order and with repetitions. */
+    List<Integer> machines(Action action) {
+        return machines(steps, action);
+    }
+
+    static List<Integer> machines(List<Step> steps, Action... actions) {
+        return steps.stream()
+                .filter(step -> List.of(actions).contains(step.action))
+                .flatMap(step -> step.machines.stream())
+                .toList();
+    }
+
+    /** Returns the replicas that these steps have started and not stopped. */
+    static List<Integer> replicasAfter(List<Step> steps) {
+        Set<Integer> replicas = new TreeSet<>();
+        for (Step step : steps) {
+            if (step.action == Action.START) {
+                replicas.addAll(step.machines);
+            } else {
+                step.machines.forEach(replicas::remove);
+            }
+        }
+        return List.copyOf(replicas);
+    }
+
+    /** Returns the steps from that of the fault on that may begin before the fault has been over for that long. */
+    List<Step> stepsDuringFault(int margin) {
+        int end = fault.step + 1;
+        int remaining = fault.offset + fault.lasts + margin;
+        while (end < steps.size() && remaining >= steps.get(end).pause) {
+            remaining -= steps.get(end++).pause;
+        }
+        return steps.subList(fault.step, end);
+    }
+
+    /** Returns the replicas that are ready before the fault, and are not stopped until it has been over for that long. */
+    List<Integer> replicasThroughoutFault(int margin) {
+        List<Integer> replicas = new ArrayList<>(replicasAfter(steps.subList(0, fault.step)));
+        replicas.removeAll(machines(stepsDuringFault(margin), Action.STOP));
+        return replicas;
+    }
+
+    /** Describes the application. A run's history shows the steps and the fault. */
+    String describe() {
+        return "seeds: " + words(seeding) + "\napplication: " + partitions + " partitions, bursts of " + burst
+                + " writes"
+                + traits.stream().map(trait -> ", " + words(trait)).collect(Collectors.joining())
+                + "\nlongest callbacks, in ms: " + pace + "\nfault: " + words(fault.kind) + "\n";
+    }
+
+    static String words(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

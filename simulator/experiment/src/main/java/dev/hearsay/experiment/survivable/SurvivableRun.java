@@ -1,0 +1,276 @@
+package dev.hearsay.experiment.survivable;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Seeds;
+import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.survivable.Script.Action;
+import dev.hearsay.experiment.survivable.Script.Fault;
+import dev.hearsay.experiment.survivable.Script.Pace;
+import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.experiment.survivable.Script.Step;
+import dev.hearsay.sim.InvariantViolation;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Performs one script, as the operator, the supervisor and the customers. Runs share nothing, so several may go side by side. */
+public final class SurvivableRun {
+    /** How long the operator waits for a replica to become ready. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** The rest after a fault, before the ledger is compared. It exceeds the longest default, the cache's {@code give-up-after}. */
+    private static final Duration REST = Duration.ofSeconds(75);
+
+    /** Longer than a request's timeout. */
+    private static final Duration CALLS_END = Duration.ofSeconds(15);
+
+    /** The longest time between two customers of a replica. */
+    private static final int CUSTOMER_MILLIS = 800;
+
+    private static final double PACKET_LOSS = 0.05;
+
+    private final Script script;
+    private final SimulatedClusters clusters;
+    private final Ledger ledger;
+    private final Dice dice;
+    private final Map<Integer, Application> running = new TreeMap<>();
+    private final StringBuilder history = new StringBuilder();
+    private boolean serving;
+    private boolean faultPending;
+
+    /**
+     * The result of a run.
+     *
+     * @param violation what went wrong, with a summary in the first line
+     * @param history the application, and what happened to the processes
+     * @param seconds of virtual time
+     * @param inputs that the members took
+     */
+    public record Result(Optional<String> violation, String history, double seconds, long inputs) {}
+
+    private SurvivableRun(Script script, SimulatedClusters clusters) {
+        this.script = script;
+        this.clusters = clusters;
+        this.ledger = new Ledger(clusters, script);
+        this.dice = new Dice(script.seed());
+    }
+
+    /** Draws a script and performs it. Equal arguments give equal results. */
+    public static Result run(long number, SwitchedOff off) {
+        return run(RandomScript.draw(number, off));
+    }
+
+    static Result run(Script script) {
+        List<Integer> replicas = Script.machines(script.steps(), Action.START, Action.START_AND_ABORT);
+        SimulatedClustersBuilder builder = SimulatedClusters.of(
+                        Collections.max(Script.machines(script.steps(), Action.values())) + 1)
+                .seed(script.seed())
+                .tags(machine -> replicas.contains(machine) ? Map.of("role", Application.NAME) : Map.of());
+        try (SimulatedClusters clusters =
+                (script.pace().equals(Pace.INSTANT) ? builder : builder.callbackThreads()).start()) {
+            return new SurvivableRun(script, clusters).result();
+        }
+    }
+
+    private Result result() {
+        String violation = null;
+        try {
+            operate();
+            verify();
+        } catch (InvariantViolation e) {
+            violation = e.getMessage() + (e.getCause() == null ? "" : "\ncaused by " + stackTrace(e.getCause()));
+        } catch (RuntimeException e) {
+            violation = "unexpected " + stackTrace(e);
+        }
+        return new Result(
+                Optional.ofNullable(violation),
+                script.describe() + history,
+                seconds(),
+                clusters.simulation().totals().inputs());
+    }
+
+    private void operate() {
+        for (int machine = 0; machine < clusters.size(); machine++) {
+            clusters.crash(machine);
+        }
+        if (script.seeding() == Seeding.SEPARATE_MEMBER) {
+            launch(0, "starts as the seed");
+        }
+        perform(script.steps().get(0));
+        // The operations meet a service that has loaded its partitions.
+        clusters.run(Duration.ofMillis(5_000 + (long) script.allLoads()));
+        serving = true;
+        serve();
+        for (int index = 1; index < script.steps().size(); index++) {
+            Step step = script.steps().get(index);
+            if (index == script.fault().step()) {
+                faultPending = true;
+                after(step.pause() + script.fault().offset(), () -> strike(script.fault()));
+            }
+            clusters.run(Duration.ofMillis(step.pause()));
+            perform(step);
+        }
+        clusters.await(() -> !faultPending, PATIENCE);
+        clusters.run(CALLS_END);
+        serving = false;
+    }
+
+    private void verify() {
+        clusters.run((script.isFaultless() ? CALLS_END : REST).plusMillis(script.allLoads()));
+        ledger.verifyHolders();
+        running.values().forEach(Application::verify);
+        ledger.beginFinalRound();
+        // One request to each instance of the service.
+        for (int round = 0; round <= running.size(); round++) {
+            running.values().forEach(Application::serve);
+        }
+        clusters.run(CALLS_END);
+        running.values().forEach(Application::verifyFinalRound);
+        ledger.throwIfBroken();
+    }
+
+    private void serve() {
+        if (serving) {
+            running.forEach((machine, application) -> {
+                if (!clusters.simulation().node(machine).isPaused()) {
+                    application.serve();
+                }
+            });
+            after(dice.between(1, CUSTOMER_MILLIS), this::serve);
+        }
+    }
+
+    private void perform(Step step) {
+        for (int machine : step.machines()) {
+            switch (step.action()) {
+                case START -> launch(machine, "starts").startReplica();
+                case STOP -> signal(machine);
+                case START_AND_ABORT -> {
+                    launch(machine, "starts").startReplica();
+                    after((int) dice.spread(1, 1_000), () -> signal(machine));
+                }
+                case RUN_JOB -> {
+                    Application job = launch(machine, "starts a job");
+                    supervise(machine, job, job::runJob);
+                }
+            }
+        }
+        if (step.action() == Action.START) {
+            step.machines().forEach(this::awaitReady);
+        }
+    }
+
+    private Application launch(int machine, String what) {
+        clusters.await(() -> !running.containsKey(machine), PATIENCE);
+        note(machine, what);
+        List<Integer> seeds = script.seeding() == Seeding.ALL_REPLICAS ? script.machines(Action.START) : List.of(0);
+        clusters.restart(machine)
+                .seeds(Seeds.of(seeds.stream().distinct().map(clusters::name).toList()));
+        Application application = new Application(clusters, machine, script, ledger);
+        running.put(machine, application);
+        return application;
+    }
+
+    private void awaitReady(int machine) {
+        Application application = running.get(machine);
+        if (application != null) {
+            clusters.await(
+                    "n" + machine + ": the replica is not ready",
+                    () -> application.isReady() || !running.containsKey(machine),
+                    PATIENCE);
+            note(machine, application.isReady() ? "is ready" : "was never ready");
+        }
+    }
+
+    private void signal(int machine) {
+        Application application = running.get(machine);
+        if (application != null) {
+            note(machine, "gets the stop signal");
+            supervise(machine, application, application::shutDown);
+        }
+    }
+
+    private void supervise(int machine, Application application, Supplier<CompletableFuture<?>> lastWork) {
+        var unused = clusters.terminate(machine, Duration.ofMillis(Script.GRACE), lastWork)
+                .thenAccept(inTime -> {
+                    if (running.remove(machine, application)) {
+                        note(machine, "has ended");
+                        ledger.onStopped(machine, inTime);
+                    }
+                });
+    }
+
+    private void strike(Fault fault) {
+        int victim = fault.victim();
+        boolean up = clusters.simulation().node(victim).isUp();
+        Fault.Kind kind = up ? fault.kind() : Fault.Kind.NONE;
+        note(
+                victim,
+                "has the fault: " + Script.words(kind) + (kind == Fault.Kind.CUT_LINK ? " to n" + fault.peer() : ""));
+        switch (kind) {
+            case NONE -> {}
+            case KILL -> {
+                writeOff(victim);
+                clusters.crash(victim);
+            }
+            case POWER_OFF -> {
+                writeOff(victim);
+                clusters.powerOff(victim);
+            }
+            case PAUSE -> clusters.pause(victim).after(Duration.ofMillis(fault.lasts()), () -> clusters.resume(victim));
+            case ISOLATE -> clusters.isolate(victim);
+            case CUT_LINK -> clusters.cutLink(victim, fault.peer());
+            case DROP_CONNECTIONS -> clusters.dropConnections(victim);
+            case PACKET_LOSS -> clusters.loss(PACKET_LOSS);
+        }
+        after(fault.lasts(), () -> {
+            if (fault.lasts() > 0) {
+                note(victim, "has the fault no longer");
+            }
+            clusters.heal().loss(0);
+            faultPending = false;
+        });
+    }
+
+    /** A stopping process does not count as a second copy, because the victim may be the member that it has handed its writes to. */
+    private void writeOff(int victim) {
+        Set<String> soleCopies =
+                new LinkedHashSet<>(requireNonNull(running.remove(victim)).keys());
+        running.values().stream()
+                .filter(other -> !other.isStopping())
+                .forEach(other -> soleCopies.removeAll(other.keys()));
+        ledger.onKilled(victim, soleCopies);
+    }
+
+    private void after(int millis, Runnable action) {
+        clusters.after(Duration.ofMillis(millis), action);
+    }
+
+    private void note(int machine, String what) {
+        history.append(String.format(Locale.ROOT, "%8.3f s  n%d %s", seconds(), machine, what))
+                .append('\n');
+    }
+
+    private double seconds() {
+        return clusters.now().toNanos() / 1e9;
+    }
+
+    private static String stackTrace(Throwable thrown) {
+        StringWriter text = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(text));
+        return text.toString();
+    }
+}
