@@ -31,11 +31,15 @@ final class LibraryProcesses implements Processes {
     /** A process that was told to stop is killed if it has not exited after this time, plus the protocol's leave timeout. */
     static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
 
+    /** A run with less time left has no final round. */
+    private static final Duration FINAL_ROUND = Duration.ofSeconds(90);
+
     final SimulatedClusters fixture;
     final Contacts contacts;
 
     private final Scenario scenario;
     private final Deployment deployment;
+    private final Recovery recovery;
     private final long seed;
     private final IntConsumer supervisor;
     private final BitSet stores;
@@ -52,6 +56,7 @@ final class LibraryProcesses implements Processes {
         this.supervisor = supervisor;
         this.scenario = scenario;
         this.deployment = deployment;
+        this.recovery = new Recovery(scenario);
         this.seed = seed;
         Members members = scenario.members();
         Prng random = new Prng(Prng.mix(seed + 0x5EED));
@@ -108,6 +113,25 @@ final class LibraryProcesses implements Processes {
         }
         latest.forEach(instance -> workloads.forEach(workload -> workload.started(instance)));
         latest.forEach(this::arrive);
+        fixture.after(
+                Collections.max(List.of(until, scenario.lastFault())).plus(recovery.time()), this::demandProgress);
+    }
+
+    private void demandProgress() {
+        if (fixture.now().plus(FINAL_ROUND).compareTo(scenario.duration()) > 0) {
+            return;
+        }
+        if (settledSince(fixture.now())) {
+            workloads.forEach(WorkloadRun::verify);
+            workloads.forEach(WorkloadRun::probe);
+        } else {
+            // A stop, and the start that waits for it, can outlast the scenario's last fault.
+            fixture.after(Duration.ofSeconds(10), this::demandProgress);
+        }
+    }
+
+    boolean settledSince(Duration time) {
+        return recovery.isCompleteAt(time, disturbances);
     }
 
     @Override

@@ -96,6 +96,16 @@ record LibraryStage(Scenario scenario, LibraryProcesses processes, Duration work
     }
 
     @Override
+    public boolean settledSince(Duration time) {
+        return processes.settledSince(time);
+    }
+
+    @Override
+    public boolean isDue(Promise promise, Duration began) {
+        return settledSince(began) || coverage.isDemanded(promise, began);
+    }
+
+    @Override
     public boolean connected(int one, int other) {
         return processes.fixture.connected(one, other);
     }
@@ -120,6 +130,6 @@ record LibraryStage(Scenario scenario, LibraryProcesses processes, Duration work
         if (!processes.disturbances().isEmpty()) {
             coverage.count(promise, excuse);
         }
-        return excuse == Excuse.NONE;
+        return excuse == Excuse.NONE || coverage.isDemanded(promise, now());
     }
 }

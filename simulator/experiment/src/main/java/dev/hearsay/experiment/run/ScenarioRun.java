@@ -45,14 +45,15 @@ public final class ScenarioRun implements Simulation.Listener {
     private final StateSpread state;
     private final Sampler sampler;
     private final long sampleNanos;
-    private final Coverage coverage = new Coverage();
+    private final Coverage coverage;
     private long falseFailures;
     private long falseFailuresOfWell;
     private final ExcusedFailures excused = new ExcusedFailures();
     private long suspicions;
     private Optional<Double> agreement = Optional.empty();
 
-    private ScenarioRun(Scenario scenario, long seed, Progress progress) {
+    private ScenarioRun(Scenario scenario, long seed, Progress progress, Coverage coverage) {
+        this.coverage = coverage;
         this.scenario = scenario;
         this.seed = seed;
         this.progress = progress;
@@ -80,10 +81,8 @@ public final class ScenarioRun implements Simulation.Listener {
 
     /** Runs it to its end, and adds its checks to the coverage. */
     public static RunResult run(Scenario scenario, long seed, Progress progress, Coverage coverage) {
-        ScenarioRun run = new ScenarioRun(scenario, seed, progress);
-        RunResult result = run.play(scenario.duration());
-        coverage.add(run.coverage);
-        return result;
+        ScenarioRun run = new ScenarioRun(scenario, seed, progress, coverage);
+        return run.play(scenario.duration());
     }
 
     /**
@@ -93,7 +92,7 @@ public final class ScenarioRun implements Simulation.Listener {
      * @return the result at that moment; its hash is that of {@link #run} if it went to the end
      */
     public static RunResult replay(Scenario scenario, long seed, TraceOptions options, Consumer<String> lines) {
-        ScenarioRun run = new ScenarioRun(scenario, seed, Progress.SILENT);
+        ScenarioRun run = new ScenarioRun(scenario, seed, Progress.SILENT, new Coverage());
         run.cluster.processes.at(options.from().toNanos(), () -> {
             List<SimNode> shown = options.members().isEmpty()
                     ? run.cluster.sim.nodes()

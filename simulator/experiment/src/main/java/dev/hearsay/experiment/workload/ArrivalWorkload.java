@@ -98,18 +98,18 @@ public final class ArrivalWorkload implements WorkloadType {
 
         private Excuse excuse(Instance process, List<Instance> seeds) {
             Duration since = process.startedAt();
-            if (stage.disturbedSince(since.minus(Conditions.DEAD_LINK), each -> LATE_TASKS.contains(each.kind()))) {
-                return Excuse.STALLED;
+            if (stage.disturbedSince(since.minus(Conditions.BACKLOG), each -> LATE_TASKS.contains(each.kind()))) {
+                return Excuse.RECENT_FAULT;
             } else if (!Lifecycle.of(process.cluster()).founded()) {
                 return Excuse.NONE;
             }
             return trouble(process, since)
-                    .or(Excuse.SILENT_SEED.when(seeds.stream().allMatch(seed -> trouble(seed, since) != Excuse.NONE)));
+                    .or(Excuse.SPLIT.when(seeds.stream().allMatch(seed -> trouble(seed, since) != Excuse.NONE)));
         }
 
         private Excuse trouble(Instance process, Duration since) {
             return Conditions.ended(process, process)
-                    .or(Excuse.CUT.when(!Conditions.spared(stage, process, since, CUTS)))
+                    .or(Excuse.SPLIT.when(!Conditions.spared(stage, process, since, CUTS)))
                     .or(Conditions.between(stage, process, process, since));
         }
 

@@ -1,6 +1,5 @@
 package dev.hearsay.experiment.workload;
 
-import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.cache.ClusterCache;
 import dev.hearsay.cache.ClusterCaches;
@@ -27,7 +26,7 @@ import java.util.concurrent.CompletionStage;
  *   <li>at the end, at all readers, if the writer still runs.
  * </ul>
  *
- * A row that nobody changes must stay cached while the group is calm.
+ * A row that nobody changes must stay cached in a settled cluster.
  */
 public final class CacheWorkload implements WorkloadType {
     private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(1);
@@ -93,13 +92,10 @@ public final class CacheWorkload implements WorkloadType {
         private final Stage stage;
         private final Duration bound;
         private final boolean closeFirst;
-        private final CacheWaits waits;
         private final Map<Integer, ClusterCaches> caches = new LinkedHashMap<>();
         private final Map<Pair, Contact> contacts = new LinkedHashMap<>();
         private final List<Change> changes = new ArrayList<>();
         private final Map<Integer, List<Instance>> witnessesOfLeave = new LinkedHashMap<>();
-        private Duration workedAt = Duration.ZERO;
-        private Duration dampedAt = NEVER;
         private Duration regroupedAt = Duration.ZERO;
         private int group;
         private long sessions;
@@ -108,11 +104,9 @@ public final class CacheWorkload implements WorkloadType {
             this.stage = stage;
             this.bound = bound;
             this.closeFirst = closeFirst;
-            this.waits = new CacheWaits(stage, bound, GIVE_UP_AFTER);
             stage.work(every, this::change);
             stage.every(Duration.ofSeconds(1), this::watchContacts);
             stage.work(Duration.ofSeconds(1), this::checkHit);
-            stage.every(CONTACT, this::finishEarly);
             if (regroup) {
                 stage.every(REGROUP, this::regroup);
             }
@@ -120,7 +114,6 @@ public final class CacheWorkload implements WorkloadType {
 
         @Override
         public void started(Instance instance) {
-            waits.started(instance);
             open(instance);
             change(instance);
         }
@@ -169,11 +162,10 @@ public final class CacheWorkload implements WorkloadType {
         @Override
         public void ended(Instance writer) {
             List<Instance> witnesses = witnessesOfLeave.getOrDefault(writer.id(), witnesses(writer));
-            waits.ended(writer);
             for (Instance reader : witnesses) {
                 boolean heard = inContact(reader, writer);
                 // A member with the facts of an earlier group does not count as a newcomer.
-                Excuse regrouped = Excuse.UNHEARD.when(group > 0);
+                Excuse regrouped = Excuse.SPLIT.when(group > 0);
                 stage.after(AFTER_END, () -> {
                     Excuse excuse = regrouped
                             .or(Conditions.between(stage, reader, writer, writer.startedAt()))
@@ -186,30 +178,21 @@ public final class CacheWorkload implements WorkloadType {
         }
 
         private void checkHit(Instance reader) {
-            if (!isReader(reader)) {
+            Duration since = stage.now();
+            if (!isReader(reader) || !stage.isDue(Promise.CACHE_HITS, since)) {
                 return;
             }
             ClusterCache<Integer, String> steady =
                     Objects.requireNonNull(caches.get(reader.id())).cache("steady");
             steady.get(0, row -> "steady");
-            Duration since = stage.now().minus(CONTACT);
             stage.after(Duration.ofSeconds(1), () -> {
-                if (isReader(reader)) {
-                    waits.watch(reader, factKey());
-                }
-                Excuse excuse = Excuse.any(
-                                stage.instances(),
-                                other -> Conditions.ended(reader, other)
-                                        .or(Conditions.between(stage, reader, other, since))
-                                        .or(Conditions.unlisted(stage, reader, other, since)))
-                        .or(Excuse.ENDED.when(!reader.isUp() || waits.mayClearSince(reader, since)))
-                        .or(Excuse.STARTING.when(
-                                regroupedAt.compareTo(since.plus(CONTACT).minus(TRANSIT)) >= 0))
-                        .or(Excuse.UNLISTED.when(dampedAt.compareTo(since) >= 0))
-                        .or(Excuse.LOSS.when(stage.network().loss() > 0))
-                        .or(Excuse.FULL_LINK.when(
-                                !stage.alone() && stage.network().bandwidth() > 0));
-                if (stage.owes(Promise.CACHE_HITS, excuse) && steady.getIfPresent(0) == null) {
+                Excuse excuse = Excuse.POOR_NETWORK
+                        .when(stage.network().loss() > 0)
+                        .or(Conditions.sharedSlowLink(stage, since));
+                if (stage.isDue(Promise.CACHE_HITS, since)
+                        && regroupedAt.plus(CONTACT).compareTo(since) < 0
+                        && stage.owes(Promise.CACHE_HITS, excuse)
+                        && steady.getIfPresent(0) == null) {
                     throw stage.violation(reader, "a calm cache has lost a row that nobody changed");
                 }
             });
@@ -222,6 +205,19 @@ public final class CacheWorkload implements WorkloadType {
                 changesBy(writer)
                         .forEach(change -> witnesses(writer).forEach(reader -> check(reader, change, "at the end")));
             }
+        }
+
+        @Override
+        public void probe() {
+            readers().forEach(this::checkHit);
+            readers().forEach(this::change);
+            // Heartbeats would be most of the cost of a run's quiet end.
+            stage.after(bound.plus(CONTACT), () -> {
+                verify();
+                readers()
+                        .forEach(reader -> Objects.requireNonNull(caches.remove(reader.id()))
+                                .close());
+            });
         }
 
         private void change(Instance writer) {
@@ -238,7 +234,7 @@ public final class CacheWorkload implements WorkloadType {
             check(writer, change, "after its own invalidation");
             List<Instance> covered = readers().stream()
                     .filter(reader -> reader != writer
-                            && stage.owes(Promise.CACHE_BOUND, Excuse.UNHEARD.when(!inContact(reader, writer))))
+                            && stage.owes(Promise.CACHE_BOUND, Excuse.SPLIT.when(!inContact(reader, writer))))
                     .toList();
             stage.after(
                     bound.plus(TRANSIT),
@@ -256,30 +252,10 @@ public final class CacheWorkload implements WorkloadType {
             }
         }
 
-        /** Heartbeats would be most of the cost of a run's quiet end. */
-        private void finishEarly() {
-            Duration now = stage.now();
-            if (stage.working()) {
-                workedAt = now;
-            }
-            List<Instance> readers = readers();
-            if (now.minus(workedAt).compareTo(GIVE_UP_AFTER) > 0
-                    && readers.stream()
-                            .allMatch(reader -> readers.stream().allMatch(writer -> inContact(reader, writer)))) {
-                verify();
-                readers.forEach(reader ->
-                        Objects.requireNonNull(caches.remove(reader.id())).close());
-            }
-        }
-
         private void watchContacts() {
             Duration now = stage.now();
 
             for (Instance reader : readers()) {
-                waits.watch(reader, factKey());
-                if (reader.cluster().members().stream().anyMatch(ClusterMember::damped)) {
-                    dampedAt = now;
-                }
                 for (Instance writer : stage.instances()) {
                     Pair pair = new Pair(reader.id(), writer.id());
                     Contact known = contacts.getOrDefault(pair, new Contact(now, NEVER));
@@ -299,10 +275,6 @@ public final class CacheWorkload implements WorkloadType {
         private boolean inContact(Instance reader, Instance writer) {
             Contact contact = contacts.get(new Pair(reader.id(), writer.id()));
             return contact != null && stage.now().minus(contact.proven()).compareTo(GIVE_UP_AFTER.minus(CONTACT)) < 0;
-        }
-
-        private String factKey() {
-            return "hearsay.cache/group-" + group;
         }
 
         private List<Instance> witnesses(Instance writer) {

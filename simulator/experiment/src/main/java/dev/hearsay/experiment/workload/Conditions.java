@@ -1,46 +1,37 @@
 package dev.hearsay.experiment.workload;
 
-import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Lifecycle;
-import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** The conditions under which promises about time and reach hold. */
+/** The conditions under which promises of safety hold. */
 final class Conditions {
     /** These keep a process from hearing its own timers or callbacks in time. */
     static final Set<Kind> STALLS = Set.of(Kind.PAUSE, Kind.SLOW, Kind.DRIFT, Kind.REJECTED_TASKS, Kind.SLOW_TASKS);
 
-    /** These keep data from moving between machines. */
-    static final Set<Kind> OUTAGES = Set.of(Kind.BLOCK, Kind.CUT, Kind.CUT_LINK, Kind.LOSS, Kind.NETWORK);
-
-    /** An idle link is closed by then. Until then nobody notices that its connection was dropped. */
-    static final Duration IDLE_LINK = MessageConfig.DEFAULTS.idleTimeout().multipliedBy(2);
-
-    /** The time in which a link that is used notices that its connection is dead. */
-    static final Duration DEAD_LINK = Duration.ofSeconds(10);
+    /** How long callbacks can still be late after a stall. */
+    static final Duration BACKLOG = Duration.ofSeconds(10);
 
     private static final Set<Kind> LOSSES = Set.of(Kind.LOSS, Kind.NETWORK);
     private static final Set<Kind> DROPS = Set.of(Kind.DROPPED_CONNECTIONS);
 
     private Conditions() {}
 
-    /** Returns the fault that has kept two processes from talking at or after that time. Faults elsewhere do not count. */
+    /** Excuses two processes that a fault has kept from talking at or after that time. Faults elsewhere do not count. */
     static Excuse between(Stage stage, Instance one, Instance other, Duration since) {
-        return Excuse.CUT
-                .when(!stage.connectedSince(one.machine(), other.machine(), since))
-                .or(Excuse.STALLED.when(!bothSpared(stage, one, other, since, STALLS)))
-                .or(Excuse.LOSS.when(!bothSpared(stage, one, other, since, LOSSES)));
+        return Excuse.RECENT_FAULT.when(!stage.connectedSince(one.machine(), other.machine(), since)
+                || !bothSpared(stage, one, other, since, STALLS)
+                || !bothSpared(stage, one, other, since, LOSSES));
     }
 
     static Excuse unlisted(Stage stage, Instance one, Instance other, Duration since) {
-        return Excuse.UNLISTED.when(!stage.listsSince(one, other, since) || !stage.listsSince(other, one, since));
+        return Excuse.SPLIT.when(!stage.listsSince(one, other, since) || !stage.listsSince(other, one, since));
     }
 
     static Excuse dropped(Stage stage, Instance one, Instance other, Duration since) {
-        return Excuse.DEAD_CONNECTION.when(!bothSpared(stage, one, other, since, DROPS));
+        return Excuse.RECENT_FAULT.when(!bothSpared(stage, one, other, since, DROPS));
     }
 
     static Excuse ended(Instance one, Instance other) {
@@ -65,7 +56,7 @@ final class Conditions {
             Disturbance each = all.get(i);
             if (STALLS.contains(each.kind())
                     && each.machines().contains(instance.machine())
-                    && each.activeSince(time.minus(DEAD_LINK))) {
+                    && each.activeSince(time.minus(BACKLOG))) {
                 time = each.from();
             }
         }
@@ -78,24 +69,11 @@ final class Conditions {
                 since, each -> kinds.contains(each.kind()) && each.machines().contains(instance.machine()));
     }
 
-    /** Returns whether the process runs, and has met neither a stall nor an outage since that time. */
-    static boolean sound(Stage stage, Instance instance, Duration since) {
-        return instance.phase() == Instance.Phase.RUNNING
-                && spared(stage, instance, since, STALLS)
-                && spared(stage, instance, since, OUTAGES);
-    }
-
-    /** Returns whether one process knows the other's present incarnation, and takes it for a member that answers. */
-    static boolean knows(Instance one, Instance other) {
-        ClusterMember known = one.cluster().member(other.name()).orElse(null);
-        return known != null
-                && (known.status() == ClusterMember.Status.ALIVE || known.damped())
-                && known.incarnation() == other.cluster().self().incarnation();
-    }
-
-    /** Returns how much a machine's connections can queue at its uplink: a window of 1 MiB for each. */
-    static long mostQueuedBytes(Stage stage) {
-        return (1L << 20) * (stage.machines() - 1);
+    /** Excuses a message that may wait behind another workload's transfers. */
+    static Excuse sharedSlowLink(Stage stage, Duration sent) {
+        return Excuse.POOR_NETWORK.when(sent.compareTo(stage.workUntil()) <= 0
+                && !stage.alone()
+                && stage.network().bandwidth() > 0);
     }
 
     /** Runs the action just before and just after each fault begins or ends, when it is most likely to go wrong. */

@@ -1,10 +1,13 @@
 package dev.hearsay.experiment.workload;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** How often each promise was checked after a scenario's first fault, and how often it was excused and why. Not thread-safe. */
@@ -12,6 +15,18 @@ public final class Coverage {
     private static final String ROW = "%-42s %-8s %11s %11s %6s  %s";
 
     private final long[][] counts = new long[Promise.values().length][Excuse.values().length];
+    private final Map<Promise, Duration> demands = new EnumMap<>(Promise.class);
+
+    /** Has the run check a promise from that time on, whatever its faults. For a test that knows its scenario. */
+    void demand(Promise promise, Duration from) {
+        demands.put(promise, from);
+    }
+
+    /** Returns whether a test accepts no excuse for the promise at that time. */
+    public boolean isDemanded(Promise promise, Duration time) {
+        Duration from = demands.get(promise);
+        return from != null && from.compareTo(time) <= 0;
+    }
 
     /** Counts one occasion for a check. */
     public void count(Promise promise, Excuse excuse) {

@@ -10,7 +10,6 @@ import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -22,19 +21,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>the lease never has two holders, and each has a higher token than the last, unless a wall clock was set;
- *   <li>it has a holder within 10 s whenever a majority of the voters reach each other without a fault. Longer terms and
- *       strays add their waits;
+ *   <li>in the end it has a holder, and gets another after a release, if a majority of the voters runs;
  *   <li>a stray never gets the lease;
  *   <li>the claim has one holder and rising tokens among members that list each other;
- *   <li>in the end, members that know each other list the claim's one holder.
+ *   <li>in the end, all members list the claim's one holder.
  * </ul>
  */
 public final class LeasesWorkload implements WorkloadType {
     private static final String NAME = "job";
-    private static final Duration RECOVERY = Duration.ofSeconds(10);
 
-    /** A majority works on while these last. Only their beginnings and ends may cost a term. */
-    private static final Set<Kind> ENDURED = Set.of(Kind.CUT, Kind.CUT_LINK, Kind.PAUSE, Kind.BLOCK, Kind.DRIFT);
+    /** The time that a grant may take without a fault. */
+    private static final Duration NEXT_GRANT = Duration.ofMinutes(1);
 
     /**
      * The keys of a scenario file.
@@ -54,11 +51,6 @@ public final class LeasesWorkload implements WorkloadType {
         @Override
         public Duration maxLeaseTerm() {
             return Duration.ofSeconds(maxTermSeconds);
-        }
-
-        /** Voters that start beside a stray need two rounds, and then wait out a term. */
-        Duration recovery() {
-            return RECOVERY.plus(maxLeaseTerm()).minus(Leases.TERM).plusSeconds(strays > 0 ? 2 : 0);
         }
 
         @Override
@@ -127,18 +119,10 @@ public final class LeasesWorkload implements WorkloadType {
         private Duration leaseGranted = Duration.ZERO;
         private @Nullable Holding<Claim> lastClaim;
 
-        private Duration lastHeld = Duration.ZERO;
-
-        /** The last time at which the lease did not need a holder, and why. */
-        private Duration excusedAt = Duration.ZERO;
-
-        private Excuse lastExcuse = Excuse.STARTING;
-
         Run(Stage stage, Settings settings) {
             this.stage = stage;
             this.settings = settings;
             this.cooldowns = new CooldownChecks(stage, settings);
-            Conditions.watch(stage, Duration.ofMillis(250), this::checkRecovery);
         }
 
         @Override
@@ -209,7 +193,6 @@ public final class LeasesWorkload implements WorkloadType {
             leaseToken = lease.token();
             leaseGranted = Conditions.causeOfCallback(stage, instance);
             leases.add(new Holding<>(instance, lease, leaseGranted));
-            lastHeld = stage.now();
         }
 
         /** A voter that restarts forgets the last token, and relies on its wall clock until the next grant. */
@@ -224,69 +207,25 @@ public final class LeasesWorkload implements WorkloadType {
                                             && clock.from().compareTo(start.from()) <= 0)));
         }
 
-        private void checkRecovery() {
-            Excuse excuse = obstacle();
-            if (excuse != Excuse.NONE) {
-                excusedAt = stage.now();
-                lastExcuse = excuse;
-            }
-            if (leases.stream().anyMatch(Holding::lasts)) {
-                lastHeld = stage.now();
-            }
-            Duration due = stage.now().minus(settings.recovery());
-            if (stage.owesAtTick(Promise.LEASE_HELD, lastExcuse.when(excusedAt.compareTo(due) >= 0))
-                    && lastHeld.compareTo(due) < 0) {
-                throw stage.violation(
-                        null,
-                        "the lease has had no holder for " + settings.recovery().toSeconds()
-                                + " s with a sound majority");
-            }
+        @Override
+        public void probe() {
+            checkHeld();
+            leases.stream().filter(Holding::lasts).toList().forEach(holding -> holding.grant.close());
+            stage.after(NEXT_GRANT, this::checkHeld);
         }
 
-        private Excuse obstacle() {
-            Duration since = stage.now().minusMillis(250);
+        private void checkHeld() {
             int voters = settings.voters(stage.machines());
             List<Instance> voting = stage.instances().stream()
-                    .filter(Instance::isStaying)
                     .filter(instance -> instance.machine() < voters)
                     .toList();
-            List<Instance> majority = voting.stream()
-                    .filter(one -> voting.stream()
-                                    .filter(other -> reaches(one, other, since))
-                                    .count()
-                            > voters / 2)
-                    .toList();
-            LongSummaryStatistics clocks =
-                    voting.stream().mapToLong(voter -> voter.clock().millis()).summaryStatistics();
-            return Excuse.NO_MAJORITY
-                    .when(majority.isEmpty())
-                    .or(Excuse.WRONG_CLOCK.when(
-                            clocks.getMax() - clocks.getMin() > 5_000 || clocks.getMin() < latestVotersStart))
-                    // The lease may wait in an executor, or be granted to a contender that cannot use it.
-                    .or(Excuse.STALLED.when(stage.disturbedSince(
-                            since, each -> Conditions.STALLS.contains(each.kind()) && !ENDURED.contains(each.kind()))))
-                    .or(Excuse.RECENT_FAULT.when(stage.disturbedSince(
-                            since,
-                            each -> each.kind() != Kind.CLOCK
-                                    && (!ENDURED.contains(each.kind())
-                                            || each.until() != null
-                                            || each.from().compareTo(since) >= 0))))
-                    .or(Excuse.FULL_LINK.when(!stage.alone() && stage.network().bandwidth() > 0));
-        }
-
-        /** A process that has only just started, or has moved, is out of reach until it has joined. */
-        private boolean reaches(Instance one, Instance other, Duration since) {
-            return stage.connectedSince(one.machine(), other.machine(), since)
-                    && hasAddress(one, other)
-                    && hasAddress(other, one);
-        }
-
-        private static boolean hasAddress(Instance one, Instance other) {
-            return one.cluster()
-                    .member(other.name())
-                    .filter(known ->
-                            known.address().equals(other.cluster().self().address()))
-                    .isPresent();
+            Excuse excuse = Excuse.ENDED
+                    .when(voting.size() <= voters / 2)
+                    .or(Excuse.WRONG_CLOCK.when(voting.stream()
+                            .anyMatch(voter -> voter.clock().millis() - NEXT_GRANT.toMillis() < latestVotersStart)));
+            if (stage.owes(Promise.LEASE_HELD, excuse) && leases.stream().noneMatch(Holding::lasts)) {
+                throw stage.violation(null, "the lease has no holder in a settled cluster");
+            }
         }
 
         private void onClaim(Instance instance, Claim claim) {
@@ -320,17 +259,10 @@ public final class LeasesWorkload implements WorkloadType {
         public void verify() {
             List<Instance> all =
                     stage.instances().stream().filter(Instance::isStaying).toList();
-            boolean together = all.stream()
-                    .allMatch(one -> all.stream()
-                            .allMatch(other ->
-                                    Conditions.knows(one, other) && stage.connected(one.machine(), other.machine())));
-            Excuse excuse = Excuse.UNLISTED
-                    .when(!together)
-                    .or(Excuse.RECENT_FAULT.when(
-                            stage.disturbedSince(stage.now().minus(RECOVERY), any -> true)));
-            if (all.isEmpty() || !stage.owes(Promise.CLAIM_LISTED, excuse)) {
+            if (all.isEmpty() || stage.disturbedSince(stage.now().minus(NEXT_GRANT), any -> true)) {
                 return;
             }
+            stage.checks(Promise.CLAIM_LISTED);
             List<String> holders = claims.stream()
                     .filter(Holding::lasts)
                     .map(holding -> holding.instance.name())

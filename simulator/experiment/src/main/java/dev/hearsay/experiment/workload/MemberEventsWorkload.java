@@ -7,7 +7,6 @@ import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,18 +24,11 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>that list equals {@code members()}, apart from incarnations, whenever the executor works;
  *   <li>a process is shown as leaving or as having left only if it, or a later one of its name, was told to stop;
- *   <li>a damped member that answers is shown again after {@code flapMaxHold};
  *   <li>in the end all running processes list each other as alive, with their last tags.
  * </ul>
  */
 public final class MemberEventsWorkload implements WorkloadType {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-
-    /** Allows for the callbacks that a rejecting or slow executor has put off. */
-    private static final Duration BACKLOG = Duration.ofSeconds(10);
-
-    /** Allows for a suspicion that outlasts its fault. */
-    private static final Duration LATE_FLAP = Duration.ofSeconds(20);
 
     @Override
     public String key() {
@@ -63,7 +55,6 @@ public final class MemberEventsWorkload implements WorkloadType {
     /** What one process has heard. */
     private static final class Observer {
         final Map<String, String> replayed = new TreeMap<>();
-        final Map<String, Duration> lastDamped = new HashMap<>();
         String lastDifference = "";
     }
 
@@ -132,9 +123,6 @@ public final class MemberEventsWorkload implements WorkloadType {
                 return;
             }
             observer.replayed.put(member.name(), describe(member));
-            if (event.kind() == MemberEvent.Kind.DAMPED) {
-                observer.lastDamped.put(member.name(), stage.now());
-            }
             if ((member.status() == Status.LEAVING || member.status() == Status.LEFT)
                     && stage.owes(Promise.LEAVE_IS_TRUE, Excuse.NONE)
                     && !wasToldToStop(member)) {
@@ -154,8 +142,9 @@ public final class MemberEventsWorkload implements WorkloadType {
         }
 
         private void check(Instance instance, Observer observer) {
-            boolean stalled = !Conditions.spared(stage, instance, stage.now().minus(BACKLOG), Conditions.STALLS);
-            if (!stage.owesAtTick(Promise.EVENTS_GIVE_LIST, Excuse.STALLED.when(stalled))) {
+            boolean stalled =
+                    !Conditions.spared(stage, instance, stage.now().minus(Conditions.BACKLOG), Conditions.STALLS);
+            if (!stage.owesAtTick(Promise.EVENTS_GIVE_LIST, Excuse.RECENT_FAULT.when(stalled))) {
                 observer.lastDifference = "";
                 return;
             }
@@ -165,22 +154,6 @@ public final class MemberEventsWorkload implements WorkloadType {
                 throw stage.violation(instance, "its events do not give its member list\n" + difference);
             }
             observer.lastDifference = difference;
-            Duration due =
-                    stage.now().minusNanos(stage.config().flapMaxHoldNanos()).minus(LATE_FLAP);
-            for (Instance other : stage.instances()) {
-                if (observer.lastDamped.getOrDefault(other.name(), due).compareTo(due) < 0
-                        && stage.owes(
-                                Promise.DAMPING_ENDS,
-                                Excuse.RECENT_FAULT.when(!Conditions.sound(stage, instance, due)
-                                        || !Conditions.sound(stage, other, due)))
-                        && instance.cluster()
-                                .member(other.name())
-                                .filter(ClusterMember::damped)
-                                .isPresent()) {
-                    throw stage.violation(
-                            instance, "it damps " + other.name() + " for longer than flapMaxHold after the last fault");
-                }
-            }
         }
 
         private static String difference(Instance instance, Observer observer) {

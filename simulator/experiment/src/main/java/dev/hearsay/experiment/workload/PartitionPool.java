@@ -14,17 +14,15 @@ import org.jspecify.annotations.Nullable;
 /** The workers of {@link PartitionsRun} and their circumstances, from which the checks take their excuses. */
 final class PartitionPool {
     static final String SERVICE = "shards";
-    static final Duration FAILOVER_DELAY = Duration.ofSeconds(15);
-
-    /** Covers the failover delay and two dead links, one after the other. */
-    static final Duration SETTLING = Duration.ofSeconds(40);
 
     /** News of a member or its service has reached everybody by then. */
     static final Duration NEWS = Duration.ofSeconds(5);
 
     static final Duration WATCH = Duration.ofMillis(500);
 
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(20);
+    /** These may split the cluster, however short they are. Survivable runs check the short ones. */
+    private static final Set<Kind> SEPARATING =
+            EnumSet.of(Kind.PAUSE, Kind.BLOCK, Kind.CUT, Kind.CUT_LINK, Kind.LOSS, Kind.NETWORK, Kind.SLOW);
 
     /** These do not keep members from talking to each other. */
     private static final Set<Kind> HARMLESS = EnumSet.of(Kind.START, Kind.LEAVE, Kind.DISK, Kind.CLOCK, Kind.DRIFT);
@@ -32,26 +30,17 @@ final class PartitionPool {
     private final Stage stage;
     private final PartitionsWorkload.Settings settings;
     private final Duration transfer;
-    private final Separations separations;
 
     /** By the id of the instance, including those that have ended. */
     private final Map<Integer, PartitionWorker> workers = new LinkedHashMap<>();
 
-    private Duration lastShortage = Duration.ZERO;
-    private Duration lastVerdictDue = SETTLING.negated();
+    private Duration lastSettled = Duration.ZERO;
+    private boolean startedWithoutSeed;
 
     PartitionPool(Stage stage, PartitionsWorkload.Settings settings) {
         this.stage = stage;
         this.settings = settings;
         this.transfer = settings.settlingTime(stage.network().bandwidth());
-        this.separations = new Separations(stage, FAILOVER_DELAY, queueing());
-    }
-
-    /** Returns how long an answer and the next request can wait behind the states that a member's connections have taken. */
-    private Duration queueing() {
-        long bandwidth = stage.network().bandwidth();
-        long bytes = Math.min((long) settings.count() * settings.stateBytes(), Conditions.mostQueuedBytes(stage));
-        return bandwidth == 0 ? Duration.ZERO : Duration.ofMillis(2_000 * bytes / bandwidth);
     }
 
     void add(PartitionWorker worker) {
@@ -85,33 +74,50 @@ final class PartitionPool {
         return up().stream().filter(each -> each.held.get(partition)).toList();
     }
 
-    /** Notes the present circumstances. Call it once in each {@link #WATCH}. */
-    void watch() {
-        separations.watch();
-        if (running().isEmpty()) {
-            lastShortage = stage.now();
-        }
-        if (separations.verdictsAreDue()) {
-            lastVerdictDue = stage.now();
+    /** Notes a newcomer that no running seed can tell of the others. Call it whenever a process starts, stops or ends. */
+    void noteSeeds() {
+        List<Instance> all = stage.instances();
+        List<Instance> seeds = all.stream()
+                .filter(each -> stage.isSeed(each.machine()) && each.phase() == Phase.RUNNING)
+                .toList();
+        startedWithoutSeed |= !stage.now().isZero()
+                && all.size() > 1
+                && all.stream()
+                        .filter(each -> stage.now().minus(each.startedAt()).compareTo(NEWS) < 0)
+                        .anyMatch(newcomer -> seeds.stream().allMatch(newcomer::equals));
+    }
+
+    /** Forgets the faults so far, unless an owner runs no handover: such an owner leaves both holders of a split in place. */
+    void settled() {
+        if (!misconfigured()) {
+            lastSettled = stage.now();
+            startedWithoutSeed = false;
         }
     }
 
-    Separations separations() {
-        return separations;
+    /** Returns what may have split the cluster since it last settled. States on a slow link can keep a newcomer from its seeds. */
+    Excuse split() {
+        return Excuse.SPLIT
+                .when(startedWithoutSeed || stage.disturbedSince(lastSettled, each -> SEPARATING.contains(each.kind())))
+                .or(Excuse.POOR_NETWORK.when(
+                        slow() && stage.disturbedSince(lastSettled, each -> each.kind() == Kind.START)));
+    }
+
+    /** Returns what the cluster has met since it last settled, apart from graceful operations. */
+    Excuse fault() {
+        return split().or(Excuse.RECENT_FAULT.when(disturbedSince(lastSettled)));
+    }
+
+    /** A leaver whose executor is stuck gives up on its calls of {@code onRelease}. */
+    Excuse stalledLeave(PartitionWorker worker) {
+        return Excuse.RECENT_FAULT.when(worker.stoppingAt != null
+                && !Conditions.spared(
+                        stage, worker.instance, worker.stoppingAt.minus(Conditions.BACKLOG), Conditions.STALLS));
     }
 
     /** Returns how long the states may take to move. */
     Duration transfer() {
         return transfer;
-    }
-
-    /** Returns the last time that no worker was running. */
-    Duration lastShortage() {
-        return lastShortage;
-    }
-
-    Duration lastVerdictDue() {
-        return lastVerdictDue;
     }
 
     boolean isBystander(Instance instance) {
@@ -121,13 +127,6 @@ final class PartitionPool {
     /** Returns whether the settings give partitions to a member that never takes them. */
     boolean misconfigured() {
         return settings.bystander() && !settings.service();
-    }
-
-    boolean timedOut(PartitionWorker worker) {
-        Duration until = worker.endedAt == null ? stage.now() : worker.endedAt;
-        // Its clock may run fast.
-        return worker.stoppingAt != null
-                && until.minus(worker.stoppingAt).plus(WATCH).compareTo(LEAVE_TIMEOUT) >= 0;
     }
 
     boolean slow() {

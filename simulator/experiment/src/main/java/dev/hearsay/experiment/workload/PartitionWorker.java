@@ -1,6 +1,5 @@
 package dev.hearsay.experiment.workload;
 
-import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.experiment.workload.PartitionStates.Beginning;
 import java.time.Duration;
@@ -17,7 +16,6 @@ final class PartitionWorker {
     final Instance instance;
     final BitSet held = new BitSet();
     final Map<Integer, Set<Beginning>> contents = new TreeMap<>();
-    final Map<Integer, Duration> heldSince = new TreeMap<>();
     final Partitions partitions;
 
     @Nullable Duration stoppingAt;
@@ -25,19 +23,11 @@ final class PartitionWorker {
     @Nullable Duration endedAt;
 
     Duration mapAgreedAt;
-    Duration mapChangedAt;
-    long mapVersion;
-    List<Instance> listed = List.of();
-    List<ClusterMember> gone = List.of();
-    Duration listChangedAt;
-    Duration awaitsSeedUntil = Duration.ZERO;
 
     /** The function builds the partitions, whose callbacks need this worker. */
     PartitionWorker(Instance instance, Duration now, Function<PartitionWorker, Partitions> build) {
         this.instance = instance;
         this.mapAgreedAt = now;
-        this.mapChangedAt = now;
-        this.listChangedAt = now;
         this.partitions = build.apply(this);
     }
 

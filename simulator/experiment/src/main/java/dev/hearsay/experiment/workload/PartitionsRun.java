@@ -32,13 +32,12 @@ final class PartitionsRun implements WorkloadRun {
         this.owners = new OwnerChecks(stage, settings, pool, handovers);
         stage.work(settings.every(), requests::request);
         stage.atArrival(requests::request);
-        stage.after(WATCH, owners::watch);
+        Conditions.watch(stage, WATCH, owners::watch);
     }
 
     @Override
     public void started(Instance instance) {
-        pool.separations().started(instance);
-        requests.started(instance);
+        pool.noteSeeds();
         if (!pool.isBystander(instance)) {
             pool.add(new PartitionWorker(instance, stage.now(), this::partitions));
             if (settings.service()) {
@@ -67,6 +66,7 @@ final class PartitionsRun implements WorkloadRun {
 
     @Override
     public CompletionStage<?> stopping(Instance instance) {
+        pool.noteSeeds();
         PartitionWorker worker = pool.worker(instance);
         CompletableFuture<Void> drained = new CompletableFuture<>();
         if (worker == null) {
@@ -88,6 +88,7 @@ final class PartitionsRun implements WorkloadRun {
 
     @Override
     public void ended(Instance instance) {
+        pool.noteSeeds();
         PartitionWorker worker = pool.worker(instance);
         if (worker == null) {
             return;
@@ -99,5 +100,10 @@ final class PartitionsRun implements WorkloadRun {
     @Override
     public void verify() {
         owners.verify();
+    }
+
+    @Override
+    public void probe() {
+        requests.probe();
     }
 }

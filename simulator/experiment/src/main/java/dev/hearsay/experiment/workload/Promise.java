@@ -6,7 +6,6 @@ public enum Promise {
     MEMBERS_AGREE(Kind.PROGRESS, "running members list each other"),
     EVENTS_GIVE_LIST(Kind.SAFETY, "events give the member list"),
     LEAVE_IS_TRUE(Kind.SAFETY, "only a leaving process is shown so"),
-    DAMPING_ENDS(Kind.PROGRESS, "a damped member is shown again"),
     READY_IS_TRUE(Kind.SAFETY, "a ready member has the pool's state"),
     MEMBER_GETS_READY(Kind.PROGRESS, "a member becomes ready"),
     WRITE_STAYS(Kind.SAFETY, "a write is not lost"),
@@ -15,14 +14,12 @@ public enum Promise {
     REGISTER_KEEPS_VALUE(Kind.SAFETY, "a register has the old or the new value"),
     WATCHER_CATCHES_UP(Kind.PROGRESS, "a watcher ends with its map's contents"),
     WRITE_SPREADS(Kind.PROGRESS, "a write reaches all members"),
-    LEAVE_HANDS_OFF(Kind.PROGRESS, "a leave hands over its writes"),
-    LONE_WRITE_SPREADS(Kind.PROGRESS, "a lone write spreads at the first join"),
-    NEWCOMER_GETS_STATE(Kind.PROGRESS, "a newcomer gets the state"),
+    LEAVE_HANDS_OFF(Kind.SAFETY, "a leave hands over its writes"),
     CATALOG_FOLLOWS(Kind.SAFETY, "a catalog follows its member list"),
     CATALOGS_AGREE(Kind.PROGRESS, "each catalog has the running instances"),
     CALL_RUNS_ONCE(Kind.SAFETY, "a handler runs at most once"),
     MESSAGES_IN_ORDER(Kind.SAFETY, "messages are handled in order"),
-    CALL_ENDS(Kind.PROGRESS, "a request ends within its timeout"),
+    CALL_ENDS(Kind.SAFETY, "a request ends within its timeout"),
     CALL_SUCCEEDS(Kind.PROGRESS, "a call succeeds"),
     LEAVE_FINISHES_CALLS(Kind.SAFETY, "a leave finishes the accepted calls"),
     TOPIC_IN_ORDER(Kind.SAFETY, "a topic delivers once and in order"),
@@ -34,7 +31,7 @@ public enum Promise {
     STATE_SURVIVES_SPLIT(Kind.SAFETY, "the older or merged state survives"),
     PARTITION_HELD(Kind.PROGRESS, "each partition gets a holder"),
     LEAVE_RELEASES(Kind.SAFETY, "a leave ends after onRelease"),
-    MAP_FOLLOWS(Kind.PROGRESS, "a map follows its member list"),
+    MAP_FOLLOWS(Kind.SAFETY, "a map follows its member list"),
     KEY_CALL_RUNS_ONCE(Kind.SAFETY, "a request to a key runs once, at a holder"),
     KEY_CALL_SUCCEEDS(Kind.PROGRESS, "a request to a key succeeds"),
     ABSENT_OWNER_NAMED(Kind.PROGRESS, "warnings name owners without a handover"),
@@ -50,7 +47,7 @@ public enum Promise {
     INVALIDATION_SPREADS(Kind.PROGRESS, "invalidations apply everywhere"),
     CACHE_HITS(Kind.PROGRESS, "a calm cache hits");
 
-    /** Whether something must never happen, or must happen in time. */
+    /** Whether a promise is checked during faults, or only in a cluster that has settled. */
     enum Kind {
         SAFETY,
         PROGRESS

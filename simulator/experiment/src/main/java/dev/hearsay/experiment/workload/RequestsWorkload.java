@@ -32,8 +32,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>a handler runs at most once, with the right payload and sender, and never for a call that was refused or not sent;
  *   <li>a reply belongs to its request, and one sender's messages are handled in order;
  *   <li>each future completes within its timeout, unless the caller is stalled;
- *   <li>a call between sound members that know each other succeeds. After a fault, the calls that find a link dead may
- *       fail, within ten seconds of the first;
+ *   <li>in a settled cluster, a call to a running member succeeds;
  *   <li>a process that leaves finishes its handlers, and their replies arrive.
  * </ul>
  */
@@ -47,7 +46,7 @@ public final class RequestsWorkload implements WorkloadType {
     /** For some of the slow handlers, so that timeouts pass while the link is sound. */
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Allows for the callbacks that a rejecting or slow executor has put off. */
+    /** Allows for the callbacks and retransmissions that a fault has put off. */
     private static final Duration BACKLOG = Duration.ofSeconds(30);
 
     @Override
@@ -90,12 +89,6 @@ public final class RequestsWorkload implements WorkloadType {
         final int handlerMillis;
         final Duration began;
 
-        /** Whether both knew each other when it began. */
-        final boolean acquainted;
-
-        /** Whether the receiver was stopping when it began. It may be refused, and falls under the promise of a leave. */
-        final boolean toLeaver;
-
         boolean handled;
 
         @Nullable Instance handledBy;
@@ -109,9 +102,6 @@ public final class RequestsWorkload implements WorkloadType {
             this.bytes = bytes;
             this.handlerMillis = handlerMillis;
             this.began = began;
-            this.toLeaver = pair.to.phase() == Instance.Phase.STOPPING;
-            this.acquainted =
-                    pair.to.isUp() && Conditions.knows(pair.from, pair.to) && Conditions.knows(pair.to, pair.from);
         }
 
         boolean outlastsTimeout() {
@@ -138,7 +128,6 @@ public final class RequestsWorkload implements WorkloadType {
     private static final class Run implements WorkloadRun {
         private final Stage stage;
         private final int maxBytes;
-        private final Duration deadLink;
         private final List<Call> calls = new ArrayList<>();
 
         /** The last process of each machine. */
@@ -146,14 +135,9 @@ public final class RequestsWorkload implements WorkloadType {
 
         private final Map<Pair, Integer> lastMessage = new HashMap<>();
 
-        /** The first call since the pair's last fault. It may find the link dead. */
-        private final Map<Pair, Duration> firstSoundCall = new HashMap<>();
-
         Run(Stage stage, Duration every, int maxBytes, boolean oneWay) {
             this.stage = stage;
             this.maxBytes = maxBytes;
-            this.deadLink =
-                    Duration.ofNanos(Math.max(10_000_000_000L, stage.config().streamTimeoutNanos()));
             if (oneWay) {
                 stage.work(every, this::tellLaterMachines);
             } else {
@@ -209,6 +193,13 @@ public final class RequestsWorkload implements WorkloadType {
             }
         }
 
+        @Override
+        public void probe() {
+            for (Instance from : stage.active()) {
+                stage.active().forEach(to -> call(new Pair(from, to), false, 0));
+            }
+        }
+
         private void callAny(Instance from) {
             call(new Pair(from, stage.dice().pick(targets)), stage.dice().chance(50));
         }
@@ -229,19 +220,12 @@ public final class RequestsWorkload implements WorkloadType {
             int bytes = dice.chance(90) ? Integer.BYTES : dice.between(Integer.BYTES, maxBytes);
             Call call = new Call(calls.size(), pair, bytes, handlerMillis, stage.now());
             calls.add(call);
-            Duration first = firstSoundCall.get(pair);
-            if (!call.acquainted) {
-                firstSoundCall.remove(pair);
-            } else if (first == null || obstacle(pair, first) != Excuse.NONE) {
-                firstSoundCall.put(pair, call.began);
-            }
-            Duration probed = firstSoundCall.getOrDefault(pair, call.began);
             String to = pair.to.name();
             CompletableFuture<?> result = message
                     ? from.cluster().send(to, TELL, call.payload())
                     : from.cluster().request(to, ASK.withTimeout(call.timeout()), call.payload());
             var unused = result.whenComplete(
-                    (reply, failure) -> stage.after(Duration.ZERO, () -> judge(call, reply, failure, probed)));
+                    (reply, failure) -> stage.after(Duration.ZERO, () -> judge(call, reply, failure)));
         }
 
         /** Returns how many milliseconds the handler takes. What a handler throws would only fail its request. */
@@ -273,15 +257,15 @@ public final class RequestsWorkload implements WorkloadType {
             });
         }
 
-        private void judge(Call call, @Nullable Object reply, @Nullable Throwable thrown, Duration probed) {
+        private void judge(Call call, @Nullable Object reply, @Nullable Throwable thrown) {
             Instance from = call.pair.from;
             Throwable failure = thrown instanceof CompletionException ? requireNonNull(thrown.getCause()) : thrown;
             call.complete = true;
             call.refused = failure instanceof NoHandlerException
                     || failure instanceof OverloadedException
                     || (failure instanceof MemberUnreachableException unreachable && !unreachable.sent());
-            Excuse stalled =
-                    Excuse.STALLED.when(!Conditions.spared(stage, from, call.began.minus(BACKLOG), Conditions.STALLS));
+            Excuse stalled = Excuse.RECENT_FAULT.when(
+                    !Conditions.spared(stage, from, call.began.minus(BACKLOG), Conditions.STALLS));
             if (call.refused && call.handled) {
                 report(from, "a handler has run for a call that was refused or not sent", call);
             } else if (reply instanceof byte[] bytes && !Arrays.equals(bytes, call.payload())) {
@@ -293,9 +277,9 @@ public final class RequestsWorkload implements WorkloadType {
                     && !(failure instanceof RequestException)
                     && from.phase() == Instance.Phase.RUNNING) {
                 report(from, "a call fails with an undocumented exception\n" + failure, call);
-            } else if (!call.toLeaver
-                    && stage.owes(
-                            Promise.CALL_SUCCEEDS, excuse(call, failure, probed).or(stalled))
+            } else if (stage.isDue(Promise.CALL_SUCCEEDS, call.began)
+                    && call.pair.to.isUp()
+                    && stage.owes(Promise.CALL_SUCCEEDS, Conditions.sharedSlowLink(stage, call.began))
                     && failure != null
                     && !(call.outlastsTimeout() && failure instanceof RequestTimeoutException)) {
                 report(from, "a call between sound members fails\n" + failure, call);
@@ -314,39 +298,12 @@ public final class RequestsWorkload implements WorkloadType {
 
         private Excuse excuseForLeave(Call call) {
             Instance from = call.pair.from;
+            Instance leaver = requireNonNull(call.handledBy);
+            Duration since = call.began.minus(BACKLOG);
             return Conditions.ended(from, from)
-                    .or(faults(new Pair(from, requireNonNull(call.handledBy)), call.began.minus(deadLink)))
-                    .or(Excuse.FULL_LINK.when(othersMayFillUplink()));
-        }
-
-        private Excuse excuse(Call call, @Nullable Throwable failure, Duration probed) {
-            Pair pair = call.pair;
-            boolean afterFault = faults(pair, Duration.ZERO) != Excuse.NONE
-                    || pair.to.startedAt().compareTo(pair.from.startedAt()) > 0;
-            return obstacle(pair, probed)
-                    .or(Excuse.UNLISTED.when(!call.acquainted))
-                    .or(Excuse.FULL_LINK.when(othersMayFillUplink()
-                            && (failure == null || failure instanceof MemberUnreachableException)))
-                    .or(Excuse.DEAD_CONNECTION.when(afterFault && stage.now().compareTo(probed.plus(deadLink)) <= 0));
-        }
-
-        /** Returns whether answers can wait behind another workload's transfers until their link counts as silent. */
-        private boolean othersMayFillUplink() {
-            long bandwidth = stage.network().bandwidth();
-            return !stage.alone()
-                    && bandwidth > 0
-                    && 1_000 * Conditions.mostQueuedBytes(stage) / bandwidth > deadLink.toMillis() * 3 / 4;
-        }
-
-        private Excuse obstacle(Pair pair, Duration since) {
-            return Conditions.ended(pair.from, pair.to)
-                    .or(faults(pair, since))
-                    .or(Conditions.unlisted(stage, pair.from, pair.to, since));
-        }
-
-        private Excuse faults(Pair pair, Duration since) {
-            return Conditions.between(stage, pair.from, pair.to, since)
-                    .or(Conditions.dropped(stage, pair.from, pair.to, since));
+                    .or(Conditions.between(stage, from, leaver, since))
+                    .or(Conditions.dropped(stage, from, leaver, since))
+                    .or(Conditions.sharedSlowLink(stage, call.began));
         }
     }
 }

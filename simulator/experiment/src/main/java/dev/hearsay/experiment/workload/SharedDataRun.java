@@ -4,7 +4,6 @@ import static dev.hearsay.experiment.workload.SharedDataWorkload.BURSTS;
 import static dev.hearsay.experiment.workload.SharedDataWorkload.BURST_BYTES;
 import static dev.hearsay.experiment.workload.SharedDataWorkload.LARGE_BYTES;
 
-import dev.hearsay.api.MemberEvent;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.workload.DataCell.CounterShare;
 import java.time.Duration;
@@ -30,12 +29,11 @@ final class SharedDataRun implements WorkloadRun {
     private final Stage stage;
     private final Dice dice;
     private final DataModel model;
-    private final DataDeadlines deadlines;
+    private final HandoffChecks handoffs;
     private final DataClient client;
     private final List<DataCell> cells;
     private final List<DataCell> changeable = new ArrayList<>();
     private final List<Writer> writers = new ArrayList<>();
-    private final List<DataOperation> firstWrites = new ArrayList<>();
     private long stateBytes;
     private int bursts;
 
@@ -45,7 +43,6 @@ final class SharedDataRun implements WorkloadRun {
         @Nullable DataCell counter;
 
         Runnable onLeft = () -> {};
-        boolean joined;
     }
 
     SharedDataRun(SharedDataWorkload.Settings settings, Stage stage) {
@@ -53,7 +50,7 @@ final class SharedDataRun implements WorkloadRun {
         this.stage = stage;
         this.dice = stage.dice();
         this.model = new DataModel(stage);
-        this.deadlines = new DataDeadlines(stage, model);
+        this.handoffs = new HandoffChecks(stage, model);
         this.client = new DataClient(stage, model);
         this.cells = client.cells();
         schedule();
@@ -73,23 +70,14 @@ final class SharedDataRun implements WorkloadRun {
 
     @Override
     public void started(Instance process) {
-        Writer writer = new Writer();
-        writers.add(writer);
+        writers.add(new Writer());
         client.started(process);
-        deadlines.started(process, firstWrites, stateBytes);
         if (process.id() == 0) {
             fill(process, "large", LARGE_BYTES, settings.large());
             fill(process, "small", BURST_BYTES, settings.small());
         }
         if (stage.working() && settings.writes() > 0) {
             act(process);
-            List<DataOperation> alone = List.copyOf(client.operations(process));
-            process.cluster().listen(event -> {
-                if (event.kind() == MemberEvent.Kind.JOINED && !writer.joined) {
-                    writer.joined = true;
-                    deadlines.joined(process, alone);
-                }
-            });
         }
     }
 
@@ -99,7 +87,6 @@ final class SharedDataRun implements WorkloadRun {
         for (int i = 0; i < count; i++) {
             DataCell cell = add(new DataCell.MapKey(map, "k" + cells.size(), bytes), bytes);
             Future<?> unused = client.perform(process, cell, false, 0);
-            firstWrites.addAll(cell.history);
         }
         if (count > 0) {
             Runnable next = () -> fill(process, map, bytes, left - count);
@@ -121,7 +108,7 @@ final class SharedDataRun implements WorkloadRun {
             stage.untilEnd(process, () -> act(process));
         }
         Writer writer = writers.get(process.id());
-        writer.onLeft = deadlines.leaving(process, client.operations(process), stateBytes);
+        writer.onLeft = handoffs.leaving(process, client.operations(process), stateBytes);
         return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new));
     }
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes and deletes in maps, sets, counters and registers. {@link DataModel} and {@link DataDeadlines} judge. */
+/** Writes and deletes in maps, sets, counters and registers. {@link DataModel} and {@link HandoffChecks} judge. */
 public final class SharedDataWorkload implements WorkloadType {
     static final int LARGE_BYTES = 60_000;
     static final int BURST_BYTES = 200;

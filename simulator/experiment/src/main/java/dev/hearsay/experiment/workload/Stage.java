@@ -107,6 +107,15 @@ public interface Stage {
         return disturbances().stream().anyMatch(each -> each.activeSince(time) && which.test(each));
     }
 
+    /**
+     * Returns whether the cluster had had its time to recover by then, and has met no fault, start or stop since. Only
+     * such a cluster owes progress. The answer depends on the scenario alone.
+     */
+    boolean settledSince(Duration time);
+
+    /** Returns whether work that began at that time must succeed: the cluster has settled, or a test demands it. */
+    boolean isDue(Promise promise, Duration began);
+
     /** Returns whether two machines reach each other in both directions at this moment, as far as cuts and blocks go. */
     boolean connected(int one, int other);
 

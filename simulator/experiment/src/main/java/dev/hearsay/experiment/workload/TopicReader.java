@@ -129,15 +129,14 @@ final class TopicReader implements TopicListener<Integer> {
 
     private boolean forbidsGap(Message message) {
         return wants(message)
+                && reads.test(message.number)
                 && stage.owes(
                         Promise.GAP_HAS_CAUSE,
-                        Excuse.UNREADABLE
-                                .when(!reads.test(message.number))
-                                .or(Conditions.ended(message.publisher, instance))
+                        Conditions.ended(message.publisher, instance)
                                 .or(Excuse.FORGOTTEN.when(
                                         stage.now().minus(message.at).compareTo(KEPT) >= 0))
                                 .or(Conditions.unlisted(stage, message.publisher, instance, stage.now()))
-                                .or(Excuse.CUT.when(
+                                .or(Excuse.SPLIT.when(
                                         !stage.connected(message.publisher.machine(), instance.machine()))));
     }
 

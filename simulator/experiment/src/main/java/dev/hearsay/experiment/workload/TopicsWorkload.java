@@ -19,8 +19,7 @@ import java.util.Set;
  * <ul>
  *   <li>a listener gets each session's messages and gaps in order, without repetitions or holes, and no message of a
  *       publisher after one of its next process;
- *   <li>a message reaches a listener within half a minute while its process and the publisher reach each other, whatever happens
- *       to the others, and after dropped connections;
+ *   <li>in a settled cluster, a message reaches each listener within half a minute;
  *   <li>a gap stands only for a message that is unreadable or old, or whose publisher has ended;
  *   <li>in the end a listener has each message since its subscription, or a gap, if the publisher still runs or another
  *       listener that got the message still listens;
@@ -94,7 +93,6 @@ public final class TopicsWorkload implements WorkloadType {
         private final Stage stage;
         private final int topics;
         private final int maxBytes;
-        private final Duration churn;
         private final int burst;
         private final TopicReader.Ledger ledger = new TopicReader.Ledger();
         private final List<Subscriber> subscribers = new ArrayList<>();
@@ -104,7 +102,6 @@ public final class TopicsWorkload implements WorkloadType {
             this.stage = stage;
             this.topics = topics;
             this.maxBytes = maxBytes;
-            this.churn = churn;
             this.burst = burst;
             stage.work(every, this::publish);
             stage.atArrival(this::publish);
@@ -142,6 +139,15 @@ public final class TopicsWorkload implements WorkloadType {
                         throw stage.violation(
                                 each.reader.instance, "a listener has neither a message nor a gap\n" + message);
                     }
+                }
+            }
+        }
+
+        @Override
+        public void probe() {
+            for (Instance publisher : stage.active()) {
+                for (int topic = 0; topic < topics; topic++) {
+                    publish(publisher, "t" + topic, Integer.BYTES);
                 }
             }
         }
@@ -194,30 +200,20 @@ public final class TopicsWorkload implements WorkloadType {
             stage.after(DELIVERY, () -> checkDelivery(message));
         }
 
-        /**
-         * Returns whether new subscribers need a quarter of a link for the publishers' histories, in which one message of
-         * twenty is large. New messages then wait behind them for any time, and only the final check applies.
-         */
-        private boolean historyMayFillLink() {
-            long bandwidth = stage.network().bandwidth();
-            long bytes = (long) stage.machines() * topics * Topic.MAX_HISTORY * maxBytes / 40;
-            return bandwidth > 0 && 1_000 * bytes / bandwidth > churn.toMillis() / 4;
-        }
-
         private void checkDelivery(TopicReader.Message message) {
-            Instance publisher = message.publisher();
+            if (!stage.isDue(Promise.TOPIC_DELIVERS, message.at())) {
+                return;
+            }
+            // Until the work ends, histories for new subscribers can fill a slow link.
+            Excuse excuse = Excuse.POOR_NETWORK.when(
+                    stage.network().bandwidth() > 0 && message.at().compareTo(stage.workUntil()) <= 0);
             for (Subscriber each : subscribers) {
-                Instance listener = each.reader.instance;
-                if (!each.reader.wants(message) || !each.codec.reads(message.number())) {
-                    continue;
-                }
-                Excuse excuse = Conditions.ended(publisher, listener)
-                        .or(Conditions.between(stage, publisher, listener, message.at()))
-                        .or(Conditions.unlisted(stage, publisher, listener, message.at()))
-                        .or(Conditions.dropped(stage, publisher, listener, message.at()))
-                        .or(Excuse.FULL_LINK.when(historyMayFillLink()));
-                if (stage.owes(Promise.TOPIC_DELIVERS, excuse) && !each.reader.got(message)) {
-                    throw stage.violation(listener, "a message does not arrive between sound members\n" + message);
+                if (each.reader.wants(message)
+                        && each.codec.reads(message.number())
+                        && stage.owes(Promise.TOPIC_DELIVERS, excuse)
+                        && !each.reader.got(message)) {
+                    throw stage.violation(
+                            each.reader.instance, "a message does not arrive between sound members\n" + message);
                 }
             }
         }

@@ -22,6 +22,12 @@ public interface WorkloadRun {
     /** A process is gone. {@link Instance#phase()} tells whether it left or was killed. */
     default void ended(Instance instance) {}
 
-    /** Checks the final state. All faults and all work have ended, but some or all machines may be down for good. */
+    /**
+     * Checks the final state: when the cluster has had its time to recover, and again at the end of the run. All faults and
+     * all work have ended, but some or all machines may be down for good.
+     */
     void verify();
+
+    /** Begins a final round of work in the recovered cluster. All of it must succeed, and is judged within a minute. */
+    default void probe() {}
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.experiment.fuzz.Fuzzer;
 import dev.hearsay.experiment.fuzz.RandomScenario;
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
-import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,17 +20,6 @@ import org.junit.jupiter.api.Test;
 /** Keeps the checkers switched on. A wider excuse lowers a promise's share, and fails this test. */
 class CoverageTest {
     private static final int RUNS_OF_EACH_WORKLOAD = 16;
-
-    /** Random scenarios rarely damp a member. */
-    private static final String FLAPPING = """
-            name: flapping
-            duration: 5m
-            cluster: {members: 5}
-            faults:
-              - {at: 10s, for: 7s, every: 17s, times: 4, pause: n4}
-            workload:
-              member-events: {}
-            """;
 
     @Tag("slow")
     @Test
@@ -45,11 +32,6 @@ class CoverageTest {
             assertEquals(List.of(), fuzzer.run(state -> {}).findings());
             coverage.add(fuzzer.coverage());
         }
-        assertEquals(
-                Optional.empty(),
-                new SimulatorRunner()
-                        .run(ScenarioFile.read("flapping", FLAPPING), 1, coverage)
-                        .failure());
 
         Properties floors = new Properties();
         try (InputStream in = CoverageTest.class.getResourceAsStream("floors.properties")) {
@@ -74,10 +56,10 @@ class CoverageTest {
     @Test
     void theTableHasTheShareAndTheCommonestExcuseFirst() {
         Coverage coverage = new Coverage();
-        List.of(Excuse.NONE, Excuse.CUT, Excuse.FULL_LINK, Excuse.FULL_LINK)
+        List.of(Excuse.NONE, Excuse.SPLIT, Excuse.POOR_NETWORK, Excuse.POOR_NETWORK)
                 .forEach(excuse -> coverage.count(Promise.CALL_SUCCEEDS, excuse));
         assertEquals(
-                "a call succeeds|progress|1|3|25 %|full link 2; cut 1",
+                "a call succeeds|progress|1|3|25 %|poor network 2; split 1",
                 coverage.table().get(1).replaceAll("  +", "|"));
     }
 }

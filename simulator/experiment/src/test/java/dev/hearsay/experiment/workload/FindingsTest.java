@@ -10,30 +10,31 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the scenarios in {@code findings/}, each of which has shown a fault. To add one, copy the fuzzer's file there. */
+/**
+ * Runs the scenarios in {@code findings/}, each of which has shown a fault. To add one, copy the fuzzer's file there.
+ *
+ * <p>If a random run would excuse that fault, a line such as {@code # Demands: CACHE_HITS from 96s} forbids all excuses.
+ */
 @Tag("slow")
 class FindingsTest {
+    private static final Pattern DEMAND = Pattern.compile("# Demands: (\\w+) from (\\d+)s");
+
     private static Path folder() throws URISyntaxException {
         return Path.of(FindingsTest.class.getResource("findings").toURI());
     }
 
     static List<String> findings() throws IOException, URISyntaxException {
-        return names(folder());
-    }
-
-    static List<String> knownFailures() throws IOException, URISyntaxException {
-        return names(folder().resolveSibling("known-failures"));
-    }
-
-    private static List<String> names(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(folder())) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }
     }
@@ -42,22 +43,14 @@ class FindingsTest {
     @MethodSource("findings")
     void noPromiseIsBroken(String file) throws IOException, URISyntaxException {
         Scenario scenario = ScenarioFile.read(file, Files.readString(folder().resolve(file)));
+        Coverage coverage = new Coverage();
+        scenario.text().lines().filter(line -> line.startsWith("# Demands")).forEach(line -> {
+            Matcher demand = DEMAND.matcher(line);
+            assertTrue(demand.matches(), line);
+            coverage.demand(Promise.valueOf(demand.group(1)), Duration.ofSeconds(Long.parseLong(demand.group(2))));
+        });
         assertEquals(
                 Optional.empty(),
-                new SimulatorRunner().run(scenario, scenario.seed()).failure());
-    }
-
-    /** The first line of each file has its message. Move a file to {@code findings/} when its fault is mended. */
-    @ParameterizedTest
-    @MethodSource("knownFailures")
-    void aKnownFailureStillShows(String file) throws IOException, URISyntaxException {
-        String text = Files.readString(folder().resolveSibling("known-failures").resolve(file));
-        Scenario scenario = ScenarioFile.read(file, text);
-        String message = new SimulatorRunner()
-                .run(scenario, scenario.seed())
-                .failure()
-                .map(failure -> failure.message())
-                .orElse("it passes");
-        assertTrue(message.contains(text.substring(2, text.indexOf('\n'))), message);
+                new SimulatorRunner().run(scenario, scenario.seed(), coverage).failure());
     }
 }

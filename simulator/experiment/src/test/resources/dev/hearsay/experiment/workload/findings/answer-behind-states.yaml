@@ -1,4 +1,5 @@
 # After a split, the answer that tells a second holder to stop waits behind states for more than 10 s.
+# Demands: PARTITION_EXCLUSIVE from 440s
 name: answer-behind-states
 seed: 2
 duration: 1981s

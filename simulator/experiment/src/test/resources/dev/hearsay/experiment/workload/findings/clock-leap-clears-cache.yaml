@@ -1,4 +1,5 @@
 # a calm cache has lost a row that nobody changed
+# Demands: CACHE_HITS from 70s
 name: clock-leap-clears-cache
 seed: 1230043505
 duration: 969s

@@ -1,4 +1,5 @@
 # A member was damped before its service was listed, and stayed out of the others' maps.
+# Demands: PARTITION_EXCLUSIVE from 0s
 name: damped-before-its-service
 seed: 1527679014
 duration: 1206s

@@ -1,4 +1,5 @@
 # a call between sound members fails
+# Demands: CALL_SUCCEEDS from 349s
 name: dead-connection-outlasts-ten-seconds
 seed: 233641751
 duration: 1246s

@@ -1,4 +1,5 @@
 # States fill slow uplinks during a deploy, and starting members must still reach their seeds.
+# Demands: PARTITION_EXCLUSIVE from 100s
 name: deploy-with-large-states
 seed: 1992976381
 duration: 1398s

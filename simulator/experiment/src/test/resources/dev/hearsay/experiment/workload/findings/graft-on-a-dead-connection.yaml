@@ -1,4 +1,5 @@
 # n2 announces on a new connection, and n1 grafts on the dead one. n2 does not notice, so n1 has to ask again.
+# Demands: TOPIC_DELIVERS from 305s
 name: graft-on-a-dead-connection
 seed: 191107760
 duration: 1212s

@@ -1,4 +1,5 @@
 # a calm cache has lost a row that nobody changed
+# Demands: CACHE_HITS from 96s
 name: healed-split-clears-cache
 seed: 1479996516
 duration: 998s

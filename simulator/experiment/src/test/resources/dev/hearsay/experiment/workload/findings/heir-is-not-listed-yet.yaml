@@ -1,4 +1,5 @@
 # Leaving members keep their states for one that has just returned, and whose service is not listed yet.
+# Demands: STATE_ARRIVES from 0s
 name: heir-is-not-listed-yet
 seed: 2078313209
 duration: 1160s

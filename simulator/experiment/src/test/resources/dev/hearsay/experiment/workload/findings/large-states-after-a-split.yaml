@@ -1,4 +1,5 @@
 # Second holders stop when a split ends, not when their turn among the transfers to a new owner comes.
+# Demands: PARTITION_EXCLUSIVE from 260s
 name: large-states-after-a-split
 duration: 900s
 cluster: {members: 3, start: join}

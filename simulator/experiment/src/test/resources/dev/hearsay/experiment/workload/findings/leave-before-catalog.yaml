@@ -1,4 +1,5 @@
 # A replaced member leaves before its catalog has the service of its heir.
+# Demands: STATE_ARRIVES from 112s
 name: leave-before-catalog
 seed: 10081425
 duration: 1021s

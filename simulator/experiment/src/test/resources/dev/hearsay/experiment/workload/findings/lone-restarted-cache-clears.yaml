@@ -1,4 +1,5 @@
 # a calm cache has lost a row that nobody changed
+# Demands: CACHE_HITS from 210s
 name: lone-restarted-cache-clears
 seed: 2086748458
 duration: 1186s

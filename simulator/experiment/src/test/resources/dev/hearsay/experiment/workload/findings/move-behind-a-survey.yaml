@@ -1,4 +1,6 @@
 # An owner paused between two answers, and the partition moved to the member that had answered first.
+# Demands: PARTITION_EXCLUSIVE from 0s
+# Demands: STATE_ARRIVES from 0s
 name: move-behind-a-survey
 seed: 1833517132
 duration: 1111s

@@ -1,4 +1,5 @@
 # n0: a message does not arrive in a sound cluster
+# Demands: TOPIC_DELIVERS from 215s
 name: fuzz-3bc73382acd2d8b8
 seed: 1558242560
 duration: 1123s

@@ -1,4 +1,5 @@
 # a calm cache has lost a row that nobody changed
+# Demands: CACHE_HITS from 137s
 name: older-store-clears-cache
 seed: 1
 duration: 400s

@@ -1,4 +1,5 @@
 # A member that was cut off hears a refutation, but not its own verdict.
+# Demands: PARTITION_EXCLUSIVE from 40s
 name: refuted-before-reconnect
 seed: 362282861
 duration: 1093s

@@ -1,4 +1,5 @@
 # The holder is paused, and the member before it still has its released copy.
+# Demands: PARTITION_EXCLUSIVE from 0s
 name: released-copy-is-no-holder
 seed: 1042148867
 duration: 1044s

@@ -1,4 +1,5 @@
 # a calm cache has lost a row that nobody changed
+# Demands: CACHE_HITS from 282s
 name: restored-cache-clears
 seed: 1
 duration: 400s

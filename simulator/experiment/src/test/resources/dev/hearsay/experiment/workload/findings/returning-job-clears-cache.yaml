@@ -1,4 +1,5 @@
 # A short job keeps returning under one name, and calm caches keep their rows.
+# Demands: CACHE_HITS from 508s
 name: returning-job-clears-cache
 seed: 38987755
 duration: 1409s

@@ -1,4 +1,5 @@
 # a request failed without a fault
+# Demands: KEY_CALL_SUCCEEDS from 163s
 name: successor-request-fails-at-verdict
 seed: 833752904
 duration: 900s

@@ -1,4 +1,5 @@
 # An instance that was listed as failed caches again as soon as the collectors say so.
+# Demands: CACHE_HITS from 35s
 name: withdrawn-verdict-bypasses-cache
 seed: 1851113285
 duration: 936s

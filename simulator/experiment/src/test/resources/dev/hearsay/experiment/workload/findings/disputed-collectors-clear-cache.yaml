@@ -1,5 +1,4 @@
-# a calm cache has lost a row that nobody changed
-# needs: partition leave crash
+# After a split, instances disagree about the collectors. Their caches must hit again.
 name: disputed-collectors-clear-cache
 seed: 1822729407
 duration: 1224s

@@ -1,5 +1,4 @@
-# it owns partition 16 and does not hold it
-# needs: cut
+# A failed holder hears nothing, but can still send. Its partitions must end at their owners.
 name: one-way-cut-delays-failover
 seed: 904500712
 duration: 1233s

@@ -1,5 +1,4 @@
-# the other side's copy has moved beside the holder
-# needs: partition
+# While a split heals, a member takes the other side's copy beside its own side's holder. One holder must remain.
 name: split-copy-moves-beside-holder
 seed: 1
 duration: 973s

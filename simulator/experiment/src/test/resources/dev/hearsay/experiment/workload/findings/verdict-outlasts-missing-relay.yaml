@@ -1,5 +1,6 @@
-# it acquired partition 10 without state
-# needs: cut-link leave
+# The only relay of a cut link is down for 12 s. One end kept its verdict, and began partitions without state.
+# Demands: PARTITION_EXCLUSIVE from 0s
+# Demands: STATE_ARRIVES from 0s
 name: verdict-outlasts-missing-relay
 seed: 155721542
 duration: 1125s

@@ -1,5 +1,5 @@
-# a request failed without a fault
-# needs: cut-link
+# A member gives up a link during a cut, and the other end does not hear that. Its next request failed.
+# Demands: KEY_CALL_SUCCEEDS from 275s
 name: half-open-link-fails-request
 seed: 1859846765
 duration: 1182s
