@@ -26,7 +26,7 @@ record Fault(Path patch, String promise, Pattern expected, String test, String f
         require(
                 !fault.files.isEmpty() && fault.files.stream().allMatch(PRODUCT.asMatchPredicate()),
                 "it must change the product, and neither the simulator nor a test");
-        if (fault.test.isEmpty()) {
+        if (fault.test.isEmpty() && !fault.survivable()) {
             require(promises().contains(fault.promise), fault.promise + " is no constant of Promise");
             require(
                     RandomScenario.workloads().contains(fault.workload()),
@@ -49,8 +49,16 @@ record Fault(Path patch, String promise, Pattern expected, String test, String f
         return patch.getParent().getFileName().toString();
     }
 
-    /** The constant of Promise, or the test's class. */
+    /** Whether survivable runs take the workload's place. */
+    boolean survivable() {
+        return first.contains("survivable run");
+    }
+
+    /** The ledger, the constant of Promise, or the test's class. */
     String checker() {
+        if (survivable()) {
+            return "Ledger";
+        }
         return test.isEmpty() ? promise : test.replaceAll(".*\\.|#.*", "");
     }
 

@@ -69,8 +69,9 @@ final class Suite {
             withoutFault.remove(fault.promise());
             try (PatchedClasses patched = PatchedClasses.build(fault, root, Files.createTempDirectory(work, "copy"))) {
                 if (checkOnly) {
+                    Fault.require(!fault.first().isEmpty(), "it needs Try");
                     // Fails if the saved scenario is gone.
-                    Trial.named(trials(fault).get(0), fault, root);
+                    Trial.named(fault.first(), fault, root);
                     succeeded++;
                 } else {
                     System.out.println(name + ": " + search(fault, patched));
@@ -84,8 +85,9 @@ final class Suite {
     }
 
     private static List<String> trials(Fault fault) {
+        String kind = fault.survivable() ? ", survivable run " : ", scenario ";
         Stream<String> drawn = fault.test().isEmpty()
-                ? LongStream.range(0, RUNS).mapToObj(place -> "seed " + SEED + ", scenario " + place)
+                ? LongStream.range(0, RUNS).mapToObj(place -> "seed " + SEED + kind + place)
                 : LongStream.range(0, Math.min(RUNS, TEST_SEEDS)).mapToObj(place -> "seed " + (SEED + place));
         return Stream.concat(Stream.of(fault.first()).filter(name -> !name.isEmpty()), drawn)
                 .distinct()

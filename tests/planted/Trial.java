@@ -4,6 +4,7 @@ import dev.hearsay.experiment.fuzz.Failure;
 import dev.hearsay.experiment.fuzz.Fuzzer;
 import dev.hearsay.experiment.fuzz.RandomScenario;
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
+import dev.hearsay.experiment.fuzz.SurvivableRunner;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.io.IOException;
@@ -39,10 +40,14 @@ sealed interface Trial {
             Path finding = root.resolve(FINDINGS).resolve(name);
             return new OfScenario(Files.readString(Files.exists(beside) ? beside : finding));
         }
-        Matcher drawn = Pattern.compile("seed (-?\\d+), scenario (\\d+)").matcher(name);
-        Fault.require(drawn.matches(), "Try must be like 'seed 1, scenario 17', or name a .yaml file");
-        long number = Fuzzer.number(Long.parseLong(drawn.group(1)), Long.parseLong(drawn.group(2)));
-        return new OfScenario(RandomScenario.text(number, MEMBERS, List.of(fault.workload())));
+        Matcher drawn = Pattern.compile("seed (-?\\d+), (?:scenario|survivable run) (\\d+)").matcher(name);
+        Fault.require(
+                drawn.matches(), "Try must be like 'seed 1, scenario 17' or 'seed 1, survivable run 17', or a .yaml file");
+        long seed = Long.parseLong(drawn.group(1));
+        long place = Long.parseLong(drawn.group(2));
+        return fault.survivable()
+                ? new OfSurvivableRun(seed, place)
+                : new OfScenario(RandomScenario.text(Fuzzer.number(seed, place), MEMBERS, List.of(fault.workload())));
     }
 
     record OfScenario(String text) implements Trial {
@@ -56,6 +61,22 @@ sealed interface Trial {
             Scenario scenario = ScenarioFile.read("scenario", text);
             return new SimulatorRunner()
                     .run(scenario, scenario.seed())
+                    .failure()
+                    .map(Failure::message)
+                    .orElse("");
+        }
+    }
+
+    record OfSurvivableRun(long seed, long place) implements Trial {
+        @Override
+        public String run(ClassLoader classes) throws ReflectiveOperationException {
+            Method simulate = classes.loadClass(getClass().getName()).getMethod("simulate", long.class, long.class);
+            return (String) simulate.invoke(null, seed, place);
+        }
+
+        public static String simulate(long seed, long place) {
+            return new SurvivableRunner()
+                    .run(seed, place)
                     .failure()
                     .map(Failure::message)
                     .orElse("");

@@ -20,6 +20,9 @@ final class PartitionPool {
 
     static final Duration WATCH = Duration.ofMillis(500);
 
+    /** No leave gives up sooner. */
+    private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(10);
+
     /** These may split the cluster, however short they are. Survivable runs check the short ones. */
     private static final Set<Kind> SEPARATING =
             EnumSet.of(Kind.PAUSE, Kind.BLOCK, Kind.CUT, Kind.CUT_LINK, Kind.LOSS, Kind.NETWORK, Kind.SLOW);
@@ -111,6 +114,7 @@ final class PartitionPool {
     /** A leaver whose executor is stuck gives up on its calls of {@code onRelease}. */
     Excuse stalledLeave(PartitionWorker worker) {
         return Excuse.RECENT_FAULT.when(worker.stoppingAt != null
+                && stage.now().minus(worker.stoppingAt).compareTo(SHORTEST_TIMEOUT) >= 0
                 && !Conditions.spared(
                         stage, worker.instance, worker.stoppingAt.minus(Conditions.BACKLOG), Conditions.STALLS));
     }

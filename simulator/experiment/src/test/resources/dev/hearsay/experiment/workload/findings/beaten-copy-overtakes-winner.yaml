@@ -1,4 +1,5 @@
 # After a split, the owner took the losing copy over a slow link, and acquired it although the winner had been offered meanwhile.
+# Demands: PARTITION_EXCLUSIVE from 40s
 # Demands: STATE_ARRIVES from 182s
 name: beaten-copy-overtakes-winner
 seed: 1675661926

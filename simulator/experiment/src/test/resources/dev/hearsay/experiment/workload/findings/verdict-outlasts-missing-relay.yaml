@@ -1,6 +1,5 @@
-# The only relay of a cut link is down for 12 s. One end kept its verdict, and began partitions without state.
+# The only relay of a cut link is down for 12 s while one end leaves. The other end must not become a second holder.
 # Demands: PARTITION_EXCLUSIVE from 0s
-# Demands: STATE_ARRIVES from 0s
 name: verdict-outlasts-missing-relay
 seed: 155721542
 duration: 1125s

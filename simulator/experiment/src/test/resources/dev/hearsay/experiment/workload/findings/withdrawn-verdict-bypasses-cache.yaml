@@ -1,5 +1,5 @@
 # An instance that was listed as failed caches again as soon as the collectors say so.
-# Demands: CACHE_HITS from 35s
+# Demands: CACHE_HITS from 34s
 name: withdrawn-verdict-bypasses-cache
 seed: 1851113285
 duration: 936s
