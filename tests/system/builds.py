@@ -1,4 +1,4 @@
-"""Finds or makes a build of Hearsay, and installs its tarball and the test application."""
+"""Finds or makes a build of Hearsay, and installs its tarball and the test applications."""
 
 import fcntl
 import hashlib
@@ -14,10 +14,11 @@ from hosts import Failure, Host, Http, run, wait_until
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
+APPLICATIONS = sorted(HERE.glob("applications/*.java"))
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "hearsay-ci")
 JDK = Path(os.environ.get("JAVA_HOME") or Path(shutil.which("javac") or "javac").resolve().parent.parent).resolve()
 # The optimizing compiler would cost more than it saves in such short lives.
-JAVA_ENVIRONMENT = {"JAVA_HOME": str(JDK), "JAVA_TOOL_OPTIONS": "-XX:TieredStopAtLevel=1 -Xms48m -Xmn24m -Xmx256m"}
+JAVA_ENVIRONMENT = {"JAVA_HOME": str(JDK), "JAVA_TOOL_OPTIONS": "-XX:TieredStopAtLevel=1 -Xms48m -Xmn24m -Xmx512m"}
 PACKAGE = [
     "mvn",
     "-B",
@@ -72,14 +73,16 @@ class Build:
                 f"{self.archives[0] if tarballs else f'The tarball of {self.source}'} is missing. Run: {' '.join(PACKAGE)}"
             )
         self.tarball = max(tarballs, key=os.path.getmtime)
-        inputs = [self.tarball, *self.archives, HERE / "Application.java", Path(__file__), JDK / "release"]
+        # Releases before 0.5 promise less about a member that joins or leaves.
+        self.legacy = bool(re.match(r"hearsay-0\.[0-4]\.", self.tarball.name))
+        inputs = [self.tarball, *self.archives, *APPLICATIONS, Path(__file__), JDK / "release"]
         digest = hashlib.sha256(b"".join(file.read_bytes() for file in inputs)).hexdigest()
         self.home = ROOT / "target/system-builds" / digest[:12]
 
     def agent(self, archive_option: str = "SharedArchiveFile") -> list[str]:
         return ["env", f"JDK_JAVA_OPTIONS='-XX:{archive_option}={self.home}/agent.jsa'", f"{self.home}/bin/hearsay"]
 
-    def application(self, archive_option: str = "SharedArchiveFile") -> list[str]:
+    def java(self, archive_option: str = "SharedArchiveFile") -> list[str]:
         return [
             f"{JDK}/bin/java",
             f"-XX:{archive_option}={self.home}/application.jsa",
@@ -88,7 +91,16 @@ class Build:
             "-Dsun.net.httpserver.nodelay=true",
             "-cp",
             f"{self.home}/jars/*",
-            "system.Application",
+        ]
+
+    def plain(self, *properties: str) -> list[str]:
+        return [*self.java(), *properties, "system.PlainService"]
+
+    def spring(self, *properties: str, archive_option: str = "SharedArchiveFile") -> list[str]:
+        return [
+            *self.java(archive_option),
+            *properties,
+            "system.SpringService",
             "--spring.application.name=application",
             "--spring.main.banner-mode=off",
             "--hearsay.registration.port=7474",
@@ -106,15 +118,15 @@ class Build:
             (self.home / "lib/archives").touch()  # Keeps the launcher from making archives of its own.
             self.unpack_jars(jars)
             java = ["env", *(f"{name}={value}" for name, value in JAVA_ENVIRONMENT.items())]
-            run(*java, JDK / "bin/javac", "-proc:none", "-cp", jars / "*", "-d", classes, HERE / "Application.java")
+            run(*java, JDK / "bin/javac", "-proc:none", "-cp", jars / "*", "-d", classes, *APPLICATIONS)
             run(*java, JDK / "bin/jar", "cf", jars / "application.jar", "-C", classes, ".")
             self.archive_classes()
             (self.home / "installed").touch()
 
     def archive_classes(self) -> None:
-        """Runs both programs once. Most of a start's time would otherwise go into loading classes."""
+        """Runs agent and Spring once. Most of a start's time would otherwise go into loading classes."""
         agent = [*self.agent("ArchiveClassesAtExit"), "agent", "-state-file=state"]
-        for command in agent, [*self.application("ArchiveClassesAtExit"), "--hearsay.state.file=state"]:
+        for command in agent, [*self.spring(archive_option="ArchiveClassesAtExit"), "--hearsay.state.file=state"]:
             variables = {**os.environ, **JAVA_ENVIRONMENT, "PROCESS": "first", "HISTORY": os.devnull}
             host, log = Host(), self.home / "first-start.log"
             with open(log, "w") as out:

@@ -5,6 +5,7 @@ A checker gets each event in its method on_TYPE, and judges safety there. What m
 the run repeats an audit until nothing is unsettled, or until its patience ends.
 """
 
+import itertools
 import math
 import statistics
 from collections import Counter, defaultdict
@@ -12,13 +13,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from history import Event
+from values import matches
 
 Violation = tuple[str, list[Event]]
-GRACEFUL = ("terminate", "roll_old_names", "roll_new_names", "roll_wrong_key", "upgrade", "downgrade")
 COLD_STARTS = ("start", "start_earlier", "kill_all")
-PARTITIONS = 8
 # Seconds, from the manual.
-FAILOVER_DELAY, LEAVE_TIMEOUT, LINK_TIMEOUT = 15, 20, 7.5
+FAILOVER_DELAY, SPRING_DRAIN, GRACE_PERIOD = 15, 2, 30
+# Seconds in which members learn of a start, or of the end of a fault. A dead connection fails its calls within them.
+NEWS_TIME = 10
 # Writes of two processes that are closer than this count as concurrent: a hybrid clock can run ahead.
 CLOCK_MARGIN = 1
 
@@ -26,11 +28,22 @@ CLOCK_MARGIN = 1
 @dataclass
 class Process:
     name: str
-    application: bool
+    program: str
+    leaves: bool  # An agent may announce a restart instead.
     store: bool
-    earlier: bool
+    legacy: bool  # Of an earlier release, before 0.5.
+    ready: float = math.inf
     stop: Event = field(default_factory=dict)
     exited: float = math.inf
+
+    @property
+    def application(self) -> bool:
+        return self.program != "agent"
+
+    @property
+    def serves_until(self) -> float:
+        drain = SPRING_DRAIN if self.program == "spring" and not self.killed else 0
+        return float(self.stop.get("at", math.inf) + drain)
 
     @property
     def killed(self) -> bool:
@@ -38,31 +51,68 @@ class Process:
 
 
 class Context:
-    """What the operator has done so far."""
+    """What the operator has done so far.
+
+    A cold start, a kill, an outage or a firewall disturbs the pool until the next audit, and at least for NEWS_TIME
+    after its end. TERM, restarts and rollouts do not.
+    """
 
     def __init__(self) -> None:
         self.processes: dict[str, Process] = {}
         self.fault: Event = {}
         self.outage = 0
         self.recovered = 0.0
+        self.partitions = 0
+        self.disturbed_until = -math.inf
+        self.healed = 0.0
+
+    def on_setup(self, event: Event) -> None:
+        self.partitions = event["partitions"]
 
     def on_start(self, event: Event) -> None:
         self.processes[event["process"]] = Process(
-            event["name"], event["application"], event["store"], event["earlier"]
+            event["name"], event["program"], event["leaves"], event["store"], event["legacy"]
         )
+
+    def on_ready(self, event: Event) -> None:
+        self.of(event).ready = event["at"]
 
     def on_signal(self, event: Event) -> None:
         if event["signal"] in ("SIGTERM", "SIGKILL"):
             self.of(event).stop = event
+        if event["signal"] == "SIGKILL":
+            self.disturb(event)
+
+    def on_firewall(self, event: Event) -> None:
+        self.disturb(event)
+
+    def on_healed(self, event: Event) -> None:
+        self.healed = event["at"]
+
+    def on_audit(self, audit: Event) -> None:
+        if self.disturbed_until == math.inf:
+            self.disturbed_until = max(audit["at"], self.healed + NEWS_TIME)
+
+    def disturb(self, event: Event) -> None:
+        self.disturbed_until, self.healed = math.inf, event["at"]
+
+    def excuse_since(self, time: float) -> str:
+        """Why members may have been out of reach between that time and the present."""
+        if time < self.disturbed_until:
+            return "fault"
+        return "release before 0.5" if any(p.legacy and time < p.exited for p in self.processes.values()) else ""
 
     def on_exit(self, event: Event) -> None:
         self.of(event).exited = event["at"]
 
     def on_fault(self, event: Event) -> None:
         self.fault, self.outage = event, 0
+        if event["name"] in COLD_STARTS:
+            self.disturb(event)
 
     def on_outage(self, event: Event) -> None:
         self.outage = event["seconds"]
+        self.disturb(event)
 
     def on_recovered(self, event: Event) -> None:
         self.recovered = event["at"]
@@ -77,8 +127,8 @@ class Context:
         writer = self.of(write)
         if writer.killed and not writer.store:
             return "killed without a store"
-        if writer.earlier and writer.stop and write["at"] > writer.stop["at"]:
-            return "leave of the earlier release"
+        if writer.legacy and writer.stop and write["at"] > writer.stop["at"]:
+            return "leave before 0.5"
         return ""
 
 
@@ -118,14 +168,79 @@ def differ(audit: Event, part: str) -> bool:
     return any(view[part] != any_view(audit)[part] for view in audit["views"].values())
 
 
-class Members(Checker):
-    """Processes start and stop when they are told to. All list exactly the running ones, with their latest tags."""
+class Processes(Checker):
+    """A process ends when it is told to, in time and with the right code. It logs no error, and gets no damaged payload."""
 
     def on_exit(self, event: Event) -> None:
-        self.require(self.context.of(event).stop, "a process has ended by itself", event)
+        process = self.context.of(event)
+        self.require(process.stop, "a process has ended by itself", event)
+        if process.stop and not process.killed:
+            code = 143 if process.application else 0 if process.leaves else 1
+            self.require(event["code"] == code, f"the exit code after TERM is not {code}", event)
+            in_time = event["at"] - process.stop["at"] <= GRACE_PERIOD
+            self.require(in_time, f"a process has outlived TERM by {GRACE_PERIOD} s", event, excuse=self.excuse(event))
+
+    def on_log(self, event: Event) -> None:
+        self.require(not event["errors"], "a process has logged an error", event, excuse=self.excuse(event))
+
+    def on_damaged(self, event: Event) -> None:
+        self.require(False, "a payload has arrived damaged", event)
 
     def on_stuck(self, event: Event) -> None:
         self.require(False, "the operator could not go on", event)
+
+    def excuse(self, event: Event) -> str:
+        return "release before 0.5" if self.context.of(event).legacy else ""
+
+
+class Success(Checker):
+    """A ready member reads and writes, even during a fault. Outside a fault, its calls and publishes succeed too."""
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(context)
+        self.reached: set[tuple[str, str]] = set()
+
+    def demand(self, operation: Event, excuse: str = "") -> None:
+        if operation["outcome"] == "ok":
+            excuse = ""
+        elif operation["at"] > self.context.of(operation).serves_until:
+            excuse = "the process stops"
+        elif self.context.of(operation).legacy:
+            excuse = "release before 0.5"
+        self.require(
+            operation["outcome"] == "ok", f"an operation has failed: {operation['type']}", operation, excuse=excuse
+        )
+
+    on_add = on_read = on_lookup = demand
+
+    def on_write(self, write: Event) -> None:
+        if write.get("value") or write.get("port") or write["status"] != 404:  # A deletion may find nothing.
+            self.demand(write)
+
+    on_register = on_write
+
+    def on_publish(self, publish: Event) -> None:
+        self.demand(publish, self.context.excuse_since(publish["began"]))
+
+    def on_call(self, call: Event) -> None:
+        excuse = "" if call["to"] == "partitions" else self.excuse_of_receiver(call)
+        self.demand(call, excuse or self.context.excuse_since(call["began"]))
+
+    def excuse_of_receiver(self, call: Event) -> str:
+        """Clients call members by name, whether or not those are running."""
+        for process, receiver in self.context.processes.items():
+            serving = receiver.ready < call["began"] and call["at"] < receiver.serves_until
+            if serving and call["to"] == f"members/{receiver.name}":
+                pair = call["process"], process
+                if call["outcome"] == "ok":
+                    self.reached.add(pair)
+                known_by = max(receiver.ready, self.context.of(call).ready) + NEWS_TIME
+                return "not met yet" if pair not in self.reached and call["began"] < known_by else ""
+        return "no receiver"
+
+
+class Members(Checker):
+    """All members list exactly the running processes, with their latest tags. None takes a leave for a failure."""
 
     def on_audit(self, audit: Event) -> None:
         self.judged += len(audit["views"])
@@ -133,6 +248,10 @@ class Members(Checker):
     def unsettled(self, audit: Event) -> Iterator[Violation]:
         if any(view["alive"] != sorted(audit["views"]) for view in audit["views"].values()):
             yield "members do not list exactly the running processes", [excerpt(audit, "alive")]
+        for name in {name for view in audit["views"].values() for name in view["failed"]}:
+            process = self.context.processes.get(name)
+            if process and process.stop and process.leaves and not self.context.excuse_since(process.stop["at"]):
+                yield "a member that has left is listed as failed", [process.stop, excerpt(audit, "failed")]
 
 
 class Maps(Checker):
@@ -218,7 +337,7 @@ class Readiness(Checker):
                 "a ready member lacks the pool's state",
                 excerpt(audit, "map", read["key"]),
                 read,
-                excuse="earlier release" if self.context.of(read).earlier else "",
+                excuse="release before 0.5" if self.context.of(read).legacy else "",
             )
 
 
@@ -245,7 +364,8 @@ class Watches(Checker):
         for process, view in audit["views"].items():
             due = self.due(audit["bank"], view)
             for key in {**due, **view["heard"]}:
-                if view["heard"].get(key) != view["map"].get(key) and not self.context.processes[process].earlier:
+                current = matches(view["heard"].get(key), view["map"].get(key))
+                if not current and not self.context.processes[process].legacy:
                     proof = [due.get(key, {}), excerpt(audit, "map", key), excerpt(audit, "heard", key)]
                     yield f"the watcher at {process} has missed a change", proof
 
@@ -274,7 +394,7 @@ class Services(Checker):
                 "a look-up returns an instance that was gone",
                 excerpt(audit, "service"),
                 lookup,
-                excuse="earlier release" if self.context.of(lookup).earlier else "",
+                excuse="release before 0.5" if self.context.of(lookup).legacy else "",
             )
 
     def unsettled(self, audit: Event) -> Iterator[Violation]:
@@ -317,9 +437,9 @@ class Requests(Checker):
     def excuse(self, call: Event, run: Event) -> str:
         if self.context.of(call).stop:
             return "the caller stops"
-        if self.context.of(call).earlier or self.context.of(run).earlier:
-            return "earlier release"
-        return "stalled" if call["at"] - call["began"] > LINK_TIMEOUT else ""
+        if self.context.of(call).legacy or self.context.of(run).legacy:
+            return "release before 0.5"
+        return "fault" if call["began"] < self.context.disturbed_until else ""
 
     def unsettled(self, audit: Event) -> Iterator[Violation]:
         applications = self.context.applications()
@@ -331,15 +451,23 @@ class Requests(Checker):
 
 
 class Topics(Checker):
-    """A listener gets each message of a session once and in order, or a gap in its place."""
+    """A listener gets a session's messages once and in order, from its first one to the last that was acknowledged.
+
+    Only a fault may put a gap in the place of messages.
+    """
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self.last: dict[tuple[str, str], Event] = {}
         self.newest: dict[tuple[str, str], int] = {}
         self.awaited: dict[str, Event] = {}
+        self.acknowledged: dict[str, list[Event]] = defaultdict(list)
+        self.heard: dict[str, set[int]] = defaultdict(set)
+        self.gaps: dict[str, float] = {}
 
     def on_publish(self, event: Event) -> None:
+        if event["outcome"] == "ok" and not self.context.excuse_since(event["began"]):
+            self.acknowledged[event["process"]].append(event)
         if (
             event["outcome"] == "ok"
             and self.awaited.get(event["process"], {}).get("began", 0) <= self.context.recovered
@@ -347,13 +475,29 @@ class Topics(Checker):
             self.awaited[event["process"]] = event
 
     def on_delivered(self, event: Event) -> None:
+        if "id" in event:
+            self.heard[event["process"]].add(event["id"])
+        else:
+            self.gaps[event["process"]] = event["at"]
+            self.require(False, "a topic has a gap", event, excuse=self.context.excuse_since(event["at"]))
         if last := self.last.get((event["process"], event["session"])):
             in_order = event["first"] == last["first"] + last["count"] and event.get("id", math.inf) > last.get("id", 0)
             self.require(in_order, "a message is skipped, repeated or out of order", last, event)
         self.last[event["process"], event["session"]] = event
         self.newest[event["process"], event["session"].split("/")[0]] = event.get("id", 0)
 
+    def missed(self, listener: str) -> Iterator[Event]:
+        heard, last_gap = self.heard[listener], self.gaps.get(listener, 0)
+        for messages in self.acknowledged.values():
+            for sent in itertools.dropwhile(lambda each: each["id"] not in heard, messages):
+                due = max(last_gap, self.context.processes[listener].ready) < sent["began"] < self.context.recovered
+                if due and sent["id"] not in heard:
+                    yield sent
+
     def unsettled(self, audit: Event) -> Iterator[Violation]:
+        for listener in self.context.applications():
+            for sent in self.missed(listener):
+                yield f"an acknowledged message has not reached {listener}", [sent]
         for publisher in self.context.applications():
             sent = self.awaited.get(publisher, {})
             for listener in self.context.applications():
@@ -368,7 +512,8 @@ class Partitions(Checker):
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self.acquired: dict[int, dict[str, Event]] = defaultdict(dict)
-        self.released: dict[int, Event] = {}
+        self.last: dict[int, Event] = {}  # Each partition's latest acquisition or release.
+        self.written_off: dict[int, str] = {}
 
     def holders(self, partition: int) -> list[Event]:
         return [
@@ -381,42 +526,45 @@ class Partitions(Checker):
         others = self.holders(event["partition"])
         self.require(not others, "a partition has two holders", *others, event, excuse=self.excuse(event, *others))
         self.acquired[event["partition"]][event["process"]] = event
-        if release := self.released.pop(event["partition"], None):
-            self.require(
-                event["state"] == release["state"],
-                "a handover has lost the state",
-                release,
-                event,
-                excuse=self.excuse(event, release) or self.excuse_for_loss(release, event),
-            )
+        written_off = self.written_off.pop(event["partition"], "")
+        if last := self.last.get(event["partition"]):
+            kept = last["type"] == "released" and event["state"] == last["state"]
+            excuse = "" if kept else self.excuse(event, last) or written_off
+            self.require(kept, "a partition has lost its state", last, event, excuse=excuse)
+        self.last[event["partition"]] = event
+        if self.context.of(event).killed:
+            self.write_off("killed with the state")
 
     def on_released(self, event: Event) -> None:
         self.acquired[event["partition"]].pop(event["process"], None)
-        if self.context.applications():
-            self.released[event["partition"]] = event
+        self.last[event["partition"]] = event
+
+    def on_signal(self, event: Event) -> None:
+        if self.context.of(event).killed and self.context.of(event).application:
+            self.write_off("killed with the state")
+
+    def on_exit(self, event: Event) -> None:
+        self.on_signal(event)
+        if not self.context.applications():
+            self.write_off("no successor")
+
+    def write_off(self, why: str) -> None:
+        """Gives up the states that no running process holds, which includes those on their way."""
+        self.written_off |= {partition: why for partition in self.last if not self.holders(partition)}
 
     def on_handled(self, run: Event) -> None:
         if "partition" in run:
             self.require(run["process"] in self.acquired[run["partition"]], "a request ran at no holder", run)
 
     def excuse(self, *events: Event) -> str:
-        if any(self.context.of(event).earlier for event in events):
-            return "earlier release"
+        if any(self.context.of(event).legacy for event in events):
+            return "release before 0.5"
         if self.context.outage >= FAILOVER_DELAY:
             return "long outage"
         return "no seed runs" if self.context.fault["name"] in COLD_STARTS else ""
 
-    def excuse_for_loss(self, release: Event, acquisition: Event) -> str:
-        if self.context.fault["name"] not in GRACEFUL:
-            return "fault during the move"
-        return (
-            "leave timeout"
-            if acquisition["at"] - self.context.of(release).stop.get("at", math.inf) > LEAVE_TIMEOUT
-            else ""
-        )
-
     def unsettled(self, audit: Event) -> Iterator[Violation]:
-        for partition in range(PARTITIONS if self.context.applications() else 0):
+        for partition in range(self.context.partitions if self.context.applications() else 0):
             if len(holders := self.holders(partition)) != 1:
                 yield f"partition {partition} has {len(holders)} holders", holders
 
@@ -476,7 +624,8 @@ class Judge:
     def __init__(self) -> None:
         self.context = Context()
         self.resources = Resources(self.context)
-        kinds = Members, Maps, Counters, Readiness, Watches, Services, Requests, Topics, Partitions, Leases
+        kinds = [Processes, Success, Members, Maps, Counters, Readiness, Watches, Services]
+        kinds += [Requests, Topics, Partitions, Leases]
         self.checkers = [*(kind(self.context) for kind in kinds), self.resources]
         self.origin = 0.0
         self.ended = False

@@ -13,36 +13,43 @@ import random
 import threading
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from urllib.parse import quote
 
 from history import Event, History
 from hosts import Failure, Host, Http
+from values import MAX_KEY, MAX_MESSAGE, MAX_REQUEST, MAX_VALUE, draw_size, padded, summary
 
 BANKS = 3
 KEYS = 2000
 FAST, SLOW = 0.005, 0.3  # Mean seconds between two writes of a client.
+BURST_WRITERS, BURST_WRITES, BURST_MESSAGES = 4, 30, 30
 NO_EFFECT = (0, 404, 429)  # A 503 may also come from a member that stops in the middle of a write.
 
 
 class Workload:
     """What the clients of a pool share."""
 
-    def __init__(self, history: History) -> None:
-        self.history = history
+    def __init__(self, history: History, large: bool) -> None:
+        self.history, self.large = history, large
         self.ids = itertools.count(1)
         self.keys = [itertools.cycle(range(KEYS)) for _ in range(BANKS)]
         self.bank = 0
         self.audited: tuple[int, list[str]] | None = None  # A bank and its keys.
         self.applications: list[str] = []
 
+    def next_key(self, bank: int) -> str:
+        number = next(self.keys[bank])
+        return f"k{number}".ljust(MAX_KEY if number % 100 == 99 else 0, "x")
+
 
 class Clients:
     def __init__(self, workload: Workload, process: str, host: Host, application: bool, seed: float) -> None:
-        self.workload, self.process, self.host = workload, process, host
+        self.workload, self.process, self.host, self.application = workload, process, host, application
         self.random = random.Random(seed)
         self.listening, self.ready, self.gone = threading.Event(), threading.Event(), threading.Event()
-        self.writing = threading.Lock()
+        self.writing, self.publishing = threading.Lock(), threading.Lock()
         self.fast_until = 0.0
         self.last_key = ""
         self.watch: Event = {"since": None, "heard": {}}
@@ -72,6 +79,35 @@ class Clients:
     def hurry(self, seconds: float) -> None:
         self.fast_until = time.monotonic() + seconds
 
+    def publish_burst(self) -> None:
+        """Publishes at full speed, and ends with the largest message."""
+        if self.application and self.ready.is_set():
+            with contextlib.closing(Http(self.host)) as connection, self.publishing:
+                for size in [0] * BURST_MESSAGES + [MAX_MESSAGE]:
+                    self.send(connection, "publish", "topics/news", size)
+
+    def write_burst(self) -> None:
+        """Writes at full speed on several connections, each of which ends with the largest values."""
+
+        def write(bank: int) -> None:
+            with contextlib.closing(Http(self.host)) as connection:
+                for size in [0] * BURST_WRITES + [MAX_VALUE] * 3:
+                    self.put(connection, bank, self.workload.next_key(bank), size)
+
+        if self.ready.is_set():
+            with ThreadPoolExecutor(BURST_WRITERS) as threads:
+                list(threads.map(write, [self.workload.bank] * BURST_WRITERS))
+
+    def call_with_largest_request(self, name: str) -> None:
+        """Other large requests would queue behind this one and could time out, so all clients send small ones."""
+        large, self.workload.large = self.workload.large, False
+        number, to = next(self.workload.ids), f"members/{name}"
+        with contextlib.closing(Http(self.host)) as connection:
+            self.perform(
+                connection, "call", f"POST {to}", {"value": str(number), "size": MAX_REQUEST}, id=number, to=to
+            )
+        self.workload.large = large
+
     def repeat(self, step: Callable[[Http], None]) -> None:
         with contextlib.closing(Http(self.host)) as connection:
             while not self.gone.is_set():
@@ -87,9 +123,12 @@ class Clients:
         if method == "GET" and status == 404:
             status, answer = 200, {}
         if status == 200 and method == "GET":
-            answer = ports(answer) if kind == "lookup" else answer.get("value")
+            answer = ports(answer) if kind == "lookup" else summary(answer.get("value"))
+        elif status == 200 and kind != "call":
+            answer = None
         outcome = "ok" if status == 200 else "failed" if status in NO_EFFECT else "unknown"
-        self.workload.history.record(kind, process=self.process, began=began, **fields, outcome=outcome, answer=answer)
+        fields |= {"outcome": outcome, "status": status, "answer": answer}
+        self.workload.history.record(kind, process=self.process, began=began, **fields)
 
     def write(self, connection: Http) -> None:
         with self.writing:
@@ -106,12 +145,17 @@ class Clients:
                 self.perform(connection, "register", f"DELETE agent/services/service{bank}", bank=bank, port=None)
             else:
                 if kind == "put" or not self.last_key:
-                    self.last_key = f"k{next(self.workload.keys[bank])}"
-                value = None if kind == "delete" else str(number)
-                request = f"{'PUT' if value else 'DELETE'} state/maps/map{bank}/{self.last_key}"
-                self.perform(
-                    connection, "write", request, value and {"value": value}, bank=bank, key=self.last_key, value=value
-                )
+                    self.last_key = self.workload.next_key(bank)
+                if kind == "delete":
+                    request = f"DELETE state/maps/map{bank}/{self.last_key}"
+                    self.perform(connection, "write", request, bank=bank, key=self.last_key, value=None)
+                else:
+                    self.put(connection, bank, self.last_key, draw_size(self.random, MAX_VALUE))
+
+    def put(self, connection: Http, bank: int, key: str, size: int) -> None:
+        value = padded(next(self.workload.ids), size if self.workload.large else 0)
+        request = f"PUT state/maps/map{bank}/{key}"
+        self.perform(connection, "write", request, {"value": value}, bank=bank, key=key, value=summary(value))
 
     def read(self, connection: Http) -> None:
         if self.workload.audited:
@@ -127,11 +171,15 @@ class Clients:
         self.send(connection, "call", "partitions")
 
     def publish(self, connection: Http) -> None:
-        self.send(connection, "publish", "topics/news")
+        with self.publishing:
+            self.send(connection, "publish", "topics/news")
 
-    def send(self, connection: Http, kind: str, to: str) -> None:
+    def send(self, connection: Http, kind: str, to: str, size: int | None = None) -> None:
+        """The application pads the number to that size, which by default is drawn."""
         number = next(self.workload.ids)
-        self.perform(connection, kind, f"POST {to}", {"value": str(number)}, id=number, to=to)
+        size = draw_size(self.random, MAX_MESSAGE) if size is None else size
+        body = {"value": str(number), "size": size if self.workload.large else 0}
+        self.perform(connection, kind, f"POST {to}", body, id=number, to=to, size=body["size"])
 
     def follow(self, connection: Http) -> None:
         """Keeps the last change of each key since the stream's start, or since its last gap."""
@@ -141,8 +189,13 @@ class Clients:
                 if line.startswith((b"retry:", b"event: gap")):
                     self.watch = {"since": time.monotonic(), "heard": {}}
                 elif line.startswith(b"data:") and "key" in (change := json.loads(line[5:])):
-                    self.watch["heard"].setdefault(change["collection"], {})[change["key"]] = change.get("value")
+                    heard = summary(change.get("value")) or change.get("bytes") or None
+                    self.watch["heard"].setdefault(change["collection"], {})[change["key"]] = heard
         self.watch = {"since": None, "heard": {}}
+
+    def alive(self) -> list[str]:
+        with contextlib.closing(Http(self.host)) as connection:
+            return processes(connection.get("/v1/members")["members"], "alive")
 
     def view(self, bank: int) -> Event:
         """All that the process says about a bank and about the members."""
@@ -155,13 +208,18 @@ class Clients:
                 raise Failure(f"{self.process} has no catalog: {service}")
             members, watch = connection.get("/v1/members")["members"], self.watch
             return {
-                "map": {entry["key"]: entry["value"] for page in pages for entry in page["entries"]},
+                "map": {entry["key"]: summary(entry["value"]) for page in pages for entry in page["entries"]},
                 "counter": connection.get(f"/v1/state/counters/counter{bank}")["value"],
                 "service": ports(service),
-                "alive": sorted(member["tags"].get("process", "") for member in members if member["status"] == "alive"),
+                "alive": processes(members, "alive"),
+                "failed": processes(members, "failed"),
                 "watched_since": watch["since"],
                 "heard": dict(watch["heard"].get(f"map{bank}", {})),
             }
+
+
+def processes(members: list[Event], status: str) -> list[str]:
+    return sorted(member["tags"].get("process", "") for member in members if member["status"] == status)
 
 
 def ports(answer: Any) -> dict[str, int]:

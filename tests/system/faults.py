@@ -2,14 +2,18 @@
 
 import time
 from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
 from signal import SIGCONT, SIGKILL, SIGSTOP, SIGTERM, Signals
 
+from cases import SWITCHED_OFF
 from hosts import wait_until
 from pool import Member, Pool, Revision
 
 Fault = Callable[[Pool], None]
 # Seconds: too short for a verdict, too short for a failover, and long enough for both.
 OUTAGES = (2, 8, 30)
+# Seconds during a rollout: longer than a burst, with and without a verdict.
+SHORT_OUTAGES = (4, 8)
 # Seconds until an operator undoes a rollout. More than the agent's join_wait and Spring's join-timeout.
 ROLLOUT_DEADLINE = 25
 
@@ -36,19 +40,12 @@ def kill_all(pool: Pool) -> None:
 
 
 def pause(pool: Pool) -> None:
-    member = pool.random.choice(pool.members)
-    pool.send(member, SIGSTOP)
-    outage(pool, [member])
-    pool.send(member, SIGCONT)
+    begin_outage(pool, "pause", [pool.random.choice(pool.members)], pool.random.choice(OUTAGES)).result()
 
 
 def split(pool: Pool) -> None:
     minority = pool.random.sample(pool.members, pool.random.randint(1, len(pool.members) // 2))
-    for member in pool.members:
-        member.host.cut_off([other.host for other in pool.members if (other in minority) != (member in minority)])
-    outage(pool, minority)
-    for member in pool.members:
-        member.host.cut_off([])
+    begin_outage(pool, "cut", minority, pool.random.choice(OUTAGES)).result()
 
 
 def forget_connections(pool: Pool) -> None:
@@ -63,6 +60,14 @@ def roll_old_names(pool: Pool) -> None:
 
 def roll_new_names(pool: Pool) -> None:
     roll(pool, Revision(pool.build, pool.secrets), new_names=True)
+
+
+def roll_old_names_with_outage(pool: Pool) -> None:
+    roll(pool, Revision(pool.build, pool.secrets), new_names=False, outage=True)
+
+
+def roll_new_names_with_outage(pool: Pool) -> None:
+    roll(pool, Revision(pool.build, pool.secrets), new_names=True, outage=True)
 
 
 def roll_wrong_key(pool: Pool) -> None:
@@ -83,15 +88,36 @@ def downgrade(pool: Pool) -> None:
     roll(pool, Revision(pool.earlier, pool.secrets), new_names=not survives_restart(pool))
 
 
+BY_NAME: dict[str, Fault] = {
+    fault.__name__: fault
+    for fault in (
+        terminate,
+        kill,
+        kill_all,
+        pause,
+        split,
+        forget_connections,
+        roll_old_names,
+        roll_new_names,
+        roll_old_names_with_outage,
+        roll_new_names_with_outage,
+        roll_wrong_key,
+    )
+}
+
+
 def draw(pool: Pool) -> list[Fault]:
     """Some faults that the pool must survive with its state. An earlier release meets none but the upgrade."""
-    choices: list[list[Fault]] = [[roll_new_names], [roll_wrong_key]]
+    new_names, old_names = pool.random.choice(
+        [(roll_new_names_with_outage, roll_old_names), (roll_new_names, roll_old_names_with_outage)]
+    )
+    choices: list[list[Fault]] = [[new_names], [roll_wrong_key]]
     if survives_restart(pool):
         choices += [[terminate], [kill]]
     if pool.setup.stores and not pool.spared:
         choices += [[kill_all]]
     if not pool.setup.lone:
-        choices += [[pause], [split], [forget_connections], [roll_old_names]]
+        choices += [[pause], [split], [forget_connections], [old_names]]
     if pool.earlier:
         choices += [[downgrade, upgrade]]
     pool.random.shuffle(choices)
@@ -102,10 +128,75 @@ def survives_restart(pool: Pool) -> bool:
     return pool.setup.stores or not pool.setup.lone
 
 
-def outage(pool: Pool, members: list[Member]) -> None:
-    seconds = pool.random.choice(OUTAGES)
-    pool.history.record("outage", of=[member.id for member in members], seconds=seconds)
-    time.sleep(seconds)
+def begin_outage(pool: Pool, how: str, away: list[Member], seconds: float) -> Future[None]:
+    """Pauses the members, or cuts them off from the others. The future completes when they are back."""
+    pool.history.record("outage", how=how, of=[member.id for member in away], seconds=seconds)
+    for member in pool.members:
+        if member.starts:
+            member.outages += 1
+    paused, cut = (away, []) if how == "pause" else ([], list(pool.members))
+    for member in paused:
+        pool.send(member, SIGSTOP)
+    for member in cut:
+        member.host.cut_off([other.host for other in cut if (other in away) != (member in away)])
+
+    def end() -> None:
+        time.sleep(seconds)
+        for member in paused:
+            pool.send(member, SIGCONT)
+        for member in cut:
+            member.host.cut_off([])
+        pool.history.record("healed")
+
+    return ThreadPoolExecutor(1).submit(end)
+
+
+class Overlap:
+    """One short outage during the replacement of a member. It begins with the stop or with the start."""
+
+    def __init__(self, pool: Pool, old: Member, new: Member) -> None:
+        self.pool = pool
+        self.ended: Future[None] | None = None
+        self.moment, self.how, self.away = pool.random.choice(self.survivable(old, new))
+        self.seconds = pool.random.choice(SHORT_OUTAGES)
+        if "flapping-successor" in SWITCHED_OFF and any(m.starts and m.outages >= 2 for m in pool.members):
+            self.seconds = OUTAGES[0]
+
+    def survivable(self, old: Member, new: Member) -> list[tuple[str, str, Member]]:
+        """A newcomer that is cut off from all seeds founds its own pool, so a lone member is only paused then."""
+        staying = [member for member in self.pool.members if member != old]
+        choices = [("stop", how, member) for how in ("pause", "cut") for member in staying]
+        choices += [("stop", "cut", old)] * len(choices)  # Only the leave can then save the last writes.
+        for member in self.pool.members:
+            if member != new and not self.hides_holder(member, new):
+                choices += [("start", how, member) for how in (["pause"] if self.pool.setup.lone else ["pause", "cut"])]
+        return choices
+
+    def hides_holder(self, away: Member, new: Member) -> bool:
+        return "outage-during-replacement" in SWITCHED_OFF and away.application and new.application
+
+    def begin(self) -> None:
+        self.ended = begin_outage(self.pool, self.how, [self.away], self.seconds)
+
+    def await_end(self) -> None:
+        if self.ended:
+            self.ended.result()
+
+    def before_start(self, new: Member) -> None:
+        if new == self.away:
+            self.await_end()
+        if self.ended and self.hides_holder(self.away, new):
+            self.await_end()
+            serving = [member for member in self.pool.members if member.is_serving()]
+            ids = {member.id for member in serving}
+            wait_until("all members list each other", lambda: all(ids <= {*m.clients.alive()} for m in serving), 1)
+        if not self.ended and self.moment == "start":
+            self.begin()
+
+    def stop(self, old: Member) -> None:
+        if old == self.away and self.how == "pause":
+            self.await_end()
+        self.pool.stop([old], SIGTERM, self.begin if not self.ended and self.moment == "stop" else None)
 
 
 def start_all(pool: Pool, members: list[Member], revision: Revision) -> None:
@@ -121,23 +212,40 @@ def restart(pool: Pool, members: list[Member], sign: Signals) -> None:
     start_all(pool, members, Revision(pool.build, pool.secrets))
 
 
-def roll(pool: Pool, revision: Revision, new_names: bool) -> bool:
+def roll(pool: Pool, revision: Revision, new_names: bool, outage: bool = False) -> bool:
     """Replaces one member after the other, and returns whether it got through.
 
     A member with a new name starts on a new host before the old one stops, as in a Deployment. Voters keep their names.
     """
-    for old in pool.victims():
-        new = pool.add(old.application) if new_names and old.name not in pool.voters else old
+    victims = pool.victims()
+    disturbed = pool.random.choice(victims) if outage else None
+    overlap: Overlap | None = None
+
+    def stop(member: Member) -> None:
+        if overlap:
+            overlap.stop(member)
+        else:
+            pool.stop([member], SIGTERM)
+
+    for old in victims:
+        new = pool.add(old.kind) if new_names and old.name not in pool.voters else old
+        if old == disturbed:
+            overlap = Overlap(pool, old, new)
         if new == old:
-            pool.stop([old], SIGTERM)
+            stop(old)
+        if overlap:
+            overlap.before_start(new)
         pool.start(new, revision)
         if revision.secrets == pool.secrets:
             pool.await_ready(new)
         wait_until(f"{new.id} answers its probe", new.clients.listening.is_set)
         ready = new.clients.ready.wait(ROLLOUT_DEADLINE)
+        surplus = old if ready else new
         if new != old:
-            surplus = old if ready else new
-            pool.stop([surplus], SIGTERM)
+            stop(surplus)
+        if overlap:
+            overlap.await_end()
+        if new != old:
             pool.remove(surplus)
         if not ready:
             return False

@@ -76,6 +76,18 @@ def enter_sandbox(seconds: float) -> None:
     )
 
 
+def make_tmp_private(*needed: Path) -> None:
+    """Gives the sandbox its own /tmp, in which only the needed folders remain.
+
+    A JVM names its socket for jcmd after its process id, which a process outside the sandbox may have too.
+    """
+    Path("/run/tmp").mkdir()
+    for folder in needed:
+        if folder.is_relative_to("/tmp"):
+            run("mount", "--rbind", "-o", "X-mount.mkdir", folder, f"/run{folder}")
+    run("mount", "--rbind", "/run/tmp", "/tmp")
+
+
 def make_certificate(folder: Path, name: str = "DNS:member.test") -> None:
     """Writes ca.crt of a new CA, and tls.crt and tls.key for that name."""
     folder.mkdir()

@@ -4,29 +4,36 @@ import base64
 import itertools
 import os
 import random
+import re
 import signal
 import subprocess
 import threading
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
 from builds import JAVA_ENVIRONMENT, JDK, Build
+from cases import SWITCHED_OFF
 from clients import Clients, Workload
 from history import History
 from hosts import Failure, Host, make_certificate, run, wait_until
+from values import MAX_STATE
+
+# The error level of the agent and of Logback, an uncaught exception, and a JVM's own errors.
+LOGGED_ERROR = re.compile(r"\[ERR\]| ERROR |^Exception in thread|java\.lang\.\w+Error\b")
 
 
 @dataclass(frozen=True)
 class Setup:
     agents: int
-    applications: int
+    applications: tuple[str, ...]  # Each is "spring" or "plain".
     stores: bool
     tls: bool
-    soak: bool  # One agent and one application are never stopped.
+    soak: bool  # One agent and one application are never stopped. Values are small, so that a leak stands out.
 
     @property
     def lone(self) -> bool:
-        return self.agents + self.applications == 1
+        return self.agents + len(self.applications) == 1
 
 
 @dataclass(frozen=True)
@@ -45,9 +52,12 @@ class Member:
     process: subprocess.Popen[bytes]
     clients: Clients
     reaper: threading.Thread
+    log_lines_read: int
+    outages: int  # Those of the pool that the process has lived through.
 
-    def __init__(self, name: str, application: bool, disk: Path) -> None:
-        self.name, self.application, self.disk = name, application, disk
+    def __init__(self, name: str, kind: str, disk: Path) -> None:
+        self.name, self.kind, self.disk = name, kind, disk
+        self.application = kind != "agent"
         self.host = Host()
         self.starts = 0
         disk.mkdir(0o700)
@@ -60,11 +70,12 @@ class Pool:
     def __init__(self, folder: Path, setup: Setup, build: Build, earlier: Build | None, chance: random.Random) -> None:
         self.folder, self.setup, self.build, self.earlier, self.random = folder, setup, build, earlier, chance
         self.history = History(folder / "history.jsonl")
-        self.workload = Workload(self.history)
+        self.workload = Workload(self.history, large=not setup.soak)
+        self.partitions = 16 if "slow-loads" in SWITCHED_OFF or earlier else 1024
         self.numbers = itertools.count(1)
         self.members: list[Member] = []
-        for application in [False] * setup.agents + [True] * setup.applications:
-            self.add(application)
+        for kind in ("agent",) * setup.agents + setup.applications:
+            self.add(kind)
         self.voters = [] if setup.lone else [member.name for member in self.members if not member.application]
         self.spared = [self.members[0], self.members[-1]] if setup.soak else []
         self.secrets = self.new_secrets()
@@ -75,9 +86,9 @@ class Pool:
         (folder / "key").write_bytes(base64.b64encode(self.random.randbytes(32)))
         return folder
 
-    def add(self, application: bool) -> Member:
-        name = f"{'app' if application else 'agent'}{next(self.numbers)}"
-        self.members.append(Member(name, application, self.folder / name))
+    def add(self, kind: str) -> Member:
+        name = f"{kind}{next(self.numbers)}"
+        self.members.append(Member(name, kind, self.folder / name))
         self.workload.applications = [member.name for member in self.members if member.application]
         return self.members[-1]
 
@@ -94,6 +105,7 @@ class Pool:
     def start(self, member: Member, revision: Revision) -> None:
         member.starts += 1
         member.id, member.revision = f"{member.name}.{member.starts}", revision
+        member.log_lines_read = member.outages = 0
         variables = {
             "PROCESS": member.id,
             "HISTORY": str(self.history.file),
@@ -105,14 +117,16 @@ class Pool:
             "HEARSAY_ENCRYPT": "" if self.setup.tls else (revision.secrets / "key").read_text(),
         }
         environment = {**os.environ, **JAVA_ENVIRONMENT, **{name: value for name, value in variables.items() if value}}
-        command = self.application_command(revision) if member.application else self.agent_command(revision)
+        commands = {"agent": self.agent_command, "spring": self.spring_command, "plain": self.plain_command}
+        command = commands[member.kind](revision)
         self.history.record(
             "start",
             process=member.id,
             name=member.name,
-            application=member.application,
+            program=member.kind,
+            leaves="-leave-on-terminate=false" not in command,
             store=self.setup.stores,
-            earlier=revision.build != self.build,
+            legacy=revision.build.legacy and revision.build != self.build,
         )
         with open(self.folder / f"{member.id}.log", "w") as log:
             print(*command, variables, file=log, flush=True)
@@ -123,6 +137,7 @@ class Pool:
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
+                start_new_session=True,  # Linux shares the processors among sessions, so a busy neighbour starves no member.
             )
         member.clients = Clients(self.workload, member.id, member.host, member.application, self.random.random())
         member.clients.prober.start()
@@ -142,8 +157,21 @@ class Pool:
             ]
         return command
 
-    def application_command(self, revision: Revision) -> list[str]:
-        command = [*revision.build.application(), f"--hearsay.drain={self.random.choice([0, 1])}"]
+    def partition_properties(self) -> list[str]:
+        """Requests wait while a state moves. Only in a lone pool does the largest one reliably move within their timeout."""
+        largest = MAX_STATE if self.setup.lone else MAX_STATE // 10 if self.workload.large else 0
+        return [f"-Dpartitions={self.partitions}", f"-DstateBytes={largest}"]
+
+    def plain_command(self, revision: Revision) -> list[str]:
+        properties = self.partition_properties()
+        if self.setup.stores:
+            properties += ["-Dstore=state", f"-Dsync={self.toss()}"]
+        if self.setup.tls:
+            properties += [f"-Dtls={revision.secrets}"]
+        return revision.build.plain(*properties)
+
+    def spring_command(self, revision: Revision) -> list[str]:
+        command = revision.build.spring(*self.partition_properties())
         if self.setup.stores:
             command += ["--hearsay.state.file=state", f"--hearsay.state.sync={self.toss()}"]
         if self.setup.tls:
@@ -163,7 +191,15 @@ class Pool:
     def reap(self, member: Member) -> None:
         code = member.process.wait()
         member.clients.stop()
+        self.record_errors(member)
         self.history.record("exit", process=member.id, code=code)
+
+    def record_errors(self, member: Member) -> None:
+        """Records the errors in the part of the log that is new."""
+        *lines, _ = (self.folder / f"{member.id}.log").read_text(errors="replace").split("\n")
+        errors = [line for line in lines[member.log_lines_read :] if LOGGED_ERROR.search(line)]
+        member.log_lines_read = len(lines)
+        self.history.record("log", process=member.id, errors=errors)
 
     def await_ready(self, member: Member) -> None:
         wait_until(f"{member.id} is ready", lambda: member.clients.ready.is_set() or member.clients.gone.is_set())
@@ -174,11 +210,18 @@ class Pool:
         self.history.record("signal", process=member.id, signal=sign.name)
         member.process.send_signal(sign)
 
-    def stop(self, members: list[Member], sign: signal.Signals) -> None:
-        if self.random.random() < 0.6:
+    def stop(self, members: list[Member], sign: signal.Signals, disturb: Callable[[], None] | None = None) -> None:
+        """Most processes are stopped right after a burst. A disturbance begins just before the burst of writes."""
+        if self.random.random() < 0.7 or disturb:
             for member in members:
-                member.clients.hurry(4)
-            members[0].clients.gone.wait(0.7)
+                member.clients.publish_burst()
+            for member in members:
+                member.clients.hurry(3)
+            members[0].clients.gone.wait(0.5)
+            if disturb:
+                disturb()
+            for member in members:
+                member.clients.write_burst()
         for member in members:
             self.send(member, sign)
         wait_until(f"{sign.name} ends {[m.id for m in members]}", lambda: not any(m.reaper.is_alive() for m in members))
@@ -202,6 +245,4 @@ class Pool:
             if member.starts:
                 member.process.kill()
                 member.reaper.join()
-                if member in self.spared:
-                    Path(f"/tmp/.java_pid{member.process.pid}").unlink(missing_ok=True)  # The socket for jcmd.
             self.remove(member)

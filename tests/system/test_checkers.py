@@ -4,14 +4,17 @@ import unittest
 
 from checkers import Judge
 from history import Event
+from pool import LOGGED_ERROR
+from syscalls import acknowledgements
+from values import MAX_VALUE, padded, summary
 
 
 def event(kind: str, process: str = "a", **fields: object) -> Event:
-    return {"type": kind, "process": process, "bank": 0, "outcome": "ok", **fields}
+    return {"type": kind, "process": process, "bank": 0, "outcome": "ok", "status": None, **fields}
 
 
 def audit(**fields: object) -> Event:
-    view = {"map": {}, "counter": 0, "service": {}, "alive": ["a"], "watched_since": None, "heard": {}}
+    view = {"map": {}, "counter": 0, "service": {}, "alive": ["a"], "failed": [], "watched_since": None, "heard": {}}
     return event("audit", views={"a": view | fields})
 
 
@@ -28,19 +31,44 @@ def kill(process: str) -> Event:
 
 
 def start(name: str) -> Event:
-    return event("start", name, name=name, application=name == "app", store=name == "stored", earlier=name == "old")
+    program = {"app": "plain", "app2": "plain", "spring": "spring"}.get(name, "agent")
+    return event(
+        "start", name, name=name, program=program, leaves=name != "stored", store=name == "stored", legacy=name == "old"
+    )
 
 
-def acquired(process: str) -> Event:
-    return event("acquired", process, partition=0, state="")
+def acquired(process: str, state: str = "", partition: int = 0) -> Event:
+    return event("acquired", process, partition=partition, state=state)
+
+
+def released(process: str, state: str = "x") -> Event:
+    return event("released", process, partition=0, state=state)
+
+
+def call(to: str, process: str = "a") -> Event:
+    return event("call", process, id=9, to=to, outcome="failed")
+
+
+def wait(seconds: int) -> list[Event]:
+    return [event("nothing")] * (seconds // 2)
+
+
+SHORT_OUTAGE = event("outage", seconds=8)
+
+
+def judged(*events: Event) -> Judge:
+    """Events are two seconds apart."""
+    judge = Judge()
+    names = ["a", "b", "stored", *({"old"} & {each["process"] for each in events})]
+    history = [event("setup", partitions=1), *map(start, names), event("fault", name="terminate"), *events]
+    judge.read({"began": 2 * i, "at": 2 * i + 0.5, **each} for i, each in enumerate(history))
+    return judge
 
 
 class CheckersTest(unittest.TestCase):
     def expect(self, objecting: str, *events: Event) -> None:
-        judge = Judge()
-        history = [*map(start, ["a", "b", "stored", "old"]), event("fault", name="terminate"), *events]
-        judge.read({"began": 2 * i, "at": 2 * i + 0.5, **each} for i, each in enumerate(history))
-        self.assertEqual(objecting, " ".join(type(each).__name__ for each in judge.checkers if each.violations))
+        checkers = judged(*events).checkers
+        self.assertEqual(objecting, " ".join(type(each).__name__ for each in checkers if each.violations))
 
     def test_acknowledged_writes_stay(self) -> None:
         self.expect("", put("a"), audit(map={"k": "1"}))
@@ -50,23 +78,23 @@ class CheckersTest(unittest.TestCase):
         self.expect("Counters", event("add"), audit(counter=2))
 
     def test_unknown_writes_may_happen_but_failed_ones_may_not(self) -> None:
-        self.expect("", put("a", outcome="unknown"), audit())
-        self.expect("", put("a", outcome="unknown"), audit(map={"k": "1"}))
-        self.expect("Maps", put("a", outcome="failed"), audit(map={"k": "1"}))
+        self.expect("", term("b"), put("b", outcome="unknown"), audit())
+        self.expect("", term("b"), put("b", outcome="unknown"), audit(map={"k": "1"}))
+        self.expect("Maps", term("b"), put("b", outcome="failed"), audit(map={"k": "1"}))
 
     def test_kill_excuses_only_unaudited_writes_without_a_store(self) -> None:
         self.expect("", put("b"), kill("b"), audit())
         self.expect("Maps", put("stored"), kill("stored"), audit())
         self.expect("Maps", put("b"), audit(map={"k": "1"}), kill("b"), audit())
 
-    def test_earlier_release_excuses_only_its_own_leave(self) -> None:
+    def test_legacy_release_excuses_only_its_own_leave(self) -> None:
         self.expect("", term("old"), put("old"), audit())
         self.expect("Maps", put("old"), term("old"), audit())
         self.expect("Maps", term("old"), term("b"), put("b"), audit())
 
     def test_views_must_be_current(self) -> None:
         self.expect("Members", audit(alive=["a", "b"]))
-        self.expect("Members", event("exit"))
+        self.expect("Processes", event("exit"))
         self.expect("Readiness", put("a"), audit(map={"k": "1"}), event("read", "b", key="k", answer=None))
         self.expect("Watches", put("b"), audit(map={"k": "1"}, watched_since=1))
         self.expect("Services", event("register", port=1), audit())
@@ -81,9 +109,11 @@ class CheckersTest(unittest.TestCase):
         self.expect("Requests", run, term("b"), event("call", id=1, to="b", outcome="unknown"))
         self.expect("", run, kill("b"), event("call", id=1, to="b", outcome="unknown"))
 
-    def test_messages_arrive_in_order_or_as_gaps(self) -> None:
+    def test_messages_arrive_in_order_and_only_a_fault_leaves_gaps(self) -> None:
         first, third = (event("delivered", session="b/1", first=i, count=1, id=i) for i in (1, 3))
-        self.expect("", first, event("delivered", session="b/1", first=2, count=1), third)
+        gap = event("delivered", session="b/1", first=2, count=1)
+        self.expect("", first, SHORT_OUTAGE, gap, third)
+        self.expect("Topics", first, gap, third)
         self.expect("Topics", first, third)
         self.expect("Topics", first, first)
 
@@ -94,6 +124,107 @@ class CheckersTest(unittest.TestCase):
             "Partitions", start("app"), acquired("a"), event("released", partition=0, state="x"), acquired("app")
         )
         self.expect("Partitions", event("handled", id=1, partition=0))
+
+    def test_timeout_or_short_outage_excuses_no_lost_state(self) -> None:
+        leave = [start("app"), start("app2"), acquired("app"), term("app")]
+        self.expect("", *leave, released("app"), *wait(22), acquired("app2", "x"))
+        self.expect("Partitions", *leave, released("app"), *wait(22), acquired("app2"))
+        self.expect("Partitions", *leave, SHORT_OUTAGE, released("app"), acquired("app2"))
+        self.expect("Partitions", *leave, event("exit", "app", code=143), acquired("app2"))
+
+    def test_timeout_excuses_no_abandoned_call(self) -> None:
+        stalled = event("call", id=1, to="b", outcome="unknown", began=0)
+        self.expect("Requests", event("handled", "b", id=1), term("b"), *wait(10), stalled)
+
+    def test_state_is_written_off_only_with_its_holder(self) -> None:
+        both = [start("app"), start("app2"), acquired("app")]
+        self.expect("", *both, kill("app"), acquired("app2"))
+        self.expect("Partitions", *both, kill("app"), acquired("app2"), released("app2"), acquired("app2"))
+        self.expect("Partitions", *both, kill("app2"), released("app"), acquired("app"))
+        self.expect("Partitions", *both, released("app"), kill("b"), acquired("app2"))
+        last_leaves = [start("app"), acquired("app"), term("app"), event("exit", "app", code=143)]
+        self.expect("", *last_leaves, start("app2"), acquired("app2"))
+
+    def test_process_exits_in_time_with_its_code(self) -> None:
+        for name, code in ("b", 0), ("stored", 1), ("app", 143):
+            self.expect("", start(name), term(name), event("exit", name, code=code))
+            self.expect("Processes", start(name), term(name), event("exit", name, code=code ^ 1))
+        self.expect("Processes", term("b"), *wait(30), event("exit", "b", code=0))
+
+    def test_leave_is_not_listed_as_a_failure(self) -> None:
+        self.expect("Members", term("b"), audit(failed=["b"]))
+        self.expect("", kill("b"), audit(failed=["b"]))
+        self.expect("", term("stored"), audit(failed=["stored"]))
+
+    def test_logged_errors_fail_the_run(self) -> None:
+        self.expect("", event("log", errors=[]))
+        self.expect("Processes", event("log", errors=["broken"]))
+        for line in "12:00:00 [ERR] agent: x", "12:00:00 [main] ERROR x", 'Exception in thread "main" x':
+            self.assertRegex(line, LOGGED_ERROR)
+        self.assertNotRegex("12:00:00 [WARN] agent: an error", LOGGED_ERROR)
+
+    def test_long_values_arrive_whole(self) -> None:
+        value = padded(1, MAX_VALUE)
+        kept = {"k": summary(value)}
+        self.assertEqual(MAX_VALUE, len(value))
+        self.expect("", put("a", summary(value)), audit(map=kept, heard={"k": MAX_VALUE}))
+        self.expect("Watches", put("a", summary(value)), audit(map=kept, heard={"k": 536}))
+        self.expect("Maps", put("a", summary(value[:-1] + "!")), audit(map=kept))
+        self.expect("Processes", event("damaged"))
+
+    def test_local_operations_succeed_even_in_a_fault(self) -> None:
+        for kind in "write", "add", "register", "read", "lookup":
+            self.expect("Success", SHORT_OUTAGE, event(kind, outcome="failed", status=429, value=None))
+        self.expect("", put("a", None, "failed") | {"status": 404})
+        self.expect("Success", put("a", "1", "failed") | {"status": 404})
+
+    def test_spring_serves_during_its_drain(self) -> None:
+        stopped = [start("spring"), term("spring") | {"at": 100}]
+        self.expect("Success", *stopped, put("spring", outcome="failed") | {"at": 101})
+        self.expect("", *stopped, put("spring", outcome="failed") | {"at": 103})
+
+    def test_calls_fail_only_during_a_fault(self) -> None:
+        for failed in call("partitions"), event("publish", outcome="unknown"):
+            self.expect("Success", failed)
+            self.expect("Success", term("b"), failed)
+            self.expect("", kill("b"), failed)
+            self.expect("", SHORT_OUTAGE, event("healed"), audit(), failed)
+            self.expect("Success", SHORT_OUTAGE, event("healed"), audit(), *wait(10), failed)
+
+    def test_call_by_name_needs_a_receiver_that_serves(self) -> None:
+        ready, failed = [event("ready", "a"), event("ready", "b")], call("members/b")
+        answered = [event("handled", "b", id=1), event("call", id=1, to="members/b", answer="1")]
+        self.expect("", *ready, failed)
+        self.expect("Success", *ready, *wait(10), failed)
+        self.expect("Success", *ready, *answered, failed)
+        self.expect("", *ready, *answered, term("b"), failed)
+
+    def test_last_messages_of_a_leaver_arrive(self) -> None:
+        sent = [start("app"), event("ready", "app"), *(event("publish", "b", id=i) for i in (1, 2)), term("b")]
+        heard = [event("delivered", "app", session="b/1", first=i, count=1, id=i) for i in (1, 2)]
+        for count in 1, 2:
+            problems = dict(judged(*sent, *heard[:count], event("recovered"), audit()).violations())
+            self.assertEqual(count == 1, "an acknowledged message has not reached app" in problems)
+
+    def test_whole_fsync_lies_between_write_and_answer(self) -> None:
+        lines = {
+            "request": '1 read(5<socket:[7]>, "PUT /v1/state/maps/map/marker-abcdefgh HTTP/1.1", 99) = 48',
+            "write": '2 pwrite64(6</disk/state>, "abcdefgh", 8, 0) = 8',
+            "other": '2 pwrite64(6</disk/state>, "ijklmnop", 8, 0) = 8',
+            "fsync": "3 fsync(6</disk/state> <unfinished ...>",
+            "done": "3 <... fsync resumed>) = 0 (DELAYED)",
+            "error": "3 <... fsync resumed>) = -1 EIO (Input/output error)",
+            "answer": '1 write(5<socket:[7]>, "HTTP/1.1 200 OK", 15) = 15',
+        }
+        for order, synchronized in (
+            ("request write fsync done answer", True),
+            ("request write answer", False),
+            ("request write fsync answer done", False),
+            ("request fsync write done answer", False),
+            ("request other fsync done answer", False),
+            ("request write fsync error answer", False),
+        ):
+            self.assertEqual([synchronized], acknowledgements("\n".join(lines[step] for step in order.split())), order)
 
     def test_leases_do_not_overlap_and_tokens_rise(self) -> None:
         first = event("held", token=5, since=1, until=3)

@@ -1,0 +1,108 @@
+package system;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Lease;
+import dev.hearsay.api.lease.Leases;
+import dev.hearsay.api.message.Request;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.topic.Gap;
+import dev.hearsay.api.topic.TopicListener;
+import dev.hearsay.api.topic.TopicMessage;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.NullMarked;
+
+/** What both applications do when Hearsay calls them. Each callback waits as for a database, and records itself. */
+@NullMarked
+final class Callbacks {
+    static final String SERVICE = "application";
+
+    private Callbacks() {}
+
+    static byte[] echo(Request<byte[]> request) {
+        long id = Long.parseLong(Payloads.label(request.payload()));
+        History.record("handled", Map.of("id", id));
+        awaitDatabase(5, id % 2 == 0 ? 20 : 1000);
+        return request.payload();
+    }
+
+    static Partitions partitions(Cluster cluster) {
+        return Partitions.of(cluster)
+                .amongService(SERVICE)
+                .count(Integer.getInteger("partitions", 8))
+                .onAcquire(Callbacks::acquire)
+                .onRelease(Callbacks::release)
+                .onRequest("echo", request -> {
+                    awaitDatabase(5, 20);
+                    History.record(
+                            "handled", Map.of("id", Long.parseLong(request.key()), "partition", request.partition()));
+                    return request.payload();
+                })
+                .build();
+    }
+
+    private static void acquire(int partition, byte[] state) {
+        History.record(
+                "acquired", Map.of("partition", partition, "state", state.length == 0 ? "" : Payloads.label(state)));
+        awaitDatabase(50, 200);
+    }
+
+    /** Partition 0 has the largest state, and each further one a sixteenth of the one before. */
+    private static byte[] release(int partition) {
+        awaitDatabase(8, 32);
+        String label = History.PROCESS + " at " + History.now();
+        int size = (int) (Integer.getInteger("stateBytes", 0) / Math.pow(16, partition));
+        History.record("released", Map.of("partition", partition, "state", label, "size", size));
+        return Payloads.of(label, size);
+    }
+
+    static Cluster.Subscription subscribe(Cluster cluster) {
+        return cluster.topic("news").subscribe(new TopicListener<>() {
+            @Override
+            public void onMessage(TopicMessage<byte[]> message) {
+                awaitDatabase(5, 20);
+                String session = message.publisher() + "/" + message.session();
+                long id = Long.parseLong(Payloads.label(message.payload()));
+                History.record(
+                        "delivered", Map.of("session", session, "first", message.sequence(), "count", 1, "id", id));
+            }
+
+            @Override
+            public void onGap(Gap gap) {
+                String session = gap.publisher() + "/" + gap.session();
+                History.record("delivered", Map.of("session", session, "first", gap.first(), "count", gap.count()));
+            }
+        });
+    }
+
+    /** Competes for a lease until the process ends. Returns at once in a pool without voters. */
+    static void compete(Leases leases) throws InterruptedException {
+        while (!leases.voters().isEmpty()) {
+            try (Lease lease = leases.hold("leader").join()) {
+                use(lease);
+            } catch (CompletionException | IllegalStateException e) {
+                History.record("no_lease", Map.of("error", e.toString()));
+            }
+            Thread.sleep(300);
+        }
+    }
+
+    /** Reads the clock before {@code isHeld()}, so that a pause cannot lengthen the recorded span. */
+    private static void use(Lease lease) throws InterruptedException {
+        double since = History.now();
+        for (double until = since; lease.isHeld() && until < since + 8; until = History.now()) {
+            History.record("held", Map.of("token", lease.token(), "since", since, "until", until));
+            Thread.sleep(250);
+        }
+    }
+
+    static void awaitDatabase(int minMillis, int maxMillis) {
+        try {
+            Thread.sleep(ThreadLocalRandom.current().nextInt(minMillis, maxMillis + 1));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("a callback was interrupted", e);
+        }
+    }
+}
