@@ -52,6 +52,8 @@ final class LeaseLinks implements Links.Receiver {
         try {
             Link link = ordered ? links.to(member) : forVotes(member);
             if (link != null && message instanceof LeaseMessage.Propose) {
+                // A candidate that has waited for a term has no time left to find a dead link by its silence.
+                link.checkIfQuiet();
                 proposedOn.merge(
                         member,
                         new Used(link, links.loop.nanoTime()),

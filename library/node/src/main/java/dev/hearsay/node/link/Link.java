@@ -117,7 +117,7 @@ public final class Link {
 
     /**
      * Makes further frames wait for a sign of life, if the connection may be {@linkplain HalfOpenCheck half-open}. Call it
-     * before sending a frame that must not be repeated.
+     * before sending a frame that must not be repeated, or cannot wait for the link to fail.
      */
     public void checkIfQuiet() {
         if (check == null && (isOpen() || phase == Phase.RETIRING) && isQuiet()) {
@@ -287,7 +287,7 @@ public final class Link {
         return reason;
     }
 
-    private static @Nullable String absence(Member known) {
+    static @Nullable String absence(Member known) {
         return switch (known.claimed()) {
             case DEAD -> "it has failed";
             case LEFT -> "it has left";
@@ -441,6 +441,7 @@ public final class Link {
     }
 
     private void onOpened() {
+        links.introductions.forget(this);
         enter(Phase.OPEN);
         List<Link> earlier = links.before(this);
         for (Link old : earlier) {
@@ -552,6 +553,7 @@ public final class Link {
             } else if (phase == Phase.DIALING) {
                 phase = Phase.AWAITING_WELCOME;
                 control(Chunks.HELLO, Chunks.hello(links.self(), member));
+                links.introductions.watch(Link.this);
             } else if (phase == Phase.OPEN) {
                 resume();
             }

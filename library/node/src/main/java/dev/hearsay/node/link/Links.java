@@ -48,6 +48,7 @@ public final class Links {
     public final NodeLoop loop;
     public final MessageConfig config;
     final long handshakeNanos;
+    final Introductions introductions;
     public final Counters<LinkCount> counters = new Counters<>("hearsay.", LinkCount.class);
 
     private final String self;
@@ -75,6 +76,7 @@ public final class Links {
         this.self = self;
         this.config = config;
         this.handshakeNanos = handshakeNanos;
+        this.introductions = new Introductions(loop);
         this.dialer = dialer;
         this.factory = factory;
     }
@@ -293,6 +295,7 @@ public final class Links {
 
     void onClosed(Link link) {
         all.remove(link);
+        introductions.forget(link);
         stopSendingOn(link);
         counters.add(LinkCount.LINKS, -1);
     }
