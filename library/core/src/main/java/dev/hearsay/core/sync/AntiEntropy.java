@@ -161,12 +161,10 @@ public final class AntiEntropy {
         }
     }
 
-    /** Begins an exchange with that member, if it is alive and can tell the differences. */
+    /** Begins an exchange with that member, if it is alive or suspect, and can tell the differences. */
     public void compare(String name, Outbox out) {
         Member partner = table.find(name);
-        if (partner != null
-                && partner.state() == MemberState.ALIVE
-                && node.peers().can(partner, Peers.Ability.DIFFERENCES)) {
+        if (partner != null && partner.claimed().live() && node.peers().can(partner, Peers.Ability.DIFFERENCES)) {
             ask(PendingSync.periodic(partner.address(), Kind.DIGEST), digests.brief(), out);
         }
     }

@@ -1,7 +1,6 @@
 package dev.hearsay.node.link;
 
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,7 +44,7 @@ final class Introductions {
         if (known == null || loop.stopped()) {
             return;
         }
-        if (pausing || known.state() != MemberState.ALIVE || Link.absence(known) != null) {
+        if (pausing || Link.absence(known) != null) {
             watch(link);
         } else {
             pausing = true;

@@ -111,10 +111,11 @@ class LeaseTimesTest {
         assertRecovers();
     }
 
-    /** A voter restarts, and joins one that was cut off from the candidate. The third voter stays off. */
-    @Test
-    void holderReturnsWhenARestartedVoterHasNotHeardOfTheCandidate() {
-        runRandomFaults(861);
+    /** One voter stays off, and others restart. With the last two seeds, the candidate lists those as suspect. */
+    @ParameterizedTest
+    @ValueSource(longs = {861, 3376, 4657})
+    void holderReturnsWhenARestartedVoterHasNotHeardOfTheCandidate(long seed) {
+        runRandomFaults(seed);
         assertRecovers();
     }
 
