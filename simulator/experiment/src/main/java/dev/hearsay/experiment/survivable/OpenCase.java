@@ -2,6 +2,7 @@ package dev.hearsay.experiment.survivable;
 
 import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault.Kind;
+import dev.hearsay.experiment.survivable.Script.Pace;
 import dev.hearsay.experiment.survivable.Script.Seeding;
 import dev.hearsay.experiment.survivable.Script.Trait;
 import java.util.List;
@@ -28,7 +29,7 @@ enum OpenCase {
         return switch (this) {
             case CLOSE_WITHOUT_LEAVE -> jobs && script.has(Trait.JOBS_ONLY_CLOSE);
             case PUBLISH_BEFORE_READY -> faultless && jobs && script.has(Trait.TOPIC) && script.has(Trait.JOBS_PUBLISH);
-            case OWN_CALLS_DURING_LEAVE -> faultless && script.has(Trait.LEAVES_WITH_OPEN_CALLS);
+            case OWN_CALLS_DURING_LEAVE -> faultless && script.has(Trait.LEAVES_WITH_OPEN_CALLS) && !script.pace().equals(Pace.INSTANT) && (script.has(Trait.REQUESTS) || script.partitions() > 0);
             case SOLE_SEED_RESTART ->
                 script.seeding() == Seeding.FIRST_REPLICA
                         && script.machines(Action.STOP).contains(0);

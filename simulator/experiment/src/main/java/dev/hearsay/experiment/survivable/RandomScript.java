@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 
 /** Draws a script: two to five replicas, up to three operations, and in two of three scripts a fault beside one of the steps. */
 final class RandomScript {
+    /** No further operation follows this many steps. Many short runs meet more overlaps than a few long ones. */
+    private static final int ENOUGH_STEPS = 4;
+
     private final Dice dice;
     private final Seeding seeding;
     private final List<Step> steps = new ArrayList<>();
@@ -39,14 +42,14 @@ final class RandomScript {
     }
 
     private Script script(Fault.Kind kind) {
-        add(Action.START, newMachines(dice.pick(2, 2, 3, 3, 4, 5)));
-        for (int left = dice.between(1, 3); left > 0; left--) {
+        add(Action.START, newMachines(dice.weighted(8, 6, 1, 1) + 2));
+        for (int left = dice.between(1, 3); left > 0 && steps.size() < ENOUGH_STEPS; left--) {
             addOperation();
         }
         Set<Trait> traits = EnumSet.allOf(Trait.class);
         traits.removeIf(trait -> dice.chance(50));
         int partitions = dice.pick(0, 8, 64, 1024);
-        int burst = dice.chance(5) ? 1_000 : (int) dice.spread(1, 50);
+        int burst = dice.chance(3) ? 1_000 : (int) dice.spread(1, 20);
         return new Script(
                 dice.nextLong(), seeding, traits, partitions, burst, pace(partitions), List.copyOf(steps), fault(kind));
     }
@@ -123,7 +126,7 @@ final class RandomScript {
         List<Integer> replicas = Script.replicasAfter(steps.subList(0, step));
         int lasts = switch (kind) {
             case PAUSE, ISOLATE -> dice.chance(50) ? Limits.OUTAGE : dice.between(100, Limits.OUTAGE);
-            case CUT_LINK, PACKET_LOSS -> dice.between(1_000, 60_000);
+            case CUT_LINK, PACKET_LOSS -> dice.between(1_000, 40_000);
             default -> 0;
         };
         return new Fault(kind, dice.pick(replicas), dice.pick(replicas), step, offset, lasts);

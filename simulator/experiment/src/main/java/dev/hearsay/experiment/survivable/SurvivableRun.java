@@ -37,8 +37,8 @@ public final class SurvivableRun {
     /** Longer than a request's timeout. */
     private static final Duration CALLS_END = Duration.ofSeconds(15);
 
-    /** The longest time between two customers of a replica. */
-    private static final int CUSTOMER_MILLIS = 800;
+    /** The longest time between two steady customers. */
+    private static final int CUSTOMER_MILLIS = 1_500;
 
     private static final double PACKET_LOSS = 0.05;
 
@@ -113,7 +113,7 @@ public final class SurvivableRun {
         // The operations meet a service that has loaded its partitions.
         clusters.run(Duration.ofMillis(5_000 + (long) script.allLoads()));
         serving = true;
-        serve();
+        serveSteadily();
         for (int index = 1; index < script.steps().size(); index++) {
             Step step = script.steps().get(index);
             if (index == script.fault().step()) {
@@ -121,6 +121,10 @@ public final class SurvivableRun {
                 after(step.pause() + script.fault().offset(), () -> strike(script.fault()));
             }
             clusters.run(Duration.ofMillis(step.pause()));
+            // A step can be over in milliseconds, which the steady customers would miss.
+            serveEverywhere();
+            after(dice.between(0, 3), this::serveEverywhere);
+            after((int) dice.spread(1, 1_500), this::serveEverywhere);
             perform(step);
         }
         clusters.await(() -> !faultPending, PATIENCE);
@@ -135,21 +139,27 @@ public final class SurvivableRun {
         ledger.beginFinalRound();
         // One request to each instance of the service.
         for (int round = 0; round <= running.size(); round++) {
-            running.values().forEach(Application::serve);
+            serveEverywhere();
         }
         clusters.run(CALLS_END);
         running.values().forEach(Application::verifyFinalRound);
         ledger.throwIfBroken();
     }
 
-    private void serve() {
+    private void serveSteadily() {
         if (serving) {
-            running.forEach((machine, application) -> {
-                if (!clusters.simulation().node(machine).isPaused()) {
-                    application.serve();
-                }
-            });
-            after(dice.between(1, CUSTOMER_MILLIS), this::serve);
+            serve(dice.pick(List.copyOf(running.keySet())));
+            after(dice.between(1, CUSTOMER_MILLIS), this::serveSteadily);
+        }
+    }
+
+    private void serveEverywhere() {
+        running.keySet().forEach(this::serve);
+    }
+
+    private void serve(int machine) {
+        if (!clusters.simulation().node(machine).isPaused()) {
+            requireNonNull(running.get(machine)).serve();
         }
     }
 
