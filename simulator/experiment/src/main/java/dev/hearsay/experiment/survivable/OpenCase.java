@@ -26,16 +26,18 @@ enum OpenCase {
     boolean appliesTo(Script script) {
         boolean faultless = script.isFaultless();
         boolean jobs = !script.machines(Action.RUN_JOB).isEmpty();
+        boolean stops = !Script.machines(script.steps(), Action.STOP, Action.START_AND_ABORT).isEmpty();
         return switch (this) {
             case CLOSE_WITHOUT_LEAVE -> jobs && script.has(Trait.JOBS_ONLY_CLOSE);
             case PUBLISH_BEFORE_READY -> faultless && jobs && script.has(Trait.TOPIC) && script.has(Trait.JOBS_PUBLISH);
-            case OWN_CALLS_DURING_LEAVE -> faultless && script.has(Trait.LEAVES_WITH_OPEN_CALLS) && !script.pace().equals(Pace.INSTANT) && (script.has(Trait.REQUESTS) || script.partitions() > 0);
+            case OWN_CALLS_DURING_LEAVE -> faultless && stops && script.has(Trait.LEAVES_WITH_OPEN_CALLS) && !script.pace().equals(Pace.INSTANT) && (script.has(Trait.REQUESTS) || script.partitions() > 0);
             case SOLE_SEED_RESTART ->
                 script.seeding() == Seeding.FIRST_REPLICA
                         && script.machines(Action.STOP).contains(0);
             case OUTAGE_DURING_REPLACEMENT ->
                 script.partitions() > 0 && script.hasFault(Kind.PAUSE, Kind.ISOLATE) && replacesAllWitnesses(script);
-            case SLOW_LOADS -> script.allLoads() > 8_000;
+            // The loads outlast a request's timeout, or leave the releases too little of leaveTimeout.
+            case SLOW_LOADS -> faultless ? script.allLoads() > 10_000 : script.allLoads() > 16_000 && stops;
             case CACHE_RESTART_SAME_NAME -> faultless && script.has(Trait.CACHE) && reusesName(script);
             case CACHE_EVICTION_BATCH -> faultless && script.has(Trait.CACHE) && script.has(Trait.EVICTS_BATCHES);
         };

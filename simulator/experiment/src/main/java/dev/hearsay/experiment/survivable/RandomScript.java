@@ -25,7 +25,7 @@ final class RandomScript {
 
     private RandomScript(Dice dice) {
         this.dice = dice;
-        this.seeding = Seeding.values()[dice.weighted(4, 5, 1)];
+        this.seeding = Seeding.values()[dice.weighted(2, 2, 1)];
         this.machines = seeding == Seeding.SEPARATE_MEMBER ? 1 : 0;
     }
 
@@ -58,7 +58,9 @@ final class RandomScript {
         List<Integer> replicas = shuffled(Script.replicasAfter(steps));
         List<Integer> allButOne = replicas.subList(1, replicas.size());
         List<Integer> rolled = dice.chance(50) ? replicas : allButOne;
-        switch (dice.weighted(3, 3, 1, 1, 2, 2, 1)) {
+        // A sole seed must keep its name, so most of its rollouts are restarts.
+        int restarts = seeding == Seeding.FIRST_REPLICA ? 30 : 3;
+        switch (dice.weighted(3, restarts, 1, 1, 2, 2, 1)) {
             case 0 -> rolled.forEach(this::replace);
             case 1 -> (allButOne.isEmpty() ? allButOne : rolled).forEach(this::restart);
             case 2 -> {
