@@ -152,7 +152,10 @@ final class BroadcastTree {
         if (!overtaken(published)) {
             topic.onMessages(this, first, batch);
         } else {
-            topic.onOvertaken(id, first, log.next() - 1, liveFrom);
+            // A parent that was still fetching the history has reported its end too early. No message looks older than
+            // it is.
+            boolean history = published - subscribedAt() < 0;
+            topic.onOvertaken(id, first, log.next() - 1, history ? log.next() : liveFrom);
         }
     }
 
