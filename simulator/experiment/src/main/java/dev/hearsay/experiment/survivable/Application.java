@@ -206,9 +206,10 @@ final class Application {
     /** A job's whole life. */
     CompletableFuture<?> runJob() {
         stopping = true;
-        track("a write", write(script.burst()));
-        if (script.has(Trait.TOPIC) && script.has(Trait.JOBS_PUBLISH)) {
+        if (script.jobsPublish()) {
             publish();
+        } else {
+            track("a write", write(script.burst()));
         }
         return script.has(Trait.JOBS_ONLY_CLOSE) ? openCalls : openCalls.thenCompose(done -> cluster.leave());
     }

@@ -4,6 +4,7 @@ import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault.Kind;
 import dev.hearsay.experiment.survivable.Script.Pace;
 import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.experiment.survivable.Script.Step;
 import dev.hearsay.experiment.survivable.Script.Trait;
 import java.util.List;
 
@@ -26,14 +27,18 @@ enum OpenCase {
     boolean appliesTo(Script script) {
         boolean faultless = script.isFaultless();
         boolean jobs = !script.machines(Action.RUN_JOB).isEmpty();
-        boolean stops = !Script.machines(script.steps(), Action.STOP, Action.START_AND_ABORT).isEmpty();
+        boolean stops = !Script.machines(script.steps(), Action.STOP, Action.START_AND_ABORT)
+                .isEmpty();
         return switch (this) {
             case CLOSE_WITHOUT_LEAVE -> jobs && script.has(Trait.JOBS_ONLY_CLOSE);
-            case PUBLISH_BEFORE_READY -> faultless && jobs && script.has(Trait.TOPIC) && script.has(Trait.JOBS_PUBLISH);
-            case OWN_CALLS_DURING_LEAVE -> faultless && stops && script.has(Trait.LEAVES_WITH_OPEN_CALLS) && !script.pace().equals(Pace.INSTANT) && (script.has(Trait.REQUESTS) || script.partitions() > 0);
-            case SOLE_SEED_RESTART ->
-                script.seeding() == Seeding.FIRST_REPLICA
-                        && script.machines(Action.STOP).contains(0);
+            case PUBLISH_BEFORE_READY -> jobs && script.jobsPublish();
+            case OWN_CALLS_DURING_LEAVE ->
+                faultless
+                        && stops
+                        && script.has(Trait.LEAVES_WITH_OPEN_CALLS)
+                        && !script.pace().equals(Pace.INSTANT)
+                        && (script.has(Trait.REQUESTS) || script.partitions() > 0);
+            case SOLE_SEED_RESTART -> script.seeding() == Seeding.FIRST_REPLICA && stopsSoonAfterSeedRestart(script);
             case OUTAGE_DURING_REPLACEMENT ->
                 script.partitions() > 0 && script.hasFault(Kind.PAUSE, Kind.ISOLATE) && replacesAllWitnesses(script);
             // The loads outlast a request's timeout, or leave the releases too little of leaveTimeout.
@@ -43,10 +48,29 @@ enum OpenCase {
         };
     }
 
+    /** A replica starts during the outage, and no replica that knew the victim before it stays. */
     private static boolean replacesAllWitnesses(Script script) {
-        return !Script.machines(script.stepsDuringFault(0), Action.START).isEmpty()
+        List<Step> steps = script.stepsDuringFault(0);
+        List<Step> afterOnset = steps.subList(script.fault().offset() > 0 ? 1 : 0, steps.size());
+        return script.fault().offset() + script.fault().lasts() > 0
+                && !Script.machines(afterOnset, Action.START).isEmpty()
                 && script.replicasThroughoutFault(2_000).stream()
                         .allMatch(replica -> replica == script.fault().victim());
+    }
+
+    /** The others try a restarted seed about twice a second. */
+    private static boolean stopsSoonAfterSeedRestart(Script script) {
+        int remaining = 0;
+        for (Step step : script.steps().subList(1, script.steps().size())) {
+            remaining -= step.pause();
+            if (step.action() == Action.STOP && remaining > 0) {
+                return true;
+            }
+            if (step.action() == Action.START && step.machines().contains(0)) {
+                remaining = 1_500;
+            }
+        }
+        return false;
     }
 
     private static boolean reusesName(Script script) {

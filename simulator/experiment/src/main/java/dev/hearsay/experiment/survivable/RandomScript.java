@@ -50,8 +50,10 @@ final class RandomScript {
         traits.removeIf(trait -> dice.chance(50));
         int partitions = dice.pick(0, 8, 64, 1024);
         int burst = dice.chance(3) ? 1_000 : (int) dice.spread(1, 20);
-        return new Script(
-                dice.nextLong(), seeding, traits, partitions, burst, pace(partitions), List.copyOf(steps), fault(kind));
+        long seed = dice.nextLong();
+        Pace pace = pace(partitions);
+        Fault fault = addFault(kind);
+        return new Script(seed, seeding, traits, partitions, burst, pace, List.copyOf(steps), fault);
     }
 
     private void addOperation() {
@@ -119,12 +121,15 @@ final class RandomScript {
         return dice.chance(30) ? millis : (int) dice.spread(1, millis);
     }
 
-    private Fault fault(Fault.Kind kind) {
+    private Fault addFault(Fault.Kind kind) {
         if (kind == Fault.Kind.NONE) {
             return Fault.NONE;
         }
         int step = dice.between(1, steps.size() - 1);
-        int offset = dice.chance(50) ? -dice.between(0, steps.get(step).pause()) : (int) dice.spread(1, 3_000);
+        // The step meets members that are noticing the fault, or the fault hits the step.
+        int offset = dice.chance(60) ? -dice.between(0, 8_000) : (int) dice.spread(1, 3_000);
+        Step hit = steps.get(step);
+        steps.set(step, new Step(Math.max(hit.pause(), -offset), hit.action(), hit.machines()));
         List<Integer> replicas = Script.replicasAfter(steps.subList(0, step));
         int lasts = switch (kind) {
             case PAUSE, ISOLATE -> dice.chance(50) ? Limits.OUTAGE : dice.between(100, Limits.OUTAGE);

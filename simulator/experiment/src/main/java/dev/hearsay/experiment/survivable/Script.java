@@ -97,6 +97,11 @@ record Script(
         return traits.contains(trait);
     }
 
+    /** Returns whether jobs publish instead of writing. They write under a fault, where a missing message would not count. */
+    boolean jobsPublish() {
+        return isFaultless() && has(Trait.TOPIC) && has(Trait.JOBS_PUBLISH);
+    }
+
     boolean hasFault(Fault.Kind... kinds) {
         return List.of(kinds).contains(fault.kind);
     }

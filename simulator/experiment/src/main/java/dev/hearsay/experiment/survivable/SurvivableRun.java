@@ -90,6 +90,7 @@ public final class SurvivableRun {
         try {
             operate();
             verify();
+            stopAll();
         } catch (InvariantViolation e) {
             violation = e.getMessage() + (e.getCause() == null ? "" : "\ncaused by " + stackTrace(e.getCause()));
         } catch (RuntimeException e) {
@@ -143,6 +144,12 @@ public final class SurvivableRun {
         }
         clusters.run(CALLS_END);
         running.values().forEach(Application::verifyFinalRound);
+    }
+
+    /** The last members have no successor, but must release their partitions and exit in time too. */
+    private void stopAll() {
+        running.forEach((machine, application) -> supervise(machine, application, clusters.cluster(machine)::leave));
+        clusters.await(running::isEmpty, PATIENCE);
         ledger.throwIfBroken();
     }
 

@@ -57,6 +57,7 @@ class SimFuzzCommandTest {
         assertTrue(text.startsWith("Seed 7, at most 4 members\nPromise, from the first fault "), text);
         assertTrue(text.contains("\n3 scenarios, 3 survivable runs, "), text);
         assertTrue(text.endsWith(": nothing went wrong\n"), text);
+        assertTrue(text.contains("\nSwitched off, "), text);
         assertFalse(Files.exists(kept));
     }
 
@@ -115,6 +116,20 @@ class SimFuzzCommandTest {
         String text = out.toString(StandardCharsets.UTF_8);
         assertEquals(3, text.split("To see it again", -1).length, text);
         assertTrue(text.endsWith("2 kinds of failures, in " + folder + "\n"), text);
+    }
+
+    @Test
+    void survivableFindingHasTheCommandThatRepeatsIt() throws IOException {
+        assertEquals(2, run("-only=survivable", "-seed=1", "-first=1", "-switch-on=all", "-out=" + folder), said());
+        String finding = Files.readString(folder.resolve("finding-1.txt"));
+        assertTrue(out.toString(StandardCharsets.UTF_8).contains(finding));
+
+        Path again = folder.resolve("again");
+        String flags = finding.substring(finding.indexOf("-only="), finding.indexOf(" -out="));
+        List<String> args = new ArrayList<>(List.of(flags.split(" ")));
+        args.add("-out=" + again);
+        assertEquals(2, run(args.toArray(String[]::new)), said());
+        assertEquals(finding, Files.readString(again.resolve("finding-1.txt")));
     }
 
     @Test

@@ -1,0 +1,65 @@
+package dev.hearsay.experiment.survivable;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.experiment.survivable.Script.Fault;
+import dev.hearsay.experiment.survivable.Script.Pace;
+import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.sim.InvariantViolation;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class LedgerTest {
+    private static final Fault KILL = new Fault(Fault.Kind.KILL, 0, 0, 1, 0, 0);
+
+    private final SimulatedClusters clusters = SimulatedClusters.of(3).start();
+    private final Ledger ledger =
+            new Ledger(clusters, new Script(1, Seeding.ALL_REPLICAS, Set.of(), 2, 1, Pace.INSTANT, List.of(), KILL));
+
+    @Test
+    void killDoesNotWriteOffThePartitionOfASurvivor() {
+        ledger.onAcquire(0, 0, 0);
+        ledger.onAcquire(1, 1, 0);
+        ledger.onKilled(0, Set.of());
+        ledger.onAcquire(2, 0, 0);
+        ledger.onRelease(1, 1);
+        ledger.onAcquire(2, 1, 0);
+        assertRunFails("n2: partition 1 has lost updates");
+    }
+
+    @Test
+    void killWritesOffAPartitionOnlyOnce() {
+        ledger.onAcquire(0, 0, 0);
+        ledger.onKilled(0, Set.of());
+        ledger.onAcquire(1, 0, 0);
+        ledger.onRelease(1, 0);
+        ledger.onAcquire(2, 0, 0);
+        assertRunFails("n2: partition 0 has lost updates");
+    }
+
+    @Test
+    void killWritesOffOnlySoleCopies() {
+        ledger.onWritten(List.of("sole", "shared"));
+        ledger.onKilled(0, Set.of("sole"));
+        ledger.verifyWrites(1, Set.of());
+        assertRunFails("n1: an acknowledged write is lost: shared, and 0 more");
+    }
+
+    @Test
+    void faultAllowsNoFailureInTheFinalRound() {
+        ledger.onDisruption(1, "early");
+        ledger.beginFinalRound();
+        ledger.onDisruption(1, "late");
+        assertRunFails("n1: late");
+    }
+
+    private void assertRunFails(String start) {
+        String message = assertThrows(InvariantViolation.class, () -> clusters.run(Duration.ofMillis(1)))
+                .getMessage();
+        assertTrue(message.startsWith(start), message);
+    }
+}
