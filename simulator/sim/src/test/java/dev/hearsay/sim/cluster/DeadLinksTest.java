@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.link.Frame;
 import dev.hearsay.sim.Network;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -29,6 +31,9 @@ class DeadLinksTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
     private static final Duration HOUR = Duration.ofHours(1);
+
+    /** The type of the chunk that begins a frame. */
+    private static final byte FIRST = 4;
 
     private SimulatedClusters pool = patient().start();
 
@@ -130,6 +135,23 @@ class DeadLinksTest {
         first.onChunk(message(2));
         pool.run(SECOND);
         assertEquals(List.of((byte) 1, (byte) 3), handled);
+    }
+
+    /** Records the frames of one claim, and delivers them again: the release on a new link, then the rest on the old one. */
+    @Test
+    void aClaimThatArrivesAfterItsReleaseIsDropped() {
+        List<ByteBuffer> frames = new ArrayList<>();
+        pool.tap = (from, to, chunk) -> {
+            if (from.index() == 0 && chunk.get(0) == FIRST && chunk.get(1) == Frame.Kind.LEASE.ordinal()) {
+                frames.add(chunk.duplicate());
+            }
+        };
+        pool.await(Leases.of(pool.cluster(0)).claim(List.of("job")), SECOND).close();
+        pool.run(SECOND).pause(0);
+        Connection.Listener old = linkFromN0();
+        linkFromN0().onChunk(frames.remove(frames.size() - 1));
+        frames.forEach(old::onChunk);
+        assertEquals(List.of(), Leases.of(pool.run(SECOND).cluster(1)).claims(), "a released claim is listed");
     }
 
     private List<Byte> handled() {
