@@ -16,7 +16,7 @@ from history import Event
 from values import matches
 
 Violation = tuple[str, list[Event]]
-COLD_STARTS = ("start", "start_earlier", "kill_all")
+COLD_STARTS = ("start", "start_earlier", "kill_all", "kill_in_turn")
 # Seconds, from the manual.
 FAILOVER_DELAY, SPRING_DRAIN, GRACE_PERIOD = 15, 2, 30
 # Seconds in which members learn of a start, or of the end of a fault. A dead connection fails its calls within them.
@@ -211,7 +211,7 @@ class Success(Checker):
             operation["outcome"] == "ok", f"an operation has failed: {operation['type']}", operation, excuse=excuse
         )
 
-    on_add = on_read = on_lookup = demand
+    on_add = on_read = on_lookup = on_save = demand
 
     def on_write(self, write: Event) -> None:
         if write.get("value") or write.get("port") or write["status"] != 404:  # A deletion may find nothing.
@@ -371,12 +371,19 @@ class Watches(Checker):
 
 
 class Services(Checker):
-    """All catalogs have the last registration of each running process. An instance that is gone stays gone."""
+    """All catalogs have the last registration of each running process. An instance that is gone stays gone.
+
+    An agent with a store keeps its registrations and deregistrations across a restart.
+    """
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self.last: dict[tuple[int, str], Event] = {}
         self.audits: dict[int, Event] = {}
+        self.saved: dict[tuple[str, str], Event] = {}
+
+    def on_save(self, event: Event) -> None:
+        self.saved[self.context.of(event).name, event["name"]] = event
 
     def on_register(self, event: Event) -> None:
         if event["outcome"] != "failed":
@@ -407,6 +414,11 @@ class Services(Checker):
                 yield "a catalog lacks the last registration", [last, proof]
         if listed:
             yield "a catalog has an instance of a member that is gone", [proof]
+        running = {self.context.processes[process].name for process in audit["views"]}
+        for (member, service), saved in self.saved.items():
+            ports = {view["saved"][service].get(member) for view in audit["views"].values()}
+            if member in running and ports != {saved["port"]}:
+                yield "a restart has undone a change of services", [saved, excerpt(audit, "saved", service)]
 
 
 class Requests(Checker):

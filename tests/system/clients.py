@@ -12,7 +12,8 @@ import json
 import random
 import threading
 import time
-from collections.abc import Callable
+from collections import deque
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from urllib.parse import quote
@@ -25,6 +26,7 @@ BANKS = 3
 KEYS = 2000
 FAST, SLOW = 0.005, 0.3  # Mean seconds between two writes of a client.
 BURST_WRITERS, BURST_WRITES, BURST_MESSAGES = 4, 30, 30
+SAVED_SERVICES = ("kept", "withdrawn")
 NO_EFFECT = (0, 404, 429)  # A 503 may also come from a member that stops in the middle of a write.
 
 
@@ -38,10 +40,22 @@ class Workload:
         self.bank = 0
         self.audited: tuple[int, list[str]] | None = None  # A bank and its keys.
         self.applications: list[str] = []
+        self.sending = True
+        self.leaving = ""  # The application that has got TERM.
+        self.used_keys: list[deque[str]] = [deque(maxlen=KEYS) for _ in range(BANKS)]
+
+    @contextlib.contextmanager
+    def without_messages(self) -> Iterator[None]:
+        """Calls and publishes would queue behind a transfer of the largest size, and time out on a busy machine."""
+        self.sending = False
+        yield
+        self.sending = True
 
     def next_key(self, bank: int) -> str:
         number = next(self.keys[bank])
-        return f"k{number}".ljust(MAX_KEY if number % 100 == 99 else 0, "x")
+        key = f"k{number}".ljust(MAX_KEY if number % 100 == 99 else 0, "x")
+        self.used_keys[bank].append(key)
+        return key
 
 
 class Clients:
@@ -53,7 +67,8 @@ class Clients:
         self.fast_until = 0.0
         self.last_key = ""
         self.watch: Event = {"since": None, "heard": {}}
-        steps = [self.write, self.read, self.follow, *([self.call, self.call_key, self.publish] if application else [])]
+        steps = [self.write, self.read, self.follow]
+        steps += [self.call, self.call_leaver, self.call_key, self.publish] if application else []
         self.threads = [threading.Thread(target=self.repeat, args=[step], daemon=True) for step in steps]
         self.prober = threading.Thread(target=self.start_when_ready, daemon=True)
 
@@ -98,21 +113,26 @@ class Clients:
             with ThreadPoolExecutor(BURST_WRITERS) as threads:
                 list(threads.map(write, [self.workload.bank] * BURST_WRITERS))
 
-    def call_with_largest_request(self, name: str) -> None:
-        """Other large requests would queue behind this one and could time out, so all clients send small ones."""
-        large, self.workload.large = self.workload.large, False
-        number, to = next(self.workload.ids), f"members/{name}"
+    def save_services(self) -> None:
+        """Registers two services that no other client touches, and withdraws one. A restart must keep both changes."""
+        kept, withdrawn = SAVED_SERVICES
         with contextlib.closing(Http(self.host)) as connection:
-            self.perform(
-                connection, "call", f"POST {to}", {"value": str(number), "size": MAX_REQUEST}, id=number, to=to
-            )
-        self.workload.large = large
+            for name in kept, withdrawn:
+                service = {"name": name, "port": 1 + next(self.workload.ids) % 65535}
+                self.perform(connection, "save", "POST agent/services", service, **service)
+            self.perform(connection, "save", f"DELETE agent/services/{withdrawn}", name=withdrawn, port=None)
+
+    def call_with_largest_request(self, name: str) -> None:
+        number, to = next(self.workload.ids), f"members/{name}"
+        body = {"value": str(number), "size": MAX_REQUEST}
+        with contextlib.closing(Http(self.host)) as connection, self.workload.without_messages():
+            self.perform(connection, "call", f"POST {to}", body, id=number, to=to, size=MAX_REQUEST)
 
     def repeat(self, step: Callable[[Http], None]) -> None:
         with contextlib.closing(Http(self.host)) as connection:
             while not self.gone.is_set():
                 step(connection)
-                hurried = time.monotonic() < self.fast_until
+                hurried = time.monotonic() < self.fast_until or step == self.call_leaver
                 pause = (FAST if hurried else SLOW) if step == self.write else (0.1 if hurried else 0.7)
                 self.gone.wait(self.random.uniform(0, 2 * pause))
 
@@ -146,6 +166,8 @@ class Clients:
             else:
                 if kind == "put" or not self.last_key:
                     self.last_key = self.workload.next_key(bank)
+                elif self.workload.used_keys[bank] and self.random.random() < 0.5:
+                    self.last_key = self.random.choice(self.workload.used_keys[bank])  # An absent member may have it.
                 if kind == "delete":
                     request = f"DELETE state/maps/map{bank}/{self.last_key}"
                     self.perform(connection, "write", request, bank=bank, key=self.last_key, value=None)
@@ -167,6 +189,10 @@ class Clients:
     def call(self, connection: Http) -> None:
         self.send(connection, "call", "members/" + self.random.choice(self.workload.applications))
 
+    def call_leaver(self, connection: Http) -> None:
+        if name := self.workload.leaving:
+            self.send(connection, "call", "members/" + name, 0)
+
     def call_key(self, connection: Http) -> None:
         self.send(connection, "call", "partitions")
 
@@ -176,6 +202,8 @@ class Clients:
 
     def send(self, connection: Http, kind: str, to: str, size: int | None = None) -> None:
         """The application pads the number to that size, which by default is drawn."""
+        if not self.workload.sending:
+            return
         number = next(self.workload.ids)
         size = draw_size(self.random, MAX_MESSAGE) if size is None else size
         body = {"value": str(number), "size": size if self.workload.large else 0}
@@ -197,20 +225,24 @@ class Clients:
         with contextlib.closing(Http(self.host)) as connection:
             return processes(connection.get("/v1/members")["members"], "alive")
 
+    def instances(self, connection: Http, service: str) -> dict[str, int]:
+        status, answer = connection.ask("GET", f"/v1/services/{service}")
+        if status not in (200, 404):
+            raise Failure(f"{self.process} has no catalog: {answer}")
+        return ports(answer)
+
     def view(self, bank: int) -> Event:
         """All that the process says about a bank and about the members."""
         with contextlib.closing(Http(self.host)) as connection:
             pages = [connection.get(first := f"/v1/state/maps/map{bank}?limit=1000")]
             while cursor := pages[-1].get("next"):
                 pages.append(connection.get(f"{first}&cursor={quote(cursor)}"))
-            status, service = connection.ask("GET", f"/v1/services/service{bank}")
-            if status not in (200, 404):
-                raise Failure(f"{self.process} has no catalog: {service}")
             members, watch = connection.get("/v1/members")["members"], self.watch
             return {
                 "map": {entry["key"]: summary(entry["value"]) for page in pages for entry in page["entries"]},
                 "counter": connection.get(f"/v1/state/counters/counter{bank}")["value"],
-                "service": ports(service),
+                "service": self.instances(connection, f"service{bank}"),
+                "saved": {name: self.instances(connection, name) for name in SAVED_SERVICES},
                 "alive": processes(members, "alive"),
                 "failed": processes(members, "failed"),
                 "watched_since": watch["since"],

@@ -3,11 +3,13 @@
 import time
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import closing
 from signal import SIGCONT, SIGKILL, SIGSTOP, SIGTERM, Signals
 
 from cases import SWITCHED_OFF
-from hosts import wait_until
+from hosts import Http, wait_until
 from pool import Member, Pool, Revision
+from values import MAX_STATE
 
 Fault = Callable[[Pool], None]
 # Seconds: too short for a verdict, too short for a failover, and long enough for both.
@@ -37,6 +39,19 @@ def kill(pool: Pool) -> None:
 
 def kill_all(pool: Pool) -> None:
     restart(pool, pool.victims(), SIGKILL)
+
+
+def kill_in_turn(pool: Pool) -> None:
+    """The first member's store misses the last writes and deletions, which then exist only in the other stores."""
+    first, *others = pool.victims()
+    first.clients.write_burst()
+    pool.stop([first], SIGKILL)
+    for member in others:
+        member.clients.hurry(3)
+    time.sleep(3)
+    if others:
+        pool.stop(others, SIGKILL)
+    start(pool)
 
 
 def pause(pool: Pool) -> None:
@@ -79,6 +94,18 @@ def roll_wrong_key(pool: Pool) -> None:
         restart(pool, strays, SIGTERM)
 
 
+def move_largest_state(pool: Pool) -> None:
+    """Replaces a lone application. The state moves when the successor starts, because a leave has a deadline."""
+    (old,) = pool.members
+    new = pool.add(old.kind)
+    with pool.workload.without_messages(), closing(Http(old.host)) as giver, closing(Http(new.host)) as taker:
+        giver.ask("PUT", "/v1/next-state", {"bytes": MAX_STATE})
+        start_all(pool, [new], old.revision)
+        wait_until(f"{new.id} has the largest state", lambda: taker.get("/v1/largest-state") == MAX_STATE, 1)
+    pool.stop([old], SIGTERM)
+    pool.remove(old)
+
+
 def upgrade(pool: Pool) -> None:
     roll(pool, Revision(pool.build, pool.secrets), new_names=not survives_restart(pool))
 
@@ -94,6 +121,7 @@ BY_NAME: dict[str, Fault] = {
         terminate,
         kill,
         kill_all,
+        kill_in_turn,
         pause,
         split,
         forget_connections,
@@ -102,6 +130,7 @@ BY_NAME: dict[str, Fault] = {
         roll_old_names_with_outage,
         roll_new_names_with_outage,
         roll_wrong_key,
+        move_largest_state,
     )
 }
 
@@ -115,9 +144,11 @@ def draw(pool: Pool) -> list[Fault]:
     if survives_restart(pool):
         choices += [[terminate], [kill]]
     if pool.setup.stores and not pool.spared:
-        choices += [[kill_all]]
+        choices += [[kill_all]] if pool.setup.lone else [[kill_all], [kill_in_turn]]
     if not pool.setup.lone:
         choices += [[pause], [split], [forget_connections], [old_names]]
+    elif pool.setup.applications:
+        choices += [[move_largest_state]]
     if pool.earlier:
         choices += [[downgrade, upgrade]]
     pool.random.shuffle(choices)

@@ -158,8 +158,7 @@ class Pool:
         return command
 
     def partition_properties(self) -> list[str]:
-        """Requests wait while a state moves. Only in a lone pool does the largest one reliably move within their timeout."""
-        largest = MAX_STATE if self.setup.lone else MAX_STATE // 10 if self.workload.large else 0
+        largest = MAX_STATE // 16 if self.workload.large else 0
         return [f"-Dpartitions={self.partitions}", f"-DstateBytes={largest}"]
 
     def plain_command(self, revision: Revision) -> list[str]:
@@ -212,6 +211,9 @@ class Pool:
 
     def stop(self, members: list[Member], sign: signal.Signals, disturb: Callable[[], None] | None = None) -> None:
         """Most processes are stopped right after a burst. A disturbance begins just before the burst of writes."""
+        for member in members:
+            if self.setup.stores and not member.application and member.is_serving():
+                member.clients.save_services()
         if self.random.random() < 0.7 or disturb:
             for member in members:
                 member.clients.publish_burst()
@@ -224,7 +226,10 @@ class Pool:
                 member.clients.write_burst()
         for member in members:
             self.send(member, sign)
+            if member.application and sign == signal.SIGTERM:
+                self.workload.leaving = member.name
         wait_until(f"{sign.name} ends {[m.id for m in members]}", lambda: not any(m.reaper.is_alive() for m in members))
+        self.workload.leaving = ""
 
     def measure(self, member: Member) -> None:
         """Records what the process holds. The histogram counts live objects only."""

@@ -156,6 +156,13 @@ class CheckersTest(unittest.TestCase):
         self.expect("", kill("b"), audit(failed=["b"]))
         self.expect("", term("stored"), audit(failed=["stored"]))
 
+    def test_saved_services_outlast_a_restart(self) -> None:
+        registered, withdrawn = (event("save", name="web", port=port) for port in (80, None))
+        listed, unlisted = audit(saved={"web": {"a": 80}}), audit(saved={"web": {}})
+        self.expect("", registered, listed, withdrawn, unlisted)
+        self.expect("Services", registered, unlisted)
+        self.expect("Services", registered, withdrawn, listed)
+
     def test_logged_errors_fail_the_run(self) -> None:
         self.expect("", event("log", errors=[]))
         self.expect("Processes", event("log", errors=["broken"]))

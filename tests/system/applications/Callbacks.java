@@ -11,12 +11,18 @@ import dev.hearsay.api.topic.TopicMessage;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
 /** What both applications do when Hearsay calls them. Each callback waits as for a database, and records itself. */
 @NullMarked
 final class Callbacks {
     static final String SERVICE = "application";
+
+    /** The least size of the next state that is released, in bytes. */
+    static final AtomicInteger NEXT_STATE = new AtomicInteger();
+    /** The size of the largest state that was acquired, in bytes. */
+    static final AtomicInteger LARGEST_STATE = new AtomicInteger();
 
     private Callbacks() {}
 
@@ -46,13 +52,15 @@ final class Callbacks {
         History.record(
                 "acquired", Map.of("partition", partition, "state", state.length == 0 ? "" : Payloads.label(state)));
         awaitDatabase(50, 200);
+        LARGEST_STATE.accumulateAndGet(state.length, Math::max);
     }
 
     /** Partition 0 has the largest state, and each further one a sixteenth of the one before. */
     private static byte[] release(int partition) {
         awaitDatabase(8, 32);
         String label = History.PROCESS + " at " + History.now();
-        int size = (int) (Integer.getInteger("stateBytes", 0) / Math.pow(16, partition));
+        int usual = (int) (Integer.getInteger("stateBytes", 0) / Math.pow(16, partition));
+        int size = Math.max(usual, NEXT_STATE.getAndSet(0));
         History.record("released", Map.of("partition", partition, "state", label, "size", size));
         return Payloads.of(label, size);
     }
