@@ -1,5 +1,6 @@
 package dev.hearsay.sim.cluster;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Names a callback that does not return, and has its stack. As an {@link Error}, it passes the callback's usual catch clauses. */
@@ -10,9 +11,13 @@ final class BlockedCallback extends Error {
     private static final Pattern CALLERS = Pattern.compile("(java|jdk|sun)\\..*|.*\\$\\$Lambda.*"
             + "|dev\\.hearsay\\.(api\\.|node\\.|sim\\.cluster\\.(Virtual|Supervisor\\b|Watchdog\\b)).*");
 
+    /** The methods that call watched code. */
+    private static final List<String> ENTRIES =
+            List.of(VirtualProcess.class.getName() + ".run", SimulatedClusters.class.getName() + ".holds");
+
     BlockedCallback(StackTraceElement[] stack) {
-        super("the callback " + name(stack) + " does not return, so virtual time cannot pass. To let it take virtual "
-                + "time, set callbackThreads() on the builder and call SimulatedClusters.sleep in the callback. If it "
+        super("the callback " + name(stack) + " does not return, so virtual time cannot pass. It may wait only in "
+                + "SimulatedClusters.sleep, and never for a lock that a sleeping callback holds. If it "
                 + "only needs more real time, raise blockingLimit");
         setStackTrace(stack);
     }
@@ -21,8 +26,7 @@ final class BlockedCallback extends Error {
     private static String name(StackTraceElement[] stack) {
         String name = "at the top of the cause's stack";
         for (StackTraceElement frame : stack) {
-            if (frame.getClassName().equals(VirtualProcess.class.getName())
-                    && frame.getMethodName().equals("run")) {
+            if (ENTRIES.contains(frame.getClassName() + "." + frame.getMethodName())) {
                 break;
             }
             if (!CALLERS.matcher(frame.getClassName()).matches()) {

@@ -237,14 +237,22 @@ public final class SimulatedClusters implements AutoCloseable {
             throw new IllegalArgumentException("time is " + time + ": must not be negative");
         }
         if (threads == null) {
-            throw new IllegalStateException(
-                    "a callback cannot sleep on the test's thread: set callbackThreads() on the builder");
+            throw refuseSleep("a callback cannot sleep on the test's thread: set callbackThreads() on the builder");
         }
         if (!threads.isCurrent()) {
-            throw new IllegalStateException(
+            throw refuseSleep(
                     "only listeners, handlers, jobs and tasks can sleep. A test calls run, and code on the node's thread must not block");
         }
         threads.sleep(time.toNanos());
+    }
+
+    /** Also fails the run, because a future or a request handler would swallow the exception. */
+    private IllegalStateException refuseSleep(String reason) {
+        IllegalStateException refusal = new IllegalStateException(reason);
+        if (runner != null) {
+            failed(null, refusal);
+        }
+        return refusal;
     }
 
     // ---- faults
@@ -534,7 +542,7 @@ public final class SimulatedClusters implements AutoCloseable {
     public Duration await(String otherwise, BooleanSupplier condition, Duration within) {
         long start = timeline.now();
         long last = start + within.toNanos();
-        while (!condition.getAsBoolean()) {
+        while (!holds(condition)) {
             if (timeline.now() >= last) {
                 throw timeline.violation(null, otherwise + ", " + within + " after " + Duration.ofNanos(start));
             }
@@ -609,6 +617,23 @@ public final class SimulatedClusters implements AutoCloseable {
         }
     }
 
+    /** Watches the condition if callbacks can sleep, because it may need a lock that one of them holds. */
+    private boolean holds(BooleanSupplier condition) {
+        if (threads == null || runner != null) {
+            return condition.getAsBoolean();
+        }
+        watchdog.begin();
+        try {
+            return condition.getAsBoolean();
+        } finally {
+            BlockedCallback blocked = watchdog.end();
+            if (blocked != null) {
+                failed(null, blocked);
+                complain();
+            }
+        }
+    }
+
     private void complain() {
         InvariantViolation thrown = failure;
         if (thrown != null) {
@@ -618,7 +643,7 @@ public final class SimulatedClusters implements AutoCloseable {
     }
 
     /** Records an application's uncaught exception. The first one fails the test. */
-    void failed(SimNode node, Throwable thrown) {
+    void failed(@Nullable SimNode node, Throwable thrown) {
         if (thrown instanceof BlockedCallback) {
             // This replaces what the interrupted callback has thrown.
             failure = timeline.violation(node, String.valueOf(thrown.getMessage()));

@@ -20,6 +20,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One thread of a process, in virtual time. Tasks run in the order of their times, and wait for one that sleeps. An
@@ -32,6 +33,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     /** The tasks whose time has come. The first one is running. */
     private final Queue<Runnable> ready = new ArrayDeque<>();
 
+    private @Nullable Thread running;
     private boolean shutdown;
 
     VirtualScheduler(VirtualProcess process) {
@@ -88,9 +90,11 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     }
 
     private void runFirst() {
+        running = Thread.currentThread();
         try {
             ready.element().run();
         } finally {
+            running = null;
             ready.remove();
             if (!ready.isEmpty()) {
                 process.callLater(0, this::runFirst);
@@ -157,11 +161,16 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     }
 
     @Override
+    @SuppressWarnings("Interruption") // That is the contract.
     public List<Runnable> shutdownNow() {
         shutdown = true;
         List<Runnable> never = new ArrayList<>(pending);
         for (Task<?> task : List.copyOf(pending)) {
             task.cancel(false);
+        }
+        // Without callback threads, the interrupt would hit the test.
+        if (running != null && process.clusters().threads != null) {
+            running.interrupt();
         }
         return never;
     }

@@ -9,6 +9,7 @@ import dev.hearsay.api.lease.Leases;
 import dev.hearsay.sim.InvariantViolation;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,23 @@ class BlockedCallbackTest {
     @Test
     void loopThatIgnoresInterruptsFailsOnACallbackThread() {
         assertNamed("spin", this::spin, true, LIMIT);
+    }
+
+    @Test
+    void blockedConditionOfAwaitFails() {
+        try (SimulatedClusters clusters =
+                SimulatedClusters.of(1).callbackThreads().blockingLimit(LIMIT).start()) {
+            String message = assertThrows(InvariantViolation.class, () -> clusters.await(this::waitForLock, LIMIT))
+                    .getMessage();
+            assertTrue(message.contains("BlockedCallbackTest.waitForLock("), message);
+        }
+    }
+
+    private boolean waitForLock() {
+        while (!Thread.currentThread().isInterrupted()) {
+            LockSupport.park();
+        }
+        return true;
     }
 
     private void bill(Lease lease) {

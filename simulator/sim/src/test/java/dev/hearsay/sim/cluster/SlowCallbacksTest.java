@@ -124,6 +124,22 @@ class SlowCallbacksTest {
     }
 
     @Test
+    void refusedSleepFailsTheRunAlthoughAFutureSwallowsIt() {
+        SimulatedClusters plain = SimulatedClusters.of(1).start();
+        var unused =
+                plain.cluster(0).event("a", new byte[0]).whenComplete((sent, failure) -> plain.sleep(ofSeconds(1)));
+        assertThrows(InvariantViolation.class, () -> plain.run(ofSeconds(1)));
+    }
+
+    @Test
+    void shutdownNowInterruptsASleepingTask() {
+        clusters.scheduler(0).execute(this::work);
+        clusters.run(ofSeconds(1)).scheduler(0).shutdownNow();
+        clusters.run(ofSeconds(5));
+        assertEquals(List.of(1L), seconds);
+    }
+
+    @Test
     void supervisorKillsAfterThirtySeconds() {
         GracefulLeave leave = GracefulLeave.of(clusters.cluster(2));
         leave.budget(ofMinutes(5));
