@@ -7,6 +7,7 @@ import dev.hearsay.experiment.survivable.Script.Seeding;
 import dev.hearsay.experiment.survivable.Script.Step;
 import dev.hearsay.experiment.survivable.Script.Trait;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The conditions of the cases in {@code switched-off.txt}, which describes them. Delete a constant together with its line. */
 enum OpenCase {
@@ -17,7 +18,8 @@ enum OpenCase {
     OUTAGE_DURING_REPLACEMENT,
     SLOW_LOADS,
     CACHE_RESTART_SAME_NAME,
-    CACHE_EVICTION_BATCH;
+    CACHE_EVICTION_BATCH,
+    CACHE_COLLECTORS_LEAVE;
 
     /** Returns the name in the list. */
     String key() {
@@ -45,6 +47,7 @@ enum OpenCase {
             case SLOW_LOADS -> faultless ? script.allLoads() > 10_000 : script.allLoads() > 16_000 && stops;
             case CACHE_RESTART_SAME_NAME -> faultless && script.has(Trait.CACHE) && reusesName(script);
             case CACHE_EVICTION_BATCH -> faultless && script.has(Trait.CACHE) && script.has(Trait.EVICTS_BATCHES);
+            case CACHE_COLLECTORS_LEAVE -> faultless && script.has(Trait.CACHE) && twoLeaveAndTwoStay(script.steps());
         };
     }
 
@@ -71,6 +74,13 @@ enum OpenCase {
             }
         }
         return false;
+    }
+
+    private static boolean twoLeaveAndTwoStay(List<Step> steps) {
+        return IntStream.range(0, steps.size())
+                .anyMatch(index -> steps.get(index).action() == Action.STOP
+                        && steps.get(index).machines().size() >= 2
+                        && Script.replicasAfter(steps.subList(0, index + 1)).size() >= 2);
     }
 
     private static boolean reusesName(Script script) {

@@ -17,6 +17,9 @@ class SwitchedOffTest {
     private static final int MAX_DRAWS = 100_000;
     private static final int MAX_RUNS = 200;
 
+    /** A run of a case that fails too rarely for a search. */
+    private static final long COLLECTORS_LEAVE = Fuzzer.number(448_274_491, 2_944);
+
     @Test
     void listAndConditionsNameTheSameCases() {
         assertEquals(
@@ -28,8 +31,10 @@ class SwitchedOffTest {
     @EnumSource
     void caseStillFails(OpenCase open) {
         SwitchedOff others = SwitchedOff.listed().except(List.of(open.key()));
-        boolean fails = LongStream.range(0, MAX_DRAWS)
-                .mapToObj(place -> RandomScript.draw(Fuzzer.number(1, place), others))
+        boolean fails = LongStream.concat(
+                        LongStream.of(COLLECTORS_LEAVE),
+                        LongStream.range(0, MAX_DRAWS).map(place -> Fuzzer.number(1, place)))
+                .mapToObj(number -> RandomScript.draw(number, others))
                 .filter(open::appliesTo)
                 .limit(MAX_RUNS)
                 .anyMatch(script ->
@@ -44,7 +49,7 @@ class SwitchedOffTest {
             case OWN_CALLS_DURING_LEAVE -> "' is closed";
             case OUTAGE_DURING_REPLACEMENT -> "has two holders";
             case SLOW_LOADS -> "RequestTimeoutException";
-            case CACHE_RESTART_SAME_NAME, CACHE_EVICTION_BATCH -> "the cache was cleared";
+            case CACHE_RESTART_SAME_NAME, CACHE_EVICTION_BATCH, CACHE_COLLECTORS_LEAVE -> "the cache was cleared";
         };
     }
 }
