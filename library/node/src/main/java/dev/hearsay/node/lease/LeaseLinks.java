@@ -21,6 +21,9 @@ final class LeaseLinks implements Links.Receiver {
     /** A link that is this far behind gets no more votes, which would be out of date on arrival. */
     private static final long MAX_QUEUED_BYTES = 1 << 20;
 
+    /** A connection that is dropped during its handshake would wait out the stream timeout, which is all that a lease has. */
+    private static final long HANDSHAKE_WITHIN = 5 * Time.SECOND;
+
     private final Links links;
     private final String self;
     private final BiConsumer<String, LeaseMessage> onMessage;
@@ -54,10 +57,7 @@ final class LeaseLinks implements Links.Receiver {
             if (link != null && message instanceof LeaseMessage.Propose) {
                 // A candidate that has waited for a term has no time left to find a dead link by its silence.
                 link.checkIfQuiet();
-                proposedOn.merge(
-                        member,
-                        new Used(link, links.loop.nanoTime()),
-                        (last, next) -> last.link.equals(link) ? last : next);
+                onProposal(link);
             }
             sent = link != null
                     && (ordered || link.queuedBytes(Frame.Kind.LEASE) < MAX_QUEUED_BYTES)
@@ -67,6 +67,20 @@ final class LeaseLinks implements Links.Receiver {
         }
         if (ordered && !sent) {
             links.loop.command(() -> onLoss.accept(member));
+        }
+    }
+
+    private void onProposal(Link link) {
+        Used last = proposedOn.get(link.member());
+        if (last == null || !last.link.equals(link)) {
+            proposedOn.put(link.member(), new Used(link, links.loop.nanoTime()));
+            links.loop.schedule(
+                    () -> {
+                        if (link.isDialingWithoutCalls()) {
+                            link.fail("its handshake takes too long for a lease");
+                        }
+                    },
+                    HANDSHAKE_WITHIN);
         }
     }
 

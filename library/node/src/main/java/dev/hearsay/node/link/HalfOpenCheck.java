@@ -16,19 +16,24 @@ final class HalfOpenCheck {
 
     private final Links links;
     private final Link link;
+
+    /** Earlier calls may still arrive after a short cut, so only {@link Liveness} may give their link up. */
+    private final boolean callsInFlight;
+
     private Runnable cancelTimer = () -> {};
     private @Nullable Link spare;
 
     /** The ping is overdue, and nothing shows that another connection would do better. */
     private boolean unreachable;
 
-    private HalfOpenCheck(Links links, Link link) {
+    private HalfOpenCheck(Links links, Link link, boolean callsInFlight) {
+        this.callsInFlight = callsInFlight;
         this.links = links;
         this.link = link;
     }
 
-    static HalfOpenCheck start(Links links, Link link) {
-        HalfOpenCheck check = new HalfOpenCheck(links, link);
+    static HalfOpenCheck start(Links links, Link link, boolean callsInFlight) {
+        HalfOpenCheck check = new HalfOpenCheck(links, link, callsInFlight);
         check.cancelTimer = links.loop.schedule(check::onOverdue, DIAL_AFTER_NANOS);
         return check;
     }
@@ -48,7 +53,7 @@ final class HalfOpenCheck {
     }
 
     private void failIfQuiet() {
-        if (link.isQuiet()) {
+        if (!callsInFlight && link.isQuiet()) {
             link.fail("it answers only on a new connection");
         }
     }

@@ -121,12 +121,17 @@ public final class Link {
      */
     public void checkIfQuiet() {
         if (check == null && (isOpen() || phase == Phase.RETIRING) && isQuiet()) {
-            check = HalfOpenCheck.start(links, this);
+            check = HalfOpenCheck.start(links, this, holds + answersOwed > 0);
             // A proposal to close is answered like a ping.
             if (isOpen()) {
                 liveness.probe();
             }
         }
+    }
+
+    /** Returns whether the member has yet to answer this node's dial, while no call waits for that. */
+    public boolean isDialingWithoutCalls() {
+        return (phase == Phase.DIALING || phase == Phase.AWAITING_WELCOME) && holds == 0;
     }
 
     /** Returns whether the link has gone down in that check, and its unsent frames keep their order on the next link. */

@@ -119,6 +119,12 @@ class LeaseTimesTest {
         assertRecovers();
     }
 
+    @Test
+    void holderReturnsWhenAConnectionIsDroppedDuringItsHandshake() {
+        runRandomFaults(1238);
+        assertRecovers();
+    }
+
     /** {@code -Dhearsay.leaseSeeds=3000} sweeps, and {@code -Dhearsay.seed=17} runs one. */
     @Test
     void holderReturnsAfterRandomFaults() {

@@ -101,9 +101,26 @@ class QuietLinksTest {
         pool.await(() -> !handled.isEmpty(), ofSeconds(1));
         pool.dropConnections(1).run(ofMillis(6500));
         send(1).cancel(false);
-        pool.await(send(2), ofSeconds(2));
+        pool.await(send(2), ofSeconds(3));
         assertTrue(failure(unanswered, Duration.ZERO).sent());
         assertEquals(List.of(0, 2), handled);
+    }
+
+    /** The link begins to count as quiet while the first calls are in flight. */
+    @SimulatedTest(nodes = 3, seeds = 8)
+    void callsInFlightSurviveAShortCut(SimulatedClustersBuilder builder) {
+        start(builder);
+        pool.await(echo(0), ofSeconds(1));
+        pool.run(ofMillis(6000 + pool.seed() % 8 * 200)).cutLink(0, 1).after(ofMillis(1700), pool::heal);
+
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        for (int number = 0; number < 20; number++) {
+            calls.add(send(number));
+            pool.run(ofMillis(100));
+        }
+
+        calls.forEach(call -> pool.await(call, ofSeconds(10)));
+        assertEquals(IntStream.range(0, 20).boxed().toList(), handled);
     }
 
     /** Sends for 2 s: before, while and after the link is replaced. */
