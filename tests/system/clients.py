@@ -106,7 +106,7 @@ class Clients:
 
         def write(bank: int) -> None:
             with contextlib.closing(Http(self.host)) as connection:
-                for size in [0] * BURST_WRITES + [MAX_VALUE] * 3:
+                for size in [0] * BURST_WRITES + [MAX_VALUE] * 2:
                     self.put(connection, bank, self.workload.next_key(bank), size)
 
         if self.ready.is_set():

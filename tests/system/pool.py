@@ -157,12 +157,13 @@ class Pool:
             ]
         return command
 
-    def partition_properties(self) -> list[str]:
+    def application_properties(self) -> list[str]:
         largest = MAX_STATE // 16 if self.workload.large else 0
-        return [f"-Dpartitions={self.partitions}", f"-DstateBytes={largest}"]
+        late = "subscriber-before-ready" in SWITCHED_OFF or self.earlier is not None
+        return [f"-DsubscribesLate={late}", f"-Dpartitions={self.partitions}", f"-DstateBytes={largest}"]
 
     def plain_command(self, revision: Revision) -> list[str]:
-        properties = self.partition_properties()
+        properties = self.application_properties()
         if self.setup.stores:
             properties += ["-Dstore=state", f"-Dsync={self.toss()}"]
         if self.setup.tls:
@@ -170,7 +171,7 @@ class Pool:
         return revision.build.plain(*properties)
 
     def spring_command(self, revision: Revision) -> list[str]:
-        command = revision.build.spring(*self.partition_properties())
+        command = revision.build.spring(*self.application_properties())
         if self.setup.stores:
             command += ["--hearsay.state.file=state", f"--hearsay.state.sync={self.toss()}"]
         if self.setup.tls:

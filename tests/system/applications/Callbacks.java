@@ -1,6 +1,7 @@
 package system;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.Request;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Callbacks {
     static final String SERVICE = "application";
+    /** Whether the application subscribes only once it has joined. */
+    private static final boolean SUBSCRIBES_LATE = Boolean.getBoolean("subscribesLate");
 
     /** The least size of the next state that is released, in bytes. */
     static final AtomicInteger NEXT_STATE = new AtomicInteger();
@@ -65,8 +68,14 @@ final class Callbacks {
         return Payloads.of(label, size);
     }
 
-    static Cluster.Subscription subscribe(Cluster cluster) {
-        return cluster.topic("news").subscribe(new TopicListener<>() {
+    static void beforeJoin(Cluster cluster) {
+        if (!SUBSCRIBES_LATE) {
+            subscribe(cluster);
+        }
+    }
+
+    private static void subscribe(Cluster cluster) {
+        cluster.topic("news").subscribe(new TopicListener<>() {
             @Override
             public void onMessage(TopicMessage<byte[]> message) {
                 awaitDatabase(5, 20);
@@ -82,6 +91,19 @@ final class Callbacks {
                 History.record("delivered", Map.of("session", session, "first", gap.first(), "count", gap.count()));
             }
         });
+    }
+
+    /** Returns false if the process is stopped before it has joined. */
+    static boolean awaitJoin(Cluster cluster) {
+        try {
+            Pool.of(cluster).joined().join();
+        } catch (CompletionException closed) {
+            return false;
+        }
+        if (SUBSCRIBES_LATE) {
+            subscribe(cluster);
+        }
+        return true;
     }
 
     /** Competes for a lease until the process ends. Returns at once in a pool without voters. */

@@ -5,12 +5,10 @@ import ch.qos.logback.classic.Logger;
 import dev.hearsay.Hearsay;
 import dev.hearsay.TlsConfig;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.service.Service;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.LoggerFactory;
@@ -31,11 +29,9 @@ public final class PlainService {
             cluster.close();
         }));
         cluster.onRequest("echo", Callbacks::echo);
-        Callbacks.subscribe(cluster);
+        Callbacks.beforeJoin(cluster);
         new Routes(cluster, Callbacks.partitions(cluster)).serve(ready::get);
-        try {
-            Pool.of(cluster).joined().join();
-        } catch (CompletionException stoppedBeforeJoining) {
+        if (!Callbacks.awaitJoin(cluster)) {
             return;
         }
         cluster.services().register(Service.of(Callbacks.SERVICE, Routes.PORT)).join();

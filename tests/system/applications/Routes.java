@@ -112,7 +112,8 @@ record Routes(Cluster cluster, Partitions partitions) {
                 Payloads.label(partitions.request(value, "echo", payload).join());
             case "POST topics" ->
                 cluster.topic(path[1]).publish(payload).thenApply(done -> true).join();
-            case "PUT next-state" -> Callbacks.NEXT_STATE.getAndSet(body.get("bytes").asInt());
+            case "PUT next-state" ->
+                Callbacks.NEXT_STATE.getAndSet(body.get("bytes").asInt());
             case "GET largest-state" -> Callbacks.LARGEST_STATE.get();
             default -> throw new IllegalArgumentException("no such route");
         };

@@ -11,6 +11,7 @@ import java.util.Map;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -27,8 +28,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 @EnableAutoConfiguration
 public class SpringService {
     public static void main(String[] arguments) throws InterruptedException {
-        Callbacks.compete(
-                Leases.of(SpringApplication.run(SpringService.class, arguments).getBean(Cluster.class)));
+        Cluster cluster = SpringApplication.run(SpringService.class, arguments).getBean(Cluster.class);
+        if (Callbacks.awaitJoin(cluster)) {
+            Callbacks.compete(Leases.of(cluster));
+        }
     }
 
     @HearsayListener("echo")
@@ -42,8 +45,8 @@ public class SpringService {
     }
 
     @Bean
-    Cluster.Subscription news(Cluster cluster) {
-        return Callbacks.subscribe(cluster);
+    InitializingBean news(Cluster cluster) {
+        return () -> Callbacks.beforeJoin(cluster);
     }
 
     @Bean
