@@ -33,6 +33,7 @@ class Process:
     store: bool
     legacy: bool  # Of an earlier release, before 0.5.
     ready: float = math.inf
+    resumed: float = -math.inf
     stop: Event = field(default_factory=dict)
     exited: float = math.inf
 
@@ -80,6 +81,8 @@ class Context:
     def on_signal(self, event: Event) -> None:
         if event["signal"] in ("SIGTERM", "SIGKILL"):
             self.of(event).stop = event
+        if event["signal"] == "SIGCONT":
+            self.of(event).resumed = event["at"]
         if event["signal"] == "SIGKILL":
             self.disturb(event)
 
@@ -205,6 +208,8 @@ class Success(Checker):
             excuse = ""
         elif operation["at"] > self.context.of(operation).serves_until:
             excuse = "the process stops"
+        elif operation["status"] is None and operation["began"] < self.context.of(operation).resumed:
+            excuse = "paused"
         elif self.context.of(operation).legacy:
             excuse = "release before 0.5"
         self.require(

@@ -16,6 +16,7 @@ from typing import Any
 
 GATEWAY = "10.244.0.1"
 PATIENCE = 240  # Seconds for anything that must happen eventually. Only a failing run waits that long.
+KEEP_ALIVE = 5  # Seconds for which a client reuses a connection. Servers close an idle one after 30.
 LIBC = ctypes.CDLL(None, use_errno=True)
 NEW_MOUNTS, NEW_USERS, NEW_PIDS, NEW_NETWORK = 0x20000, 0x10000000, 0x20000000, 0x40000000
 SET_PARENT_DEATH_SIGNAL = 1
@@ -181,6 +182,7 @@ class Http(http.client.HTTPConnection):
     def __init__(self, host: Host, port: int = 7474, timeout: float | None = PATIENCE) -> None:
         super().__init__("127.0.0.1", port, timeout)
         self.machine = host
+        self.last_used = 0.0
 
     def connect(self) -> None:
         self.sock = self.machine.new_socket()
@@ -190,6 +192,9 @@ class Http(http.client.HTTPConnection):
 
     def ask(self, method: str, path: str, body: object = None) -> tuple[int | None, Any]:
         """Returns status and body. The status is 0 if nothing was sent, and None if no answer came."""
+        if time.monotonic() > self.last_used + KEEP_ALIVE:
+            self.close()
+        self.last_used = time.monotonic()
         try:
             content = None if body is None else json.dumps(body).encode()
             self.request(method, path, content, {"Content-Type": "application/json"})

@@ -185,6 +185,12 @@ class CheckersTest(unittest.TestCase):
         self.expect("", put("a", None, "failed") | {"status": 404})
         self.expect("Success", put("a", "1", "failed") | {"status": 404})
 
+    def test_pause_excuses_only_the_connections_that_waited(self) -> None:
+        resumed, broken = event("signal", signal="SIGCONT"), put("a", outcome="unknown")
+        self.expect("", resumed, broken | {"began": 0})
+        self.expect("Success", resumed, broken | {"began": 0, "status": 500})
+        self.expect("Success", resumed, broken)
+
     def test_spring_serves_during_its_drain(self) -> None:
         stopped = [start("spring"), term("spring") | {"at": 100}]
         self.expect("Success", *stopped, put("spring", outcome="failed") | {"at": 101})
