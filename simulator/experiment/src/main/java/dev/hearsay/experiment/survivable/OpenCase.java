@@ -19,7 +19,8 @@ enum OpenCase {
     SLOW_LOADS,
     CACHE_RESTART_SAME_NAME,
     CACHE_EVICTION_BATCH,
-    CACHE_COLLECTORS_LEAVE;
+    CACHE_COLLECTORS_LEAVE,
+    LOSSY_HANDOVER;
 
     /** Returns the name in the list. */
     String key() {
@@ -48,6 +49,11 @@ enum OpenCase {
             case CACHE_RESTART_SAME_NAME -> faultless && script.has(Trait.CACHE) && reusesName(script);
             case CACHE_EVICTION_BATCH -> faultless && script.has(Trait.CACHE) && script.has(Trait.EVICTS_BATCHES);
             case CACHE_COLLECTORS_LEAVE -> faultless && script.has(Trait.CACHE) && twoLeaveAndTwoStay(script.steps());
+            case LOSSY_HANDOVER ->
+                stops
+                        && script.partitions() >= 1024
+                        && script.hasFault(Kind.PACKET_LOSS)
+                        && script.fault().lasts() > 15_000;
         };
     }
 

@@ -17,8 +17,8 @@ class SwitchedOffTest {
     private static final int MAX_DRAWS = 100_000;
     private static final int MAX_RUNS = 200;
 
-    /** A run of a case that fails too rarely for a search. */
-    private static final long COLLECTORS_LEAVE = Fuzzer.number(448_274_491, 2_944);
+    /** Runs of cases that fail too rarely for a search. */
+    private static final long[] RARE_FAILURES = {Fuzzer.number(448_274_491, 2_944), Fuzzer.number(448_274_491, 2_671)};
 
     @Test
     void listAndConditionsNameTheSameCases() {
@@ -32,7 +32,7 @@ class SwitchedOffTest {
     void caseStillFails(OpenCase open) {
         SwitchedOff others = SwitchedOff.listed().except(List.of(open.key()));
         boolean fails = LongStream.concat(
-                        LongStream.of(COLLECTORS_LEAVE),
+                        LongStream.of(RARE_FAILURES),
                         LongStream.range(0, MAX_DRAWS).map(place -> Fuzzer.number(1, place)))
                 .mapToObj(number -> RandomScript.draw(number, others))
                 .filter(open::appliesTo)
@@ -48,6 +48,7 @@ class SwitchedOffTest {
             case PUBLISH_BEFORE_READY -> "is missing without notice";
             case OWN_CALLS_DURING_LEAVE -> "' is closed";
             case OUTAGE_DURING_REPLACEMENT -> "has two holders";
+            case LOSSY_HANDOVER -> "has lost updates";
             case SLOW_LOADS -> "RequestTimeoutException";
             case CACHE_RESTART_SAME_NAME, CACHE_EVICTION_BATCH, CACHE_COLLECTORS_LEAVE -> "the cache was cleared";
         };
