@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Where a member stands between its start and its end. Any thread may call any method; none blocks. */
@@ -51,7 +52,35 @@ public interface Lifecycle {
     /** Returns the present phase. */
     Phase phase();
 
-    /** Returns why the member is not ready, for people; empty if it is ready. */
+    /**
+     * Completes when the member has caught up with its cluster or has bootstrapped a new one and, if it is a voter, may
+     * vote. It does not wait for other voters. It has no timeout: {@link #reason} says why it is pending. It fails with
+     * {@link IllegalStateException} if the member leaves or closes first.
+     */
+    default CompletableFuture<Void> ready() {
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        Subscription watch = watch(phase -> {
+            if (phase == Phase.READY) {
+                ready.complete(null);
+            } else if (phase.departing()) {
+                ready.completeExceptionally(new IllegalStateException(reason()));
+            }
+        });
+        var unused = ready.whenComplete((none, failure) -> watch.close());
+        return ready;
+    }
+
+    /**
+     * Sets whether the member may start a new cluster. Call it before the member gets its seeds, or later to release a
+     * member that waits. With {@link Bootstrap#NEVER}, a member without seeds waits until another member joins it.
+     *
+     * @throws UnsupportedOperationException if this life cycle is not a node's own
+     */
+    default void bootstrap(Bootstrap mode) {
+        throw new UnsupportedOperationException("this life cycle has no bootstrap setting");
+    }
+
+    /** Returns why the member is not {@linkplain #ready ready}, for people; empty if it is ready. */
     String reason();
 
     /** Returns whether the member has become ready without having caught up with a ready member. */

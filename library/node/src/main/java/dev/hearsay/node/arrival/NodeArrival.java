@@ -68,6 +68,11 @@ public final class NodeArrival implements Feature {
                 : running != null && running.isApart();
     }
 
+    /** See {@link Joins#askOnce}. A leaving member that knows no successor may find one this way. */
+    public void askSeeds(Runnable then) {
+        joins.askOnce(then);
+    }
+
     @Override
     public void onEvents(List<Event> events) {
         if (search != null) {

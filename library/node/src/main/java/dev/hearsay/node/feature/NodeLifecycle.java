@@ -2,6 +2,7 @@ package dev.hearsay.node.feature;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.node.callback.Callbacks;
@@ -121,6 +122,15 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     public synchronized void ignoreRefusals() {
         heedsRefusals = false;
         loop.command(advance);
+    }
+
+    @Override
+    public void bootstrap(Bootstrap mode) {
+        if (mode == Bootstrap.ALWAYS) {
+            ignoreRefusals();
+        } else if (mode == Bootstrap.NEVER) {
+            hold();
+        }
     }
 
     /** Keeps the member from founding a pool for this long. Unlike a {@link #hold}, it does not delay those that join it. */

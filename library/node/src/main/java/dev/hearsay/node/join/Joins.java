@@ -178,6 +178,11 @@ public final class Joins {
         var unused = sources.replace(List.of()).thenRun(next);
     }
 
+    /** On the loop: asks the seeds and sources once more, and runs the action when all have answered or timed out. */
+    public void askOnce(Runnable then) {
+        search.askOnce(then);
+    }
+
     /** On the loop: the node has stopped. */
     public void stop() {
         sources.callers().forEach(SourceCaller::interrupt);

@@ -126,6 +126,11 @@ final class RetryJoin {
         };
     }
 
+    /** Asks the seeds beside any round that is under way, and then runs the action. */
+    void askOnce(Runnable then) {
+        new SeedRound(this::startJoin, outcomes -> loop.command(then)).start(parsed, sources.callers());
+    }
+
     private boolean hasSeeds() {
         return !parsed.isEmpty() || !sources.callers().isEmpty();
     }

@@ -1,0 +1,43 @@
+package dev.hearsay.api;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Locale;
+
+/** Whether a member that finds no ready member may start a new cluster. A member that finds one always joins it. */
+public enum Bootstrap {
+    /**
+     * Bootstraps unless a cluster may exist: a seed refuses the member or hangs, the member's name is taken, or a DNS
+     * look-up fails. This is the default.
+     */
+    AUTO,
+
+    /** Only joins a running cluster. Use it for jobs and rolling updates. */
+    NEVER,
+
+    /**
+     * Bootstraps even if a cluster may exist, and becomes ready even without room for the cluster's data. The member
+     * may then lack data, so a rolling update can lose it.
+     */
+    ALWAYS;
+
+    /**
+     * Parses {@code auto}, {@code never} or {@code always}, in any letter case.
+     *
+     * @throws IllegalArgumentException for any other text
+     */
+    public static Bootstrap parse(String text) {
+        String word = requireNonNull(text, "text is null").strip();
+        for (Bootstrap each : values()) {
+            if (each.name().equalsIgnoreCase(word)) {
+                return each;
+            }
+        }
+        throw new IllegalArgumentException("bootstrap is '" + text + "': must be auto, never or always");
+    }
+
+    /** Returns the name that configuration files use, such as {@code never}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
