@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * Leases leases = Leases.of(cluster);
+ * leases.every("report", Duration.ofHours(1), lease -> sendReport());
  * leases.lead("billing", lease -> {
  *     while (lease.isHeld()) bill(lease.token());
  * });
@@ -70,6 +71,11 @@ public interface Leases {
         /** See {@link Leases#lead}. */
         Cluster.Subscription lead(String name, Job job);
 
+        /** See {@link Leases#every}. */
+        default Cluster.Subscription every(String name, Duration period, Job job) {
+            throw new UnsupportedOperationException("these leases cannot run periodic jobs");
+        }
+
         /** See {@link Leases#hold}. */
         CompletableFuture<Lease> hold(String name);
 
@@ -100,12 +106,31 @@ public interface Leases {
      * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
      * The node renews the lease meanwhile. {@link Cluster#leave} waits 30 s for that, and {@link Cluster#close} half of
      * the builder's {@code leaveOnClose}. The default executor has 256 threads at most.
-     * In virtual time nothing may block: use {@link #hold} there.
+     * In virtual time nothing may block: use {@link #every} or {@link #hold} there.
      */
     Cluster.Subscription lead(String name, Job job);
 
     /**
-     * Closes all subscriptions of {@link #lead}. Completes when their jobs have returned, however long that takes. Call it
+     * Runs the job once per period in the whole cluster, at one of the ready members that have made this call. The first run
+     * starts at once. Each later run starts one period after the start of the previous one, also across restarts, and never
+     * while the previous one holds the lease. Missed periods are not made up.
+     *
+     * <p>The job runs on the application's executor, under the lease of that name, and is interrupted if the lease is lost.
+     * A run is recorded as a {@linkplain Cooldowns cooldown} before it starts, so a run that throws or crashes is not repeated
+     * until the next period. An exception is logged. Without a majority of the voters, nothing runs.
+     *
+     * <p>Closing the subscription lets a run finish, and so does a graceful shutdown within its timeout. No thread waits between
+     * runs, so this method also works in virtual time.
+     *
+     * @throws IllegalArgumentException if the period is not from 1 second to 100 years, or the name has more than 512 bytes
+     * @throws IllegalStateException if this member names no voters, or runs without shared state
+     */
+    default Cluster.Subscription every(String name, Duration period, Job job) {
+        throw new UnsupportedOperationException("these leases cannot run periodic jobs");
+    }
+
+    /**
+     * Closes all subscriptions of {@link #lead} and {@link #every}. Completes when their jobs have returned, however long that takes. Call it
      * before you close what the jobs use.
      */
     default CompletableFuture<Void> resign() {

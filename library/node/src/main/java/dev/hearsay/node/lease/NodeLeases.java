@@ -12,6 +12,7 @@ import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
@@ -20,6 +21,7 @@ import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.Durations;
+import dev.hearsay.wire.Capability;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -44,6 +46,9 @@ public final class NodeLeases implements Leases, HandsOver {
     /** The timeout of a request that has none. */
     private static final long FOREVER = Long.MAX_VALUE;
 
+    /** Centuries would overflow the clock. */
+    private static final long MAX_DAYS = 36_500;
+
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Voters voters;
@@ -53,7 +58,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private final LeaseDriver driver;
 
     // On the loop.
-    private final Set<Leader> leaders = new LinkedHashSet<>();
+    private final Set<Contender> contenders = new LinkedHashSet<>();
     private boolean starting;
 
     /** Starts nothing. Any thread. */
@@ -75,17 +80,33 @@ public final class NodeLeases implements Leases, HandsOver {
 
     private Subscription lead(String name, long term, Job job) {
         checkLease(name);
-        Leader leader = new Leader(context, name, requireNonNull(job, "job is null"), requester -> {
+        return enter(new Leader(context, name, requireNonNull(job, "job is null"), bid(name, term)));
+    }
+
+    @Override
+    public Subscription every(String name, Duration period, Job job) {
+        return withTerm(TERM).every(name, period, job);
+    }
+
+    private Contender.Bid bid(String name, long term) {
+        return requester -> {
             long id = driver.newId();
             driver.open(id, List.of(name), requester);
             driver.askForLease(id, name, term, true);
             return () -> driver.release(id);
-        });
+        };
+    }
+
+    private Subscription enter(Contender contender) {
         loop.command(() -> {
-            leaders.add(leader);
-            leader.compete();
+            contenders.add(contender);
+            contender.compete();
         });
-        return () -> loop.command(() -> leader.resign().thenRun(() -> leaders.remove(leader)));
+        return () -> loop.command(() -> dismiss(contender));
+    }
+
+    private CompletableFuture<Void> dismiss(Contender contender) {
+        return contender.resign().thenRun(() -> contenders.remove(contender));
     }
 
     @Override
@@ -115,6 +136,13 @@ public final class NodeLeases implements Leases, HandsOver {
             @Override
             public Subscription lead(String name, Job job) {
                 return NodeLeases.this.lead(name, nanos, job);
+            }
+
+            @Override
+            public Subscription every(String name, Duration period, Job job) {
+                checkPeriodicJob(name, period);
+                return enter(
+                        new PeriodicJob(context, name, period, requireNonNull(job, "job is null"), bid(name, nanos)));
             }
 
             @Override
@@ -219,9 +247,8 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     private CompletableFuture<Void> resignAll() {
-        return CompletableFuture.allOf(List.copyOf(leaders).stream()
-                .map(leader -> leader.resign().thenRun(() -> leaders.remove(leader)))
-                .toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(
+                List.copyOf(contenders).stream().map(this::dismiss).toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
@@ -325,12 +352,27 @@ public final class NodeLeases implements Leases, HandsOver {
         }
     }
 
+    private void checkPeriodicJob(String name, Duration period) {
+        checkLease(name);
+        int bytes = name.getBytes(UTF_8).length;
+        if (bytes > EntryId.MAX_KEY_BYTES) {
+            throw new IllegalArgumentException(
+                    "name has " + bytes + " bytes: a periodic job's name must have at most " + EntryId.MAX_KEY_BYTES);
+        }
+        if (requireNonNull(period, "period is null").toSeconds() < 1 || period.toDays() > MAX_DAYS) {
+            throw new IllegalArgumentException("period is " + period + ": must be from 1 second to 100 years");
+        }
+        if (!context.members().self().capabilities().contains(Capability.STATE)) {
+            throw new IllegalStateException(
+                    "the job '" + name + "' needs shared state to record its runs, and this member's is switched off");
+        }
+    }
+
     private static long checkTimeout(Duration timeout) {
         if (requireNonNull(timeout, "timeout is null").isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("timeout is " + timeout + ": must be more than zero");
         }
-        // Centuries would overflow the clock.
-        return timeout.toDays() > 36_500 ? FOREVER : timeout.toNanos();
+        return timeout.toDays() > MAX_DAYS ? FOREVER : timeout.toNanos();
     }
 
     private static String checkName(String name) {

@@ -1,0 +1,19 @@
+package dev.hearsay.node.lease;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Competes for a lease repeatedly, to run a job under it. On the loop. */
+interface Contender extends Requester {
+    /** Requests the lease of a contender. */
+    @FunctionalInterface
+    interface Bid {
+        /** Opens a request, and returns the action that withdraws it or releases its lease. */
+        Runnable place(Requester requester);
+    }
+
+    /** Begins to compete. */
+    void compete();
+
+    /** Stops for good. The result completes on the loop when the job has returned and the lease is released. */
+    CompletableFuture<Void> resign();
+}

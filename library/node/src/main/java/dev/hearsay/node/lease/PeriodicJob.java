@@ -1,0 +1,161 @@
+package dev.hearsay.node.lease;
+
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.internal.CooldownStore;
+import dev.hearsay.api.lease.Cooldowns;
+import dev.hearsay.api.lease.Leases.Job;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.LogLimit;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a job once per period in the whole cluster. A lease prevents overlap, and a cooldown prevents repetition.
+ *
+ * <p>A member bids for the lease only while its own copy of the cooldown has expired, so nothing is sent between runs. That
+ * copy may be stale, so the holder asks the voters, and records the next cooldown with them before the job starts. From then
+ * on no other member will do this period's run, which is why resigning does not interrupt it. On the loop.
+ */
+final class PeriodicJob implements Contender {
+    private static final Logger log = LoggerFactory.getLogger(PeriodicJob.class);
+
+    /** How soon a deleted cooldown or a corrected clock is noticed, and a failed attempt is repeated. */
+    private static final long CHECK_MILLIS = 1_000;
+
+    private final FeatureContext context;
+    private final String name;
+    private final Duration period;
+    private final Job job;
+    private final Bid bid;
+    private final CooldownStore cooldowns;
+    private final EntryId cooldown;
+    private final LogLimit warnings = new LogLimit();
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+    /** Set while this member waits for the lease or holds it. */
+    private @Nullable Runnable withdraw;
+
+    /** Set while this member holds the lease. */
+    private @Nullable JobRun running;
+
+    private boolean resigned;
+
+    PeriodicJob(FeatureContext context, String name, Duration period, Job job, Bid bid) {
+        String group = context.setup().voters().group();
+        this.context = context;
+        this.name = name;
+        this.period = period;
+        this.job = job;
+        this.bid = bid;
+        this.cooldowns = context.feature(CooldownStore.class);
+        this.cooldown =
+                EntryId.first(StateKind.MAP, Cooldowns.MAP + (group.isEmpty() ? "" : "." + group), Bytes.of(name));
+    }
+
+    @Override
+    public void compete() {
+        if (resigned || context.loop().stopped()) {
+            return;
+        }
+        long millisLeft = cooldownMillis();
+        if (millisLeft > 0 && running == null) {
+            release();
+        } else if (withdraw == null && context.lifecycle().phase() == Phase.READY) {
+            withdraw = bid.place(this);
+        }
+        long pause = millisLeft > 0 ? Math.min(millisLeft, CHECK_MILLIS) : CHECK_MILLIS;
+        context.loop().schedule(this::compete, pause * Time.MILLISECOND);
+    }
+
+    /** Returns how long the cooldown lasts, as far as this member knows. */
+    private long cooldownMillis() {
+        Entry entry = context.entries().get(cooldown);
+        long now = context.poolMillis();
+        if (entry == null || !entry.holds(now)) {
+            return 0;
+        }
+        return entry.expires() == 0 ? Long.MAX_VALUE : entry.expires() - now;
+    }
+
+    @Override
+    public void onGranted(Handle handle) {
+        JobRun run = new JobRun(context, (Handle.OfLease) handle);
+        running = run;
+        await(cooldowns.isActive(name), active -> {
+            if (active || resigned || !run.holdsLease()) {
+                release();
+            } else {
+                await(cooldowns.start(name, period), recorded -> start(run));
+            }
+        });
+    }
+
+    private void start(JobRun run) {
+        if (!run.holdsLease()) {
+            log.warn("the job '{}' skips this period: its lease ended while the run was being recorded", name);
+        }
+        run.start(job, this::release);
+    }
+
+    private <T> void await(CompletableFuture<T> step, Consumer<T> next) {
+        var unused = Promises.outcome(step)
+                .whenComplete((value, failure) -> context.loop().command(() -> {
+                    if (failure == null) {
+                        next.accept(value);
+                    } else {
+                        giveUp(Promises.cause(failure));
+                    }
+                }));
+    }
+
+    @Override
+    public void onFailed(RuntimeException failure) {
+        context.loop().command(() -> giveUp(failure));
+    }
+
+    private void giveUp(Throwable cause) {
+        if (!context.loop().stopped() && warnings.pass(context.loop().nanoTime())) {
+            log.warn("cannot start the job '{}': {}{}", name, cause.getMessage(), warnings.takeHeldBack());
+        }
+        release();
+    }
+
+    @Override
+    public void onLost() {
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> resign() {
+        resigned = true;
+        if (running == null) {
+            release();
+        }
+        return done;
+    }
+
+    private void release() {
+        if (running != null) {
+            running.close();
+            running = null;
+        }
+        if (withdraw != null) {
+            withdraw.run();
+            withdraw = null;
+        }
+        if (resigned) {
+            done.complete(null);
+        }
+    }
+}
