@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * The data that all members share: facts that each member states about itself, and maps, sets, counters and registers
@@ -32,9 +33,47 @@ import java.util.function.BiConsumer;
  */
 public interface State {
 
+    /** How long a confirmed write waits by default: 30 s, which is enough to detect that a member has failed. */
+    Duration CONFIRM_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Like {@link #confirmedBy(int, Duration)}, with {@link #CONFIRM_TIMEOUT}. */
+    default State confirmedBy(int members) {
+        return confirmedBy(members, CONFIRM_TIMEOUT);
+    }
+
     /**
-     * States a fact about this member, in place of an earlier one with the same key. It holds while this process is a
-     * member.
+     * Returns a view of this state whose writes complete only when that many other members have confirmed them. A member
+     * confirms once its readers see the write and its state store, if any, has it. Members in another zone are asked
+     * first, and a member that does not answer is passed over. Reads, watches and {@link #backup} are unchanged.
+     *
+     * <p>A write fails with {@link UnconfirmedWriteException} if too few members are live or have room, or at the timeout.
+     * Members of release 0.5 and earlier cannot confirm. This is not consensus: both sides of a split can confirm writes.
+     *
+     * @param members how many, not counting this member; 0 for unconfirmed writes
+     * @param timeout for each write, and for each 64 KiB of a {@code putAll} or {@code clear}
+     * @throws IllegalArgumentException if the number is negative, or the timeout is not positive or exceeds a day
+     */
+    default State confirmedBy(int members, Duration timeout) {
+        throw new UnsupportedOperationException("this state has no confirmed writes");
+    }
+
+    /** Like {@link #confirmedByAll(Duration)}, with {@link #CONFIRM_TIMEOUT}. */
+    default State confirmedByAll() {
+        return confirmedByAll(CONFIRM_TIMEOUT);
+    }
+
+    /**
+     * Like {@link #confirmedBy(int, Duration)}, but waits for all live members that share state, so that a later read at
+     * any of them sees the write. A member that does not answer delays the write until it is declared failed. If no other
+     * member is live, the write completes without a copy.
+     */
+    default State confirmedByAll(Duration timeout) {
+        throw new UnsupportedOperationException("this state has no confirmed writes");
+    }
+
+    /**
+     * States a fact about this member, in place of an earlier one with the same key. It is among the
+     * {@link #liveFacts} while this process is a live member. A {@link #snapshot} shows it for up to an hour longer.
      */
     CompletableFuture<Void> fact(String key, byte[] value);
 
@@ -66,9 +105,36 @@ public interface State {
      * Subscribes to all changes from now on, this member's own included. The listener hears them one at a time, in the
      * order in which this member learnt of them, on the application's executor. A slow listener delays only itself.
      * Once {@value Cluster.Listener#MAX_PENDING} changes wait for it, it gets only the latest of each key's further changes,
-     * deletions included, and {@link StateListener#onGap} counts the skipped ones.
+     * deletions included, and {@link StateListener#onGap} counts the skipped ones. An expiry is reported as a deletion,
+     * when readers stop seeing the value.
      */
     Subscription watch(StateListener listener);
+
+    /**
+     * Like {@link #watch}, but first reports each current value as a change without a {@code before}. No change is missed or
+     * repeated between the contents and the changes that follow.
+     */
+    default Subscription watchWithContents(StateListener listener) {
+        throw new UnsupportedOperationException("this state cannot report its contents to a watcher");
+    }
+
+    /**
+     * Returns the facts of the live members, this one included, ordered by member and key. A member's facts disappear
+     * from the result when the member leaves, fails or restarts. The list is immutable.
+     *
+     * @param prefix how the keys begin; empty for all
+     */
+    default List<MemberFact> liveFacts(String prefix) {
+        throw new UnsupportedOperationException("this state does not know which members are live");
+    }
+
+    /**
+     * Gives the listener the {@link #liveFacts}, at first and after each change, on the application's executor. A slow
+     * listener skips to the latest list.
+     */
+    default Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
+        throw new UnsupportedOperationException("this state does not know which members are live");
+    }
 
     /** A map that all members share. */
     interface SharedMap<V> {
@@ -77,7 +143,8 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable V get(String key);
+        @org.jspecify.annotations.Nullable
+        V get(String key);
 
         /**
          * Returns a copy of all keys and values, ordered by key, without the values that the codec does not understand.
@@ -130,10 +197,15 @@ public interface State {
 
         /**
          * Subscribes to this map's changes from now on, as {@link State#watch} does. The listener gets the key and the new
-         * value, which is empty after a removal. A value that the codec cannot read is logged and skipped. A slow listener may
+         * value, which is empty after a removal or an expiry. A value that the codec cannot read is logged and skipped. A slow listener may
          * skip values of a key, but always gets the latest.
          */
         default Subscription watch(BiConsumer<String, Optional<V>> listener) {
+            throw new UnsupportedOperationException("this map cannot be watched");
+        }
+
+        /** Like {@link #watch}, but begins with the map's current keys and values. */
+        default Subscription watchWithContents(BiConsumer<String, Optional<V>> listener) {
             throw new UnsupportedOperationException("this map cannot be watched");
         }
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of the shared state, as one member has learnt of it. An expired value makes no change until it is dropped.
+ * A change of the shared state, as one member has learnt of it. An expiry is reported as a deletion.
  *
  * @param type the type of the collection
  * @param collection its name; of a fact, the member's
