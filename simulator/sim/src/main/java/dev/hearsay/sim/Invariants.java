@@ -10,9 +10,11 @@ import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.sim.table.Names;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,7 @@ public final class Invariants {
     private final long grace;
     private final Queue<Verdict> verdicts = new PriorityQueue<>(Comparator.comparingLong(Verdict::deadline));
     private final EventReplay replay = new EventReplay();
+    private final Set<String> sharedNames = new LinkedHashSet<>();
     private int falseVerdicts;
     private long lossyUntil = NEVER;
     private long heavyLossUntil = NEVER;
@@ -90,6 +93,11 @@ public final class Invariants {
         int digits = Integer.toString(nodes).length();
         long suspicion = config.protocolPeriodNanos() * config.suspicionMult() * config.suspicionMaxMult() * digits;
         return suspicion + suspicion / 2;
+    }
+
+    /** Notes that several machines have this name. The first three invariants do not apply to such a name. */
+    void share(String name) {
+        sharedNames.add(name);
     }
 
     /** Excuses whatever others believe of the node from here on. */
@@ -153,6 +161,12 @@ public final class Invariants {
     /** Checks a member that a node is about to add to its table, or to change. */
     void changed(SimNode observer, @Nullable Member before, Member after) {
         replay.changed(after.name(), before, after);
+        if (sharedNames.contains(after.name())) {
+            if (after.name().equals(observer.name())) {
+                ownEntry(observer, after);
+            }
+            return;
+        }
         if (!hostile && before != null && Incarnation.newer(before.incarnation(), after.incarnation())) {
             throw violated(
                     observer, "the incarnation of " + after.name() + " went back: from " + before + " to " + after);

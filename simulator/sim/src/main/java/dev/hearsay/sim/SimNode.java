@@ -30,7 +30,7 @@ public final class SimNode {
     private static final int SHOWN_MEMBERS = 5;
 
     private final int index;
-    private final String name;
+    private String name;
     private final MachineClock clock;
     private final int[] sentOfKind = new int[Digest.KINDS];
     private final Inbox inbox = new Inbox();
@@ -254,6 +254,10 @@ public final class SimNode {
 
     int nextOfKind(int kind) {
         return sentOfKind[kind]++;
+    }
+
+    void rename(String next) {
+        name = next;
     }
 
     void moveTo(Address next) {
