@@ -5,15 +5,18 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle;
+import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -43,6 +46,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     private final Callbacks callbacks;
     private final Runnable advance;
     private final List<ListenerQueue<Phase>> watchers = new CopyOnWriteArrayList<>();
+    private final List<Subscriber> subscribers = new ArrayList<>();
     private volatile Phase phase = Phase.READY;
     private String reason = "";
     private String refused = "";
@@ -53,6 +57,8 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     private boolean heedsRefusals = true;
     private boolean hasWait;
     private boolean waiting;
+
+    private record Subscriber(BooleanSupplier condition, Runnable action) {}
 
     /** Makes the life cycle of a node. {@code advance} runs on the loop when the arrival has something new to consider. */
     public NodeLifecycle(NodeLoop loop, Callbacks callbacks, Runnable advance) {
@@ -103,6 +109,36 @@ public final class NodeLifecycle implements Lifecycle, Feature {
         figures.put("hearsay.phase", (long) phase.ordinal());
     }
 
+    // ---- subscribers
+
+    /**
+     * On the loop: runs the action once, as soon as the condition holds. The condition may depend on this life cycle, the
+     * joins and the member list, and is tested again after each of their changes.
+     */
+    public void when(BooleanSupplier condition, Runnable action) {
+        if (condition.getAsBoolean()) {
+            action.run();
+        } else {
+            subscribers.add(new Subscriber(condition, action));
+        }
+    }
+
+    /** Has the subscribers' conditions tested in the loop's next turn. */
+    public void notifySubscribers() {
+        loop.command(() -> {
+            List<Subscriber> due = List.copyOf(subscribers);
+            subscribers.clear();
+            due.forEach(each -> when(each.condition(), each.action()));
+        });
+    }
+
+    @Override
+    public void onEvents(List<Event> events) {
+        if (!subscribers.isEmpty()) {
+            notifySubscribers();
+        }
+    }
+
     // ---- what delays founding
 
     @Override
@@ -150,6 +186,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     /** On the loop: has the arrival decide anew. */
     public void advance() {
         advance.run();
+        notifySubscribers();
     }
 
     public synchronized boolean hasSearched() {
@@ -219,6 +256,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
         if (next != phase) {
             phase = next;
             watchers.forEach(watcher -> watcher.offer(next));
+            notifySubscribers();
         }
     }
 }

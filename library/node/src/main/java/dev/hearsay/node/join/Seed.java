@@ -78,8 +78,25 @@ public record Seed(String text, String host, int port) {
     public static final class Unresolved extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
+        private final boolean lookupFailed;
+
+        /** DNS has answered that the seed has no address. */
         public Unresolved(Seed seed, String why) {
+            this(seed, why, false);
+        }
+
+        private Unresolved(Seed seed, String why, boolean lookupFailed) {
             super("cannot resolve '" + seed.host() + "': " + why, null, false, false);
+            this.lookupFailed = lookupFailed;
+        }
+
+        /** DNS has timed out or reported an error, so the seed may have an address. */
+        public static Unresolved lookupFailed(Seed seed, String why) {
+            return new Unresolved(seed, why, true);
+        }
+
+        public boolean isLookupFailure() {
+            return lookupFailed;
         }
     }
 
