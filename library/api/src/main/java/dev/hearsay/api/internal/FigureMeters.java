@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class FigureMeters {
     /** Figures that go up and down. Every other one only grows while the node runs. */
     public static final Set<String> GAUGES = Set.of(
+            "bootstrap_timestamp_ms",
             "claims_held",
             "conditions",
             "encrypted",
@@ -35,6 +36,7 @@ public final class FigureMeters {
             "member_time",
             "members_live",
             "members_missing",
+            "oldest_write_timestamp_ms",
             "phase",
             "query_queue",
             "query_time",
@@ -88,6 +90,11 @@ public final class FigureMeters {
             Double value = number(counted);
             if (value != null && !ELSEWHERE.contains(name) && values.put(name, value) == null) {
                 register(name);
+            } else if (name.equals("version") && values.put(name, 1.0) == null) {
+                Gauge.builder(OURS + "build.info", () -> 1)
+                        .description("The release of Hearsay")
+                        .tag("version", String.valueOf(counted))
+                        .register(registry);
             }
         });
     }

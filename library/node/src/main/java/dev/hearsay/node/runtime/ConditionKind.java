@@ -9,10 +9,14 @@ public enum ConditionKind {
     JOIN_REFUSED,
     CUT_OFF,
     POOL_SPLIT,
+    BOUND_TO_LOOPBACK,
     ADDRESS_LOST,
     UNREACHABLE,
     NO_UDP,
+    UDP_UNANSWERED,
+    SOCKETS_FAILING,
     OFTEN_SUSPECTED,
+    WRITES_UNREPLICATED,
     STORE_MISSING,
     STORE_FAILING,
     STORE_DAMAGED,
@@ -45,6 +49,7 @@ public enum ConditionKind {
     STORE_EXPOSED,
     FILES_EXPOSED,
     RPC_OPEN,
+    RELOAD_FAILED,
     RESTART_NEEDED;
 
     /** Returns the name that users see. */
