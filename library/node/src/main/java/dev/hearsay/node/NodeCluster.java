@@ -116,7 +116,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                 .withHandlers(following.listeners(given.handlers()));
         this.promises = new Promises(setup.name(), driver, following, setup.fallback(), shutdown::refusesCalls);
         this.lifecycle = new NodeLifecycle(
-                driver, callbacks, () -> context.feature(NodeArrival.class).step());
+                context, () -> context.feature(NodeArrival.class).step());
         this.members = new Members(driver);
         this.serf = new SerfLayer(context, listenerDropped);
         this.joins = new Joins(setup, driver, promises, lifecycle, this::resolve, this::callSeedSource);

@@ -61,9 +61,9 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     private record Subscriber(BooleanSupplier condition, Runnable action) {}
 
     /** Makes the life cycle of a node. {@code advance} runs on the loop when the arrival has something new to consider. */
-    public NodeLifecycle(NodeLoop loop, Callbacks callbacks, Runnable advance) {
-        this.loop = loop;
-        this.callbacks = callbacks;
+    public NodeLifecycle(FeatureContext context, Runnable advance) {
+        this.loop = context.loop();
+        this.callbacks = context.callbacks();
         this.advance = advance;
     }
 
