@@ -46,6 +46,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     private final Callbacks callbacks;
     private final Runnable advance;
     private final List<ListenerQueue<Phase>> watchers = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Phase>> observers = new CopyOnWriteArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
     private volatile Phase phase = Phase.READY;
     private String reason = "";
@@ -255,8 +256,14 @@ public final class NodeLifecycle implements Lifecycle, Feature {
         arrived = next.departing() ? arrived : next == Phase.READY;
         if (next != phase) {
             phase = next;
+            observers.forEach(observer -> observer.accept(next));
             watchers.forEach(watcher -> watcher.offer(next));
             notifySubscribers();
         }
+    }
+
+    /** Tells a part of the node of each new phase, on the thread that enters the phase. The observer must not block. */
+    public void observe(Consumer<Phase> observer) {
+        observers.add(observer);
     }
 }
