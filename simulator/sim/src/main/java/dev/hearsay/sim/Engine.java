@@ -16,7 +16,10 @@ import dev.hearsay.sim.time.TimingWheel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs virtual time: takes one occurrence after the other, and hands each to its node. */
@@ -29,6 +32,7 @@ final class Engine {
     private final Digest digest = new Digest();
     private final List<SimNode> nodes = new ArrayList<>();
     private final Addresses addresses = new Addresses();
+    private final Map<Address, Supplier<SimNode>> balancers = new LinkedHashMap<>();
     private final List<Simulation.Listener> listeners = new ArrayList<>();
     private final long seed;
     private final Config config;
@@ -109,6 +113,19 @@ final class Engine {
     /** Returns the machine that has the address, or null. */
     @Nullable SimNode at(Address address) {
         return addresses.at(address);
+    }
+
+    /** Adds a TCP load balancer, and returns its address. */
+    Address addBalancer(Supplier<SimNode> choice) {
+        Address address = nextAddress();
+        balancers.put(address, choice);
+        return address;
+    }
+
+    /** Returns the machine that a new stream to the address reaches, or null. */
+    @Nullable SimNode connect(Address address) {
+        Supplier<SimNode> balancer = balancers.get(address);
+        return balancer == null ? at(address) : balancer.get();
     }
 
     /** Gives the machine a new address. */

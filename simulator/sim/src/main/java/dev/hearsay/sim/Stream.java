@@ -69,7 +69,7 @@ final class Stream {
         this.engine = engine;
         this.opener = opener;
         this.id = id;
-        this.target = engine.at(address);
+        this.target = engine.connect(address);
         this.address = address;
         this.request = request;
         this.kind = engine.look(request).kind();

@@ -1,11 +1,13 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.core.Address;
 import dev.hearsay.sim.time.Occurrence;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +108,20 @@ public final class Timeline {
     /** Gives a machine a wrong gossip key, or the right one again. */
     public void wrongKey(SimNode node, boolean wrong) {
         engine().links().wrongKey(node.index(), wrong);
+    }
+
+    /** Adds a TCP load balancer that passes each stream to the chosen machine, and returns its address. */
+    public Address addBalancer(Supplier<SimNode> choice) {
+        return engine().addBalancer(choice);
+    }
+
+    /** Gives the next processes of a machine the name of another machine. */
+    public void rename(SimNode node, SimNode namesake) {
+        node.rename(namesake.name());
+        Invariants invariants = engine().invariants();
+        if (invariants != null) {
+            invariants.share(namesake.name());
+        }
     }
 
     /** Returns whether two machines reach each other in both directions, as far as cuts and blocks go. */

@@ -12,6 +12,7 @@ import java.util.function.IntFunction;
  * What all processes of a fixture have in common.
  *
  * @param seed the source of all random choices
+ * @param state the settings of shared state, by the index of the machine
  * @param wire the initial wire settings. They count toward packet sizes, but nothing is really encoded
  * @param voters those that a starting process names, by the index of its machine
  */
@@ -19,7 +20,7 @@ record FixtureSettings(
         long seed,
         Config config,
         SerfConfig serf,
-        StateConfig state,
+        IntFunction<StateConfig> state,
         WireConfig wire,
         MessageConfig messages,
         IntFunction<Voters> voters) {}

@@ -19,6 +19,9 @@ final class Machine {
 
     long seedSourceDelayNanos;
 
+    /** Whether its DNS server is unreachable. */
+    boolean lookupsFail;
+
     /** How often its open connections have been dropped. */
     int connectionDrops;
 }

@@ -21,11 +21,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +56,7 @@ public final class SimulatedClusters implements AutoCloseable {
     private final List<@Nullable VirtualScheduler> schedulers = new ArrayList<>();
     private final List<Machine> machines = new ArrayList<>();
     private final Seeds seeds;
+    private Function<String, List<Integer>> dns = name -> List.of();
     private @Nullable Thread runner;
     private @Nullable TcpModel tcp;
     private @Nullable InvariantViolation failure;
@@ -97,7 +101,7 @@ public final class SimulatedClusters implements AutoCloseable {
                 .sizes(new MemberlistSizes(() -> builder.wire))
                 .announces(node -> builder.announced(node.index(), timeline.starts(node)))
                 .peers(new AnnouncedPeers())
-                .delegates(node -> new SerfDelegate(builder.serf, builder.state))
+                .delegates(node -> new SerfDelegate(builder.serf, builder.state.apply(node.index())))
                 .damage(new WireCodec())
                 .clockErrors(node -> machine(node.index()).clockError)
                 .tables(this::begin)
@@ -136,7 +140,7 @@ public final class SimulatedClusters implements AutoCloseable {
 
     private MemberTable begin(SimNode node) {
         VirtualCluster started = VirtualCluster.start(
-                new VirtualProcess(this, timeline, node, machine(node.index())), settings, this::addressOf);
+                new VirtualProcess(this, timeline, node, machine(node.index())), settings, this::lookUp);
         clusters.set(node.index(), started);
         schedulers.set(node.index(), null);
         return started.table();
@@ -165,13 +169,15 @@ public final class SimulatedClusters implements AutoCloseable {
         return cluster;
     }
 
-    private @Nullable Address addressOf(String name) {
+    private List<Address> lookUp(String host) {
         for (SimNode node : simulation.nodes()) {
-            if (node.name().equals(name)) {
-                return node.address();
+            if (host.equals("n" + node.index())) {
+                return List.of(node.address());
             }
         }
-        return null;
+        return dns.apply(host).stream()
+                .map(node -> simulation.node(node).address())
+                .toList();
     }
 
     // ---- what an application is given
@@ -312,6 +318,16 @@ public final class SimulatedClusters implements AutoCloseable {
         return seeking(node);
     }
 
+    /**
+     * Like {@link #restart}, under the member name of another machine. Later processes of this machine keep that name. As
+     * a seed, the machine keeps its own host name.
+     */
+    public Cluster restartAs(int node, int namesake) {
+        requireDown(node);
+        timeline.rename(simulation.node(node), simulation.node(namesake));
+        return restart(node);
+    }
+
     /** Like {@link #crash}, but the machine answers nothing until the next start, so no connection breaks. */
     public SimulatedClusters powerOff(int node) {
         simulation.powerOff(node);
@@ -397,6 +413,31 @@ public final class SimulatedClusters implements AutoCloseable {
     public SimulatedClusters delaySeedSources(int node, Duration delay) {
         machine(node).seedSourceDelayNanos = delay.toNanos();
         return note(node, "seed sources late by " + delay);
+    }
+
+    /**
+     * Resolves the host names of seeds that are not a machine's own. The function is called for each look-up, and returns the
+     * indexes of machines. An empty list means that there is no such name, which is the default.
+     */
+    public SimulatedClusters dns(Function<String, List<Integer>> records) {
+        dns = Objects.requireNonNull(records, "records is null");
+        return this;
+    }
+
+    /**
+     * Adds a TCP load balancer, and returns its address for use as a seed.
+     *
+     * @param choice returns the index of the machine that gets the next connection, which may be the caller's own
+     */
+    public String loadBalancer(IntSupplier choice) {
+        Objects.requireNonNull(choice, "choice is null");
+        return timeline.addBalancer(() -> simulation.node(choice.getAsInt())).toString();
+    }
+
+    /** Makes the machine's look-ups of host names fail, as without a DNS server, or work again. */
+    public SimulatedClusters failLookups(int node, boolean fail) {
+        machine(node).lookupsFail = fail;
+        return note(node, fail ? "look-ups fail" : "look-ups work");
     }
 
     /** Gives a machine a wrong gossip key, or the right one again. Machines with the wrong key admit only each other. */

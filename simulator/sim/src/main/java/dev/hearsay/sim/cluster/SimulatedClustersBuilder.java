@@ -33,7 +33,7 @@ public final class SimulatedClustersBuilder {
     private double loss;
     Config config = Config.lan();
     SerfConfig serf = SerfConfig.DEFAULTS;
-    StateConfig state = StateConfig.DEFAULTS;
+    IntFunction<StateConfig> state = node -> StateConfig.DEFAULTS;
     WireConfig wire = WireConfig.PLAIN;
     private MessageConfig messages = MessageConfig.DEFAULTS;
     boolean together;
@@ -92,6 +92,11 @@ public final class SimulatedClustersBuilder {
 
     /** Sets whether nodes take part in shared state, and how it spreads. Default {@link StateConfig#DEFAULTS}. */
     public SimulatedClustersBuilder state(StateConfig value) {
+        return stateOf(node -> value);
+    }
+
+    /** Supplies those settings at each start, by the index of the machine. A lower {@code maxBytes} simulates a smaller heap. */
+    public SimulatedClustersBuilder stateOf(IntFunction<StateConfig> value) {
         state = value;
         return this;
     }
@@ -235,7 +240,8 @@ public final class SimulatedClustersBuilder {
     }
 
     SimulationBuilder.Announced announced(int node, int start) {
-        Bytes meta = votersOf(node).announce("n" + node, Tags.encode(tags.apply(node), Capability.ours(config, state)));
+        Bytes meta = votersOf(node)
+                .announce("n" + node, Tags.encode(tags.apply(node), Capability.ours(config, state.apply(node))));
         int process = (int) Prng.mix(Prng.mix(seed * 31 + node) + start + 1);
         return new SimulationBuilder.Announced(Trailer.announceProcess(meta, process), Versions.SERF);
     }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** A node in virtual time, as its application sees it. Calls to it are recorded in the trace. */
 final class VirtualCluster extends NodeCluster<VirtualLoop> {
     private final VirtualProcess process;
-    private final Function<String, @Nullable Address> names;
+    private final Function<String, List<Address>> names;
     private final WatchedTable table;
 
     private boolean begun;
@@ -45,10 +45,10 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
     /**
      * Creates the node of a process that is about to start.
      *
-     * @param names the address of a machine; null if there is none of that name
+     * @param names the addresses of a host name; empty if there is no such name
      */
     static VirtualCluster start(
-            VirtualProcess process, FixtureSettings settings, Function<String, @Nullable Address> names) {
+            VirtualProcess process, FixtureSettings settings, Function<String, List<Address>> names) {
         DropCounters drops = new DropCounters();
         WatchedTable table = new WatchedTable(new AnnouncementTable(
                 new DenseMemberTable(settings.seed()), settings.wire().serf(), drops));
@@ -58,7 +58,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
     private VirtualCluster(
             VirtualProcess process,
             FixtureSettings settings,
-            Function<String, @Nullable Address> names,
+            Function<String, List<Address>> names,
             WatchedTable table,
             DropCounters drops) {
         super(setup(process, settings), new Parts<>() {
@@ -86,7 +86,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
                 node.address().port(),
                 settings.config(),
                 settings.serf(),
-                settings.state(),
+                settings.state().apply(node.index()),
                 StateConfig.DEFAULTS,
                 settings.messages(),
                 null,
@@ -149,11 +149,16 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
     @Override
     protected CompletableFuture<List<Address>> resolve(Seed seed) {
         byte[] literal = seed.literal();
-        Address known = literal == null ? names.apply(seed.host()) : Address.of(literal, seed.port());
-        if (known == null) {
-            return CompletableFuture.failedFuture(new Seed.Unresolved(seed, "unknown host"));
+        if (literal != null) {
+            return CompletableFuture.completedFuture(List.of(Address.of(literal, seed.port())));
         }
-        return CompletableFuture.completedFuture(List.of(known));
+        if (process.machine().lookupsFail) {
+            return CompletableFuture.failedFuture(Seed.Unresolved.lookupFailed(seed, "the DNS server does not answer"));
+        }
+        List<Address> known = names.apply(seed.host());
+        return known.isEmpty()
+                ? CompletableFuture.failedFuture(new Seed.Unresolved(seed, "unknown host"))
+                : CompletableFuture.completedFuture(known);
     }
 
     @Override
