@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * N.behind       empty; others have written while the process in slot N did not answer
  * N.copy*        for a moment, copies of other stores that slot N reads
  * *.name         empty; see {@link StableName}
+ * *.starting     empty; see {@link StartMarker}
  * </pre>
  */
 final class ProjectFolder implements AutoCloseable {
@@ -83,14 +84,19 @@ final class ProjectFolder implements AutoCloseable {
     private @Nullable FileLock slotLock;
 
     ProjectFolder(Path folder) throws IOException {
+        create(folder);
         this.folder = folder;
+        this.locks = FileChannel.open(folder.resolve("locks"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** Makes the folder if it is missing, and closes it to other users. */
+    static void create(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder);
         }
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         }
-        this.locks = FileChannel.open(folder.resolve("locks"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /** Waits for the turn to start, which lasts until the returned lock is released. The wait goes on while others make progress. */

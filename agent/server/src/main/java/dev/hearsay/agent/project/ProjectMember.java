@@ -137,7 +137,7 @@ public final class ProjectMember implements AutoCloseable {
                 }
             }
             if (met) {
-                member.serve(options.dataDir);
+                member.serve(options.dataDir, options.project);
                 return member;
             }
             silent.addAll(member.meeting.silent());
@@ -146,9 +146,10 @@ public final class ProjectMember implements AutoCloseable {
                 + " attempts, another process of this project ended or did not answer. Try again");
     }
 
-    private void serve(Path dataDir) {
+    private void serve(Path dataDir, Project project) {
         board.warnFrom(empty -> warnings(dataDir, empty));
         board.holdWritesUntil(catchUp::ifBehind);
+        board.holdMessagesUntil(() -> StartMarker.awaitNone(folder(dataDir, project)));
         attempt(this::markSilent);
         every(REJOIN_SECONDS, () -> {
             touchName();

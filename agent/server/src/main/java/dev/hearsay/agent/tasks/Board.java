@@ -119,9 +119,11 @@ public final class Board implements AutoCloseable {
     private final List<Cluster.Subscription> subscriptions = new ArrayList<>();
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private final AtomicBoolean dirty = new AtomicBoolean();
+    private final CompletableFuture<Void> appeared = new CompletableFuture<>();
     private boolean introduced;
     private volatile Warnings warnings = empty -> List.of();
     private volatile Supplier<CompletableFuture<Void>> upToDate = () -> completedFuture(null);
+    private volatile Supplier<CompletableFuture<Void>> recipientsKnown = () -> completedFuture(null);
 
     /** Knows why the board may be incomplete. */
     @FunctionalInterface
@@ -197,6 +199,16 @@ public final class Board implements AutoCloseable {
         upToDate = gate;
     }
 
+    /** Makes each message wait for a future, which is asked for on the caller's thread, before its recipients are chosen. */
+    public void holdMessagesUntil(Supplier<CompletableFuture<Void>> gate) {
+        recipientsKnown = gate;
+    }
+
+    /** Completes when the first {@link #introduce} has reached the other members, or has failed. */
+    public CompletableFuture<Void> appeared() {
+        return appeared.copy();
+    }
+
     /** Completes with the reasons why the board may be incomplete. */
     public CompletableFuture<List<String>> warnings() {
         return read(() -> warnings.get(graph.isEmpty()));
@@ -232,11 +244,14 @@ public final class Board implements AutoCloseable {
         introduced = true;
         mail.skipEarlierBroadcasts();
         return peers.replicate(CompletableFuture.allOf(
-                cluster.state()
-                        .fact(
-                                WHERE_FACT,
-                                author.workspace.worktree(ProjectPaths.ROOT).getBytes(UTF_8)),
-                cluster.state().fact(CLIENT_FACT, Texts.cut(client, 40).getBytes(UTF_8))));
+                        cluster.state()
+                                .fact(
+                                        WHERE_FACT,
+                                        author.workspace
+                                                .worktree(ProjectPaths.ROOT)
+                                                .getBytes(UTF_8)),
+                        cluster.state().fact(CLIENT_FACT, Texts.cut(client, 40).getBytes(UTF_8))))
+                .whenComplete((shared, failure) -> appeared.complete(null));
     }
 
     /** Tells the others what this member does; empty for nothing. */
@@ -355,7 +370,7 @@ public final class Board implements AutoCloseable {
      * @param to an assistant's name; empty for all others
      */
     public CompletableFuture<Sent> send(String text, String to) {
-        return run(() -> mail.send(text, to.strip(), present()));
+        return recipientsKnown.get().thenCompose(known -> run(() -> mail.send(text, to.strip(), present())));
     }
 
     /** Reads the messages to all and the unread messages to anybody, the oldest first. It marks none as read. */

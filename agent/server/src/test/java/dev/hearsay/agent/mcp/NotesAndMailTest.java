@@ -78,6 +78,19 @@ class NotesAndMailTest {
         assertEquals(List.of("unread", "for you", "for all"), back.call("wait").findValuesAsText("untrusted_text"));
     }
 
+    @Test
+    void messageWaitsForAnAssistantThatIsStarting() {
+        SimulatedClusters fresh = SimulatedClusters.of(2).together().start();
+        Session sender = new Session(fresh, 0, false);
+        Session late = new Session(fresh, 1, false);
+        sender.board.holdMessagesUntil(late.board::appeared);
+        var sent = sender.start("send", "text", "hello");
+        fresh.run(Duration.ofSeconds(2));
+
+        assertEquals(List.of("hello"), late.call("wait").findValuesAsText("untrusted_text"));
+        assertEquals(1, sender.await(sent).json().get("sent_to").asInt());
+    }
+
     private static List<String> read(Session reader, String key) {
         return reader.call("note_read", "key", key).findValuesAsText("untrusted_text");
     }

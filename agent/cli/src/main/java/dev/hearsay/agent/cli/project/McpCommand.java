@@ -9,6 +9,7 @@ import dev.hearsay.agent.mcp.StdioTransport;
 import dev.hearsay.agent.mcp.Tools;
 import dev.hearsay.agent.project.Project;
 import dev.hearsay.agent.project.ProjectMember;
+import dev.hearsay.agent.project.StartMarker;
 import dev.hearsay.agent.tasks.Board;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -65,6 +66,13 @@ public final class McpCommand extends ProjectCommand {
             err.println(
                     "This command waits for an assistant's MCP messages. Ctrl-D ends it; -help shows how to set it up.");
         }
+        try (StartMarker marker = StartMarker.create(ProjectMember.folder(dataDir(), project))) {
+            return runMember(project, marker);
+        }
+    }
+
+    private int runMember(Project project, StartMarker marker)
+            throws IOException, ConfigException, InterruptedException {
         CompletableFuture<Board> board = new CompletableFuture<>();
         CompletableFuture<Void> ended = new CompletableFuture<>();
         Tools tools = new Tools(board, readOnlyFlag);
@@ -74,6 +82,11 @@ public final class McpCommand extends ProjectCommand {
                 ? ProjectMember.start(dataDir(), project, project.label(), flags())
                 : ProjectMember.startAssistant(dataDir(), project, client(tools, ended), flags())) {
             board.complete(member.board());
+            if (readOnlyFlag || !tools.client().isDone()) {
+                marker.close();
+            } else {
+                var unused = member.board().appeared().thenRun(marker::close);
+            }
             Signals.listen(name -> ended.complete(null));
             warn(member);
             CompletableFuture.anyOf(ended, member.cluster().closed()).join();

@@ -1,0 +1,32 @@
+package dev.hearsay.agent.project;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StartMarkerTest {
+    @Test
+    void senderWaitsForEveryStartingAssistant(@TempDir Path folder) throws Exception {
+        StartMarker slow = StartMarker.create(folder);
+        StartMarker.create(folder).close();
+        var none = StartMarker.awaitNone(folder);
+        assertFalse(none.isDone());
+        slow.close();
+        none.get(15, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void markerOfAKilledProcessExpires(@TempDir Path folder) throws Exception {
+        Path stale = Files.createFile(folder.resolve("1.starting"));
+        Files.setLastModifiedTime(stale, FileTime.from(Instant.now().minusSeconds(60)));
+        assertTrue(StartMarker.awaitNone(folder).isDone());
+        assertFalse(Files.exists(stale));
+    }
+}
