@@ -313,14 +313,12 @@ public final class NodeLeases implements Leases, HandsOver {
 
     /** A voter that returns at a new address is of no use until the others have let it in. */
     private void completeWhenJoined(CompletableFuture<Void> ready) {
-        if (!loop.stopped()
-                && voters.names().contains(context.name())
-                && context.joining()
-                && voters.lackMajority(loop)) {
-            loop.schedule(() -> completeWhenJoined(ready), 100 * Time.MILLISECOND);
-        } else {
-            context.promises().complete(ready, null);
-        }
+        context.lifecycle()
+                .when(
+                        () -> !(voters.names().contains(context.name())
+                                && context.joining()
+                                && voters.lackMajority(loop)),
+                        () -> context.promises().complete(ready, null));
     }
 
     @Override
