@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class Promises {
     private final Map<Long, CompletableFuture<?>> made = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<?>> writes = new ConcurrentHashMap<>();
     private final AtomicLong last = new AtomicLong();
+    private volatile BiConsumer<String, Throwable> failures = (call, failure) -> {};
 
     /**
      * Makes the promises of one node.
@@ -70,7 +72,23 @@ public final class Promises {
 
     /** Like {@link #make()}, for a write. If the node closes while it is pending, the failure says that it may have been applied. */
     public <T> CompletableFuture<T> makeForWrite() {
-        return make(writes, () -> {});
+        return reported("a write to shared state", make(writes, () -> {}));
+    }
+
+    /** Sets who hears of the failures of writes and other {@link #reported} calls, on any thread. */
+    public void reportFailuresTo(BiConsumer<String, Throwable> listener) {
+        failures = listener;
+    }
+
+    /** Returns the future, and reports its failure, which the application may never read. {@code call} must be a constant. */
+    public <T> CompletableFuture<T> reported(String call, CompletableFuture<T> future) {
+        var unused = outcome(future).handle((value, failure) -> {
+            if (failure != null) {
+                failures.accept(call, cause(failure));
+            }
+            return null;
+        });
+        return future;
     }
 
     private <T> CompletableFuture<T> make(Map<Long, CompletableFuture<?>> pending, Runnable onFailure) {
