@@ -65,8 +65,16 @@ public record ClusterMember(
                 && process().isSame(other.process());
     }
 
+    /**
+     * Returns the random number that tells this process from others with the same name, or 0 if the member announces
+     * none. See {@link #isSameProcess}.
+     */
+    public int processId() {
+        return Trailer.process(meta);
+    }
+
     private ProcessId process() {
-        return new ProcessId(Trailer.process(meta), incarnation);
+        return new ProcessId(processId(), incarnation);
     }
 
     /**

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.ProtocolHandler;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
@@ -66,7 +67,7 @@ public final class Requests implements HandsOver, Links.Receiver {
     /** See {@link Cluster#onRequestAsync}. A leave refuses new calls, and waits for the running ones. Any thread. */
     public <Q, R> Cluster.Subscription registerUntilLeave(
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
-        return incoming.register(type, intercepted(type, handler), true);
+        return incoming.register(type, intercepted(type, handler), !(handler instanceof ProtocolHandler));
     }
 
     private <Q, R> RequestHandler<Q, CompletionStage<R>> intercepted(
