@@ -7,6 +7,9 @@
  *
  * A partition moves by an offer, which may arrive at any later time, or after a survey.
  *
+ * With REPLACEMENT, member 1 joins during that pause, and member 0 may leave once it has nothing left. Members 1 and 2 do
+ * not know each other until they meet, which they do before their waits end (UnseenHolders and Outages).
+ *
  * Checked: there are never two holders, and each holder gets the state of the last release. Splits and crashes, which
  * the promises exclude, are left to the simulator. Each macro in an #ifndef plants a fault.
  */
@@ -36,8 +39,17 @@ byte latest = 1;
 byte changes;
 byte pause;                 /* 0 before, 1 during, 2 after */
 
-#define silent(m) (m == 2 && pause == 1)
-#define answered(m) (m == me || silent(m) || (asked[me] >> m & 1))
+#ifdef REPLACEMENT
+bool met;                   /* whether members 1 and 2 know each other */
+#else
+bool met = true;
+#endif
+bool left;                  /* whether member 0 has left */
+bool warned;                /* whether member 0 has named member 2 in an offer or answer to member 1 */
+
+#define silent(m) ((m == 2 && pause == 1) || (m == 0 && left) || (m == 1 && pause == 0 && !met))
+#define stranger(m) (!met && m + me == 3)
+#define answered(m) (m == me || silent(m) || stranger(m) || (asked[me] >> m & 1))
 #define working(m) (slot[m] == ACTIVE || slot[m] == DRAINING)
 
 inline forget(m) {
@@ -67,7 +79,12 @@ inline give(m) {
     slot[m] = (slot[m] == ACTIVE -> DRAINING : slot[m])
 }
 
+inline hear(m) {
+    warned = warned || (!met && me == 1 && m == 0)
+}
+
 inline survey(m) {
+    hear(m);
     if
 #ifndef NO_RESERVATION
     :: owner[m] == m -> cancel(me)
@@ -100,9 +117,10 @@ inline changeMap(m) {
 }
 
 /* Any copy may have been offered before it was given away. */
-#define offers(m) (owner[me] == me && !working(me) && slot[me] != TAKING && copy[m] > copy[me])
+#define offers(m) (owner[me] == me && !working(me) && slot[me] != TAKING && copy[m] > copy[me] && !stranger(m))
 
 inline accept(m) {
+    hear(m);
     forget(me);
     slot[me] = TAKING; offered[me] = true; best[me] = copy[m]; source[me] = m; untaken[me] = true
 }
@@ -123,7 +141,14 @@ end:
         && (found[me] || !moved[me])
 #endif
 #ifndef NO_FAILOVER_DELAY
-        && (found[me] || pause != 1)
+        && (found[me] || pause != 1 || stranger(2))
+#endif
+        && (found[me] || met || me == 0 || pause == 0 || left) /* member 0's answer names the stranger */
+#ifndef FORGETS_UNSEEN_HOLDER
+        && (found[me] || !(stranger(2) && warned))
+#endif
+#ifndef MISSES_SUCCESSOR
+        && (found[me] || !(stranger(1) && left))
 #endif
         ) -> slot[me] = TAKING
        }
@@ -139,6 +164,7 @@ end:
 #endif
         ) -> give(source[me]); granted[me] = true
        }
+    :: d_step { me == 0 && !met && warned && slot[0] == NONE -> left = true }
     :: d_step { slot[me] == DRAINING -> slot[me] = RELEASED }
     :: d_step {
         slot[me] == TAKING && (best[me] <= copy[me] || (granted[me]
@@ -160,11 +186,14 @@ end:
     od
 }
 
+inline restart(m) {
+    if :: !offered[m] && !(slot[m] == TAKING && found[m]) -> cancel(m) :: else fi
+}
+
 active proctype pauses() {
     pause = 1;
-    d_step {
-        pause = 2;
-        if :: !offered[0] && !(slot[0] == TAKING && found[0]) -> cancel(0) :: else fi;
-        if :: !offered[1] && !(slot[1] == TAKING && found[1]) -> cancel(1) :: else fi
-    }
+    d_step { pause = 2; restart(0); restart(1) };
+#ifdef REPLACEMENT
+    d_step { met = true; warned = false; restart(1); restart(2) }
+#endif
 }

@@ -24,6 +24,20 @@ class HandoverModelTest {
         assertFalse(report.contains("Search not completed") || report.contains("too small"), report);
     }
 
+    @Test
+    void replacementDuringAPauseKeepsOneHolder() throws Exception {
+        String report = new Spin(folder).search("handover.pml", "-O0", "-DCHANGES=4 -DREPLACEMENT");
+        assertTrue(report.contains("errors: 0"), report);
+        assertFalse(report.contains("Search not completed") || report.contains("too small"), report);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FORGETS_UNSEEN_HOLDER", "MISSES_SUCCESSOR"})
+    void bothSidesOfAReplacementMustWait(String fault) throws Exception {
+        String report = new Spin(folder).search("handover.pml", "-O0", "-DCHANGES=4 -DREPLACEMENT -D" + fault);
+        assertTrue(report.contains("assertion violated"), report);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
