@@ -100,6 +100,16 @@ public interface Partitions extends AutoCloseable {
     List<Integer> mine();
 
     /**
+     * Completes when this member has joined, and {@link Builder#onAcquire} has returned for every partition in
+     * {@link #mine}. Each call returns a new future, which follows the map until it completes. A member that owns nothing,
+     * or has no callbacks, has nothing to load: with {@link Builder#amongService}, await the registration first. Fails with
+     * {@link IllegalStateException} if the partitions are closed, or the member shuts down.
+     */
+    default CompletableFuture<Void> loaded() {
+        throw new UnsupportedOperationException("these partitions do not report their loads");
+    }
+
+    /**
      * Subscribes to changes of the map from now on. The listener runs on the application's executor, one call at a
      * time. Changes merge while it is busy, so each begins with the map that the last one ended with.
      */
@@ -152,7 +162,7 @@ public interface Partitions extends AutoCloseable {
         /** Sets the number of partitions. Default: 1,024. */
         Builder count(int count);
 
-        /** Sets how many members have each partition, the owner included. Default: 1. */
+        /** Sets how many members {@link Partitions#owners} names, the owner included. No data is copied to them. Default: 1. */
         Builder replicas(int replicas);
 
         /** Sets how many times its fair share a member gets at most. Default: 1.25. */
@@ -174,8 +184,8 @@ public interface Partitions extends AutoCloseable {
          * fail, both callbacks are repeated every 10 s, and the next owner gets that state instead of the result of
          * {@link #onRelease}.
          *
-         * <p>Either callback turns the handover on. They run one at a time, and alternate for each partition. The first
-         * call may come before {@link #build} returns.
+         * <p>Either callback turns the handover on. They alternate for each partition; see {@link #concurrency}. A
+         * partition that moves on before its turn gets neither call. The first call may come before {@link #build} returns.
          */
         Builder onAcquire(BiConsumer<Integer, byte[]> action);
 
@@ -222,8 +232,8 @@ public interface Partitions extends AutoCloseable {
 
         /**
          * Sets the handler for {@link Partitions#request}s of a name, and turns the handover on. It runs between the
-         * partition's {@link #onAcquire} and {@link #onRelease}. All three run one at a time, so they need no locks, and
-         * must not wait for another request to a key.
+         * partition's {@link #onAcquire} and {@link #onRelease}. The calls of one partition run one at a time, so its data
+         * needs no lock. They must not wait for another request to a key.
          */
         default Builder onRequest(String name, KeyHandler<byte[], byte[]> handler) {
             return onRequest(RequestType.of(name), handler);
@@ -238,6 +248,24 @@ public interface Partitions extends AutoCloseable {
         /** Sets a handler that replies later. {@link #onRelease} waits for its stages, at most for the node's request timeout. */
         default <Q, R> Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
             throw new UnsupportedOperationException("this builder has no requests");
+        }
+
+        /**
+         * Sets how many partitions may run a callback or handler at the same time: at least 1. The calls of one partition
+         * stay in order, and each sees the writes of the one before. Above 1, whatever partitions share must be thread-safe.
+         * An {@link #executor} needs as many threads; the default one grows to 256, which it shares with listeners. Members
+         * may have different values. Default: 1.
+         */
+        default Builder concurrency(int calls) {
+            throw new UnsupportedOperationException("this builder has no concurrency");
+        }
+
+        /**
+         * Sets how many of the {@linkplain #concurrency concurrent} calls may be {@link #onAcquire}, so that a failover
+         * leaves threads and database connections for requests. Default: half of them, and at least 1.
+         */
+        default Builder loadConcurrency(int calls) {
+            throw new UnsupportedOperationException("this builder has no concurrency");
         }
 
         /** Names the handover, to tell several in one cluster apart: 1 to 128 bytes. Default: {@code default}. */
@@ -272,6 +300,7 @@ public interface Partitions extends AutoCloseable {
          * or failed. So give the node its seeds first.
          *
          * @throws IllegalStateException if the node is closed, or has another handover with this name
+         * @throws IllegalArgumentException if {@link #loadConcurrency} exceeds {@link #concurrency}
          */
         Partitions build();
     }

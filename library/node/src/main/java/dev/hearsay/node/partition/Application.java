@@ -3,48 +3,40 @@ package dev.hearsay.node.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.partition.Partitions;
-import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.partition.HandoverLog.Gauge;
 import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import dev.hearsay.node.runtime.Counters;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the application's side of a handover on its executor, one call at a time. Runs on the loop. */
+/** Turns the steps of a handover into calls of the application. Runs on the loop, unless stated otherwise. */
 final class Application {
     /** The pause before a failed {@code onAcquire} gets its state again. A guess. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** While partitions move, a release follows the previous one within this time. A guess that covers a round trip. */
-    private static final long MOVING_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final Host host;
     private final HandoverSettings settings;
     private final HandoverLog log;
+    private final IntConsumer onLoadEnded;
 
-    /** The partitions between {@code onAcquire} and the return of {@code onRelease}. */
-    private final Map<Integer, Work> work = new TreeMap<>();
+    /** The partitions from their arrival until {@code onRelease} has returned. */
+    private final Map<Integer, Work> work = new ConcurrentSkipListMap<>();
 
-    /**
-     * Only a few calls wait for each partition, because it is acquired again only after its release has run. The node's
-     * limits on requests bound the rest.
-     */
-    private final CallQueue<Call> waiting;
+    /** At most one load and one release wait for each partition. The node's limits on requests bound the rest. */
+    private final CallQueue queue;
 
-    private final ListenerQueue<Call> calls;
-
-    /** The releases that are under way, or have ended within {@link #MOVING_NANOS}. */
-    private final AtomicInteger recentReleases = new AtomicInteger();
-
-    /** Null until a leave begins. */
-    private volatile @Nullable SpareTime spareTime;
+    private final CallRunner runner;
+    private final BacklogMonitor backlog;
+    private final AtomicInteger waitingRequests = new AtomicInteger();
+    private volatile boolean refusesRequests;
 
     private static final class Work {
         /** Completes when {@code onRelease} may run. */
@@ -53,109 +45,118 @@ final class Application {
         /** Null until the release begins. */
         @Nullable CompletableFuture<byte[]> state;
 
-        /** The state until {@code onAcquire} has returned from it. The next owner gets it in place of a release's result. */
-        final AtomicReference<byte[]> unread = new AtomicReference<>(Slot.NO_STATE);
-
         int unanswered;
 
-        byte[] unread() {
-            return requireNonNull(unread.get());
-        }
+        // The partition's calls write the remaining fields.
+
+        /** The state until {@code onAcquire} has returned from it. The next owner gets it in place of a release's result. */
+        byte[] unread = Slot.NO_STATE;
+
+        /** The younger states that have yet to be merged into {@link #unread}. */
+        List<byte[]> rivals = List.of();
+
+        boolean needsRelease;
+        volatile boolean loaded;
     }
 
-    private record Call(String callback, int partition, Runnable action, Runnable otherwise)
-            implements ListenerQueue.Awaited {
-        @Override
-        public void onDropped() {
-            otherwise.run();
-        }
-
-        @Override
-        public String toString() {
-            return callback + " of partition " + partition;
-        }
-    }
-
-    Application(Host host, HandoverSettings settings, HandoverLog log) {
+    /** @param onLoadEnded gets each partition whose {@code onAcquire} has returned or failed, on the loop */
+    Application(Host host, HandoverSettings settings, HandoverLog log, IntConsumer onLoadEnded) {
         this.log = log;
         this.host = host;
         this.settings = settings;
-        this.waiting = new CallQueue<>(Call::partition, host.loop()::nanoTime);
-        this.calls = new ListenerQueue<>(
-                call -> call.action().run(),
-                gap -> {},
-                waiting,
-                host.callbacks().untracked(),
-                new AtomicLong(),
-                () -> {});
+        this.onLoadEnded = onLoadEnded;
+        this.queue = new CallQueue(settings.loadConcurrency());
+        this.runner =
+                new CallRunner(queue, settings.concurrency(), host.callbacks().untracked(), host.loop()::nanoTime);
+        this.backlog = new BacklogMonitor(host.loop(), settings, queue);
     }
+
+    private void submit(Call.Kind kind, int partition, Runnable action, Runnable otherwise) {
+        runner.submit(new Call(kind, partition, action, otherwise));
+        backlog.watch();
+    }
+
+    // ---- loads
 
     /** See {@link HandoverOutbox#acquire}. */
     void acquire(int partition, List<byte[]> states) {
         Work held = new Work();
+        held.unread = states.isEmpty() ? Slot.NO_STATE : states.get(0);
+        held.rivals = states.stream().skip(1).filter(state -> state.length > 0).toList();
         work.put(partition, held);
-        AtomicReference<byte[]> ours = held.unread;
-        ours.set(states.isEmpty() ? Slot.NO_STATE : states.get(0));
-        states.stream().skip(1).filter(theirs -> theirs.length > 0).forEach(theirs -> merge(partition, ours, theirs));
-        start(partition, held);
+        submitLoad(partition, held);
     }
 
-    private void start(int partition, Work held) {
-        Runnable call = () -> {
-            try {
-                settings.onAcquire().accept(partition, held.unread());
-                held.unread.set(Slot.NO_STATE);
-            } finally {
-                if (held.unread().length > 0) {
-                    host.loop().execute(() -> onAcquireFailed(partition, held));
-                }
+    private void submitLoad(int partition, Work held) {
+        if (held.state == null) {
+            submit(Call.Kind.LOAD, partition, () -> load(partition, held), () -> {});
+        }
+    }
+
+    /** Runs on the executor. */
+    private void load(int partition, Work held) {
+        try {
+            mergeRivals(partition, held);
+            if (held.needsRelease) {
+                undoFailedLoad(partition);
             }
-        };
-        offerAhead(new Call("onAcquire", partition, call, () -> {}));
+            held.needsRelease = true;
+            settings.onAcquire().accept(partition, held.unread);
+            held.unread = Slot.NO_STATE;
+        } finally {
+            held.loaded = held.unread.length == 0;
+            host.loop().execute(() -> afterLoad(partition, held));
+        }
     }
 
-    private void offerAhead(Call call) {
-        calls.offer(call);
-        waiting.promote(call.partition());
-    }
-
-    private void onAcquireFailed(int partition, Work held) {
-        log.acquireFailed(partition);
-        Runnable release = () -> {
+    /** The callbacks alternate, and the failed one may have begun some work. Runs on the executor. */
+    private void undoFailedLoad(int partition) {
+        try {
             var unused = settings.onRelease().apply(partition);
-        };
-        Runnable retry = () -> {
-            if (held.state == null) {
-                // The callbacks alternate, and the failed one may have begun some work.
-                calls.offer(new Call("onRelease", partition, release, () -> {}));
-                start(partition, held);
-            }
-        };
-        host.loop().schedule(retry, RETRY_NANOS);
+        } catch (RuntimeException | Error e) {
+            host.callbacks().failures().failed("onRelease of partition " + partition, e);
+        }
     }
 
-    private void merge(int partition, AtomicReference<byte[]> ours, byte[] theirs) {
+    private void afterLoad(int partition, Work held) {
+        if (!held.loaded) {
+            log.acquireFailed(partition);
+            host.loop().schedule(() -> submitLoad(partition, held), RETRY_NANOS);
+        }
+        onLoadEnded.accept(partition);
+    }
+
+    /** Runs on the executor. */
+    private void mergeRivals(int partition, Work held) {
+        held.rivals.forEach(theirs -> held.unread = merge(partition, held.unread, theirs));
+        held.rivals = List.of();
+    }
+
+    private byte[] merge(int partition, byte[] ours, byte[] theirs) {
         BinaryOperator<byte[]> onConflict = settings.onConflict();
         if (onConflict == null) {
-            log.discarded(partition, Discard.CONFLICT);
-            return;
+            reportDiscard(partition, Discard.CONFLICT);
+            return ours;
         }
-        Runnable failed = () -> host.loop().execute(() -> log.discarded(partition, Discard.MERGE_FAILED));
-        Runnable call = () -> {
-            try {
-                byte[] state = requireNonNull(ours.get());
-                ours.set(
-                        state.length == 0
-                                ? theirs
-                                : requireNonNull(onConflict.apply(state, theirs), "onConflict returned null"));
-                log.merged();
-            } catch (RuntimeException | Error e) {
-                failed.run();
-                throw e;
-            }
-        };
-        calls.offer(new Call("onConflict", partition, call, failed));
+        try {
+            byte[] merged = ours.length == 0
+                    ? theirs
+                    : requireNonNull(onConflict.apply(ours, theirs), "onConflict returned null");
+            log.merged();
+            return merged;
+        } catch (RuntimeException | Error e) {
+            reportDiscard(partition, Discard.MERGE_FAILED);
+            host.callbacks().failures().failed("onConflict of partition " + partition, e);
+            return ours;
+        }
     }
+
+    /** Any thread. */
+    private void reportDiscard(int partition, Discard why) {
+        host.loop().execute(() -> log.discarded(partition, why));
+    }
+
+    // ---- requests
 
     /** Runs the handler of a request for an active partition. A release waits for the result. */
     CompletableFuture<byte[]> serve(int partition, Supplier<CompletableFuture<byte[]>> handler) {
@@ -168,42 +169,59 @@ final class Application {
                 held.drained.complete(null);
             }
         });
-        calls.offer(new Call(
-                "onRequest",
-                partition,
-                () -> begun.complete(answer(partition, held, handler)),
-                () -> begun.completeExceptionally(new IllegalStateException("the executor is shut down"))));
+        Runnable call = () -> {
+            waitingRequests.decrementAndGet();
+            begun.complete(refusesRequests ? redirect() : answer(partition, held, handler));
+        };
+        Runnable otherwise = () -> {
+            waitingRequests.decrementAndGet();
+            begun.complete(
+                    host.callbacks().isShutdown()
+                            ? CompletableFuture.failedFuture(new IllegalStateException("the executor is shut down"))
+                            : redirect());
+        };
+        waitingRequests.incrementAndGet();
+        submit(Call.Kind.REQUEST, partition, call, otherwise);
         return reply;
     }
 
-    /** Runs on the executor. */
-    private CompletableFuture<byte[]> answer(int partition, Work held, Supplier<CompletableFuture<byte[]>> handler) {
-        SpareTime spare = spareTime;
-        if (spare != null
-                && recentReleases.get() > 0
-                && spare.isHalfUsed(host.loop().nanoTime())) {
-            return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
-        }
-        return held.unread().length == 0
+    private static CompletableFuture<byte[]> answer(
+            int partition, Work held, Supplier<CompletableFuture<byte[]>> handler) {
+        return held.loaded
                 ? handler.get()
                 : CompletableFuture.completedFuture(
                         KeyCall.Outcome.FAILED.reply("onAcquire has failed on the state of partition " + partition));
     }
 
-    /**
-     * Limits handlers to their share of a leave's {@link SpareTime}. After that, none starts while partitions move: each
-     * delays the next releases, and a late state is lost, while a request that has not run is repeated at the heir.
-     */
-    void leaveWithin(long nanos) {
-        long now = host.loop().nanoTime();
-        SpareTime earlier = spareTime;
-        if (earlier == null || earlier.endsAfter(now, nanos)) {
-            spareTime = new SpareTime(now, nanos, work.size());
-        }
+    /** Returns the reply that makes the sender ask the owner again. */
+    private static CompletableFuture<byte[]> redirect() {
+        return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
     }
 
-    /** Completes on the loop once the application has stopped working. */
-    CompletableFuture<byte[]> release(int partition) {
+    /** Notes that a request waits for the partition's release. */
+    void hurry(int partition) {
+        queue.hurry(partition);
+    }
+
+    // ---- releases
+
+    /** Puts releases first. */
+    void beginLeave() {
+        queue.beginLeave();
+    }
+
+    /** Starts no further handler. The senders repeat their requests at the next holder. */
+    void refuseRequests() {
+        refusesRequests = true;
+    }
+
+    /**
+     * Completes on the loop once the application has stopped working. A partition whose load has not started moves on
+     * without either callback.
+     *
+     * @param hasHeir whether another member can run the requests that have not started
+     */
+    CompletableFuture<byte[]> release(int partition, boolean hasHeir) {
         Work held = requireNonNull(work.get(partition));
         if (held.state != null) {
             return held.state;
@@ -211,29 +229,10 @@ final class Application {
         CompletableFuture<byte[]> returned = new CompletableFuture<>();
         CompletableFuture<byte[]> state = host.onLoop(returned);
         held.state = state;
-        recentReleases.incrementAndGet();
-        var unusedTimer = state.thenRun(() -> host.loop().schedule(recentReleases::decrementAndGet, MOVING_NANOS));
-        Runnable withoutState = () -> {
-            if (!returned.isDone() && held.unread().length == 0) {
-                host.loop().execute(() -> log.discarded(partition, Discard.RELEASE_FAILED));
-            }
-            returned.complete(held.unread());
-        };
-        Runnable call = () -> {
-            long began = host.loop().nanoTime();
-            try {
-                byte[] result = settings.onRelease().apply(partition);
-                returned.complete(held.unread().length > 0 ? held.unread() : check(result));
-            } finally {
-                withoutState.run();
-                SpareTime spare = spareTime;
-                if (spare != null) {
-                    spare.onReleased(host.loop().nanoTime() - began);
-                }
-            }
-        };
-        waiting.promote(partition);
-        var unused = held.drained.thenRun(() -> offerAhead(new Call("onRelease", partition, call, withoutState)));
+        if (hasHeir || held.unanswered == 0) {
+            queue.withdraw(partition).forEach(call -> call.otherwise().run());
+        }
+        var unused = held.drained.thenRun(() -> submitRelease(partition, held, returned));
         if (held.unanswered == 0 || host.loop().stopped()) {
             held.drained.complete(null);
         } else {
@@ -246,9 +245,36 @@ final class Application {
         return state;
     }
 
-    /** Returns the partitions whose {@code onRelease} has yet to return. */
-    List<Integer> partitions() {
-        return List.copyOf(work.keySet());
+    private void submitRelease(int partition, Work held, CompletableFuture<byte[]> returned) {
+        Runnable passOnUnread = () -> {
+            held.rivals.forEach(rival -> reportDiscard(partition, Discard.MERGE_FAILED));
+            if (!returned.isDone() && held.loaded) {
+                reportDiscard(partition, Discard.RELEASE_FAILED);
+            }
+            returned.complete(held.unread);
+        };
+        Runnable call = () -> {
+            try {
+                mergeRivals(partition, held);
+                if (held.loaded) {
+                    returned.complete(check(settings.onRelease().apply(partition)));
+                } else if (held.needsRelease) {
+                    undoFailedLoad(partition);
+                }
+            } finally {
+                passOnUnread.run();
+            }
+        };
+        submit(Call.Kind.RELEASE, partition, call, passOnUnread);
+    }
+
+    private static byte[] check(byte[] state) {
+        requireNonNull(state, "onRelease returned null: return an empty array for no state");
+        if (state.length > Partitions.MAX_STATE_BYTES) {
+            throw new IllegalArgumentException("onRelease returned " + state.length + " bytes: must be at most "
+                    + Partitions.MAX_STATE_BYTES + ". The next owner starts without state");
+        }
+        return state;
     }
 
     /** Takes over the releases that an earlier handover on this node has begun. */
@@ -260,12 +286,23 @@ final class Application {
         work.remove(partition);
     }
 
-    private static byte[] check(byte[] state) {
-        requireNonNull(state, "onRelease returned null: return an empty array for no state");
-        if (state.length > Partitions.MAX_STATE_BYTES) {
-            throw new IllegalArgumentException("onRelease returned " + state.length + " bytes: must be at most "
-                    + Partitions.MAX_STATE_BYTES + ". The next owner starts without state");
-        }
-        return state;
+    // ---- for any thread
+
+    /** Returns the partitions whose {@code onRelease} has yet to return. */
+    List<Integer> partitions() {
+        return List.copyOf(work.keySet());
+    }
+
+    boolean isLoaded(int partition) {
+        Work held = work.get(partition);
+        return held != null && held.loaded;
+    }
+
+    void addGauges(Counters<Gauge> gauges, List<Integer> owned) {
+        work.values().forEach(held -> gauges.add(held.loaded ? Gauge.PARTITIONS_HELD : Gauge.PARTITIONS_LOADING, 1));
+        gauges.add(
+                Gauge.PARTITIONS_WAITING,
+                owned.stream().filter(partition -> !work.containsKey(partition)).count());
+        gauges.add(Gauge.PARTITION_REQUESTS_WAITING, waitingRequests.get());
     }
 }

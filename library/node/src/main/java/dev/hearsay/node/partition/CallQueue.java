@@ -2,99 +2,186 @@ package dev.hearsay.node.partition;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.node.callback.EventBuffer;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-import java.util.function.ToIntFunction;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that wait for the application. Those of one partition keep their order, and those of a moving partition go
- * ahead of the others: only a few move at a time, so a busy member's leave would time out if each waited behind all
- * requests. Moving partitions take turns, so the backlog of one does not hold up the others. While both kinds wait, each
- * gets half of the time, so slow releases do not starve requests. Thread-safe.
+ * Decides which call of the application runs next, for any number of threads. Thread-safe.
  *
- * @param <C> a call, which runs until the next {@link #poll}
+ * <ul>
+ *   <li>Each partition has a lane, whose calls run one at a time and in order.
+ *   <li>Requests and moves (loads and releases) each get half of the time while both wait. A failover therefore does not
+ *       stall the partitions that stay, and a busy member still loads its share.
+ *   <li>A move that a request waits for goes ahead of the other moves.
+ *   <li>During a leave, releases go ahead of everything: a late state is lost, while a request can run at the next holder.
+ * </ul>
  */
-final class CallQueue<C> implements EventBuffer<C> {
-    /** How long promoted calls may run before the others get a turn. A guess. */
-    private static final long MAX_CREDIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+final class CallQueue {
+    private record Numbered(long number, Call call) {}
 
-    private final ToIntFunction<C> partitionOf;
-    private final LongSupplier clock;
-    private final Map<Integer, Queue<C>> calls = new HashMap<>();
+    private static final class Lane {
+        final Queue<Numbered> calls = new ArrayDeque<>();
 
-    /** Each call adds a turn for its partition. A turn that finds no call is skipped. */
-    private final Queue<Integer> turns = new ArrayDeque<>();
+        /** The group in which the lane waits. Null while one of its calls runs. */
+        @Nullable NavigableSet<Lane> group;
 
-    /** How many calls of each moving partition may still go ahead. The first partition is next. */
-    private final Map<Integer, Integer> promoted = new LinkedHashMap<>();
-
-    private int size;
-    private long creditNanos = MAX_CREDIT_NANOS;
-    private long polledAt;
-    private boolean runsPromoted;
-
-    CallQueue(ToIntFunction<C> partitionOf, LongSupplier clock) {
-        this.partitionOf = partitionOf;
-        this.clock = clock;
-        this.polledAt = clock.getAsLong();
+        long rank;
+        boolean running;
     }
 
-    @Override
-    public synchronized int add(C call) {
-        int partition = partitionOf.applyAsInt(call);
-        calls.computeIfAbsent(partition, key -> new ArrayDeque<>()).add(call);
-        turns.add(partition);
-        size++;
-        return 0;
+    private final int maxLoads;
+    private final Map<Integer, Lane> lanes = new HashMap<>();
+
+    // The lanes that wait for a thread, by their first call.
+    private final NavigableSet<Lane> requests = newGroup();
+    private final NavigableSet<Lane> urgentReleases = newGroup();
+    private final NavigableSet<Lane> urgentLoads = newGroup();
+    private final NavigableSet<Lane> releases = newGroup();
+    private final NavigableSet<Lane> loads = newGroup();
+
+    private long lastNumber;
+    private int runningLoads;
+    private boolean leaving;
+
+    /** How much longer moves have run than requests, since both began to wait. */
+    private long movesAheadNanos;
+
+    CallQueue(int maxLoads) {
+        this.maxLoads = maxLoads;
     }
 
-    /** Lets the waiting calls of a partition go ahead. */
-    synchronized void promote(int partition) {
-        Queue<C> waiting = calls.get(partition);
-        if (waiting != null) {
-            promoted.put(partition, waiting.size());
+    private static NavigableSet<Lane> newGroup() {
+        return new TreeSet<>(Comparator.comparingLong(lane -> lane.rank));
+    }
+
+    synchronized void add(Call call) {
+        Lane lane = lanes.computeIfAbsent(call.partition(), partition -> new Lane());
+        lane.calls.add(new Numbered(++lastNumber, call));
+        if (lane.calls.size() > 1) {
+            hurry(call.partition());
+        } else {
+            regroup(call.partition(), lane);
         }
     }
 
-    @Override
-    public synchronized @Nullable C poll() {
-        long now = clock.getAsLong();
-        creditNanos = Math.min(creditNanos + (runsPromoted ? polledAt - now : now - polledAt), MAX_CREDIT_NANOS);
-        polledAt = now;
-        runsPromoted = creditNanos > 0 && !promoted.isEmpty();
-        if (runsPromoted) {
-            return take(promoted.keySet().iterator().next());
+    /** Notes that a request waits for the partition's queued load or release. */
+    synchronized void hurry(int partition) {
+        Lane lane = lanes.get(partition);
+        if (lane != null && loads.remove(lane)) {
+            enter(urgentLoads, lane, ++lastNumber);
+        } else if (lane != null && releases.remove(lane)) {
+            enter(urgentReleases, lane, ++lastNumber);
         }
-        for (Integer partition = turns.poll(); partition != null; partition = turns.poll()) {
-            if (calls.containsKey(partition)) {
-                return take(partition);
-            }
-        }
-        return null;
     }
 
-    private C take(int partition) {
-        Queue<C> waiting = requireNonNull(calls.get(partition));
-        if (waiting.size() == 1) {
-            calls.remove(partition);
+    /** Removes and returns the partition's calls that have not started. */
+    synchronized List<Call> withdraw(int partition) {
+        Lane lane = lanes.get(partition);
+        if (lane == null) {
+            return List.of();
         }
-        Integer ahead = promoted.remove(partition);
-        if (ahead != null && ahead > 1) {
-            promoted.put(partition, ahead - 1);
+        List<Call> withdrawn = lane.calls.stream().map(Numbered::call).toList();
+        lane.calls.clear();
+        if (lane.group != null) {
+            lane.group.remove(lane);
         }
-        size--;
-        return waiting.remove();
+        regroup(partition, lane);
+        return withdrawn;
     }
 
-    @Override
-    public synchronized int size() {
-        return size;
+    /** Puts releases first, and starts only the loads that requests wait for. */
+    synchronized void beginLeave() {
+        leaving = true;
+    }
+
+    /** Returns the next call, whose end must be reported to {@link #finish}; null if none may start. */
+    synchronized @Nullable Call poll() {
+        Lane lane = nextGroup().pollFirst();
+        if (lane == null) {
+            return null;
+        }
+        lane.group = null;
+        lane.running = true;
+        Call call = lane.calls.remove().call;
+        if (call.kind() == Call.Kind.LOAD) {
+            runningLoads++;
+        }
+        return call;
+    }
+
+    synchronized void finish(Call call, long tookNanos) {
+        if (call.kind() == Call.Kind.LOAD) {
+            runningLoads--;
+        }
+        movesAheadNanos += call.kind() == Call.Kind.REQUEST ? -tookNanos : tookNanos;
+        Lane lane = requireNonNull(lanes.get(call.partition()));
+        lane.running = false;
+        regroup(call.partition(), lane);
+    }
+
+    /** Returns how many calls could start at once. */
+    synchronized int startable() {
+        return requests.size()
+                + urgentReleases.size()
+                + releases.size()
+                + Math.min(maxLoads - runningLoads, urgentLoads.size() + (leaving ? 0 : loads.size()));
+    }
+
+    /** Returns how many partitions wait for a thread, or for the bound on loads. */
+    synchronized int backlog() {
+        return requests.size() + urgentReleases.size() + releases.size() + urgentLoads.size() + loads.size();
+    }
+
+    private NavigableSet<Lane> nextGroup() {
+        if (leaving && !(urgentReleases.isEmpty() && releases.isEmpty())) {
+            return urgentReleases.isEmpty() ? releases : urgentReleases;
+        }
+        NavigableSet<Lane> moves = nextMoves();
+        if (moves.isEmpty() || requests.isEmpty()) {
+            movesAheadNanos = 0;
+        }
+        return moves.isEmpty() || movesAheadNanos > 0 ? requests : moves;
+    }
+
+    private NavigableSet<Lane> nextMoves() {
+        boolean mayLoad = runningLoads < maxLoads;
+        if (!urgentReleases.isEmpty()) {
+            return urgentReleases;
+        }
+        if (mayLoad && !urgentLoads.isEmpty()) {
+            return urgentLoads;
+        }
+        return mayLoad && releases.isEmpty() && !leaving ? loads : releases;
+    }
+
+    /** Lets an idle lane wait in the group of its first call, or forgets it if it has none. */
+    private void regroup(int partition, Lane lane) {
+        if (lane.running) {
+            return;
+        }
+        Numbered first = lane.calls.peek();
+        if (first == null) {
+            lanes.remove(partition);
+            return;
+        }
+        NavigableSet<Lane> group = switch (first.call.kind()) {
+            case REQUEST -> requests;
+            case RELEASE -> releases;
+            case LOAD -> lane.calls.size() > 1 ? urgentLoads : loads;
+        };
+        enter(group, lane, first.number);
+    }
+
+    private static void enter(NavigableSet<Lane> group, Lane lane, long rank) {
+        lane.group = group;
+        lane.rank = rank;
+        group.add(lane);
     }
 }

@@ -6,6 +6,7 @@ import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.runtime.Counters;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -19,13 +20,21 @@ final class HandoverDriver implements HandoverOutbox {
     /** How long the last calls of {@code onRelease} may delay the end of a node: half of what {@code close()} waits. */
     private static final long LAST_RELEASES_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    // The first byte of a granted take's reply. Only a take with an allowance gets the last two.
+    private static final int STATE = 1;
+    private static final int STATE_WITHIN_ALLOWANCE = 2;
+    private static final int SIZE_ONLY = 3;
+
+    /** A take that waits for {@code onRelease}. */
+    private record Take(int allowance, CompletableFuture<byte[]> reply) {}
+
     private final Host host;
     private final HandoverSettings settings;
     private final Routes routes;
     private final HandoverLog log;
     private final Application application;
     private final PartitionHandover machine;
-    private final Map<Long, CompletableFuture<byte[]>> takes = new HashMap<>();
+    private final Map<Long, Take> takes = new HashMap<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private long lastTake;
     private boolean timedOut;
@@ -35,8 +44,8 @@ final class HandoverDriver implements HandoverOutbox {
         this.settings = settings;
         this.routes = new Routes(host);
         this.log = new HandoverLog(host, settings, counters);
-        this.application = new Application(host, settings, log);
-        this.machine = new PartitionHandover(host.name(), settings, map, now(), this);
+        this.application = new Application(host, settings, log, this::onLoadEnded);
+        this.machine = new PartitionHandover(host.name(), settings, host.messages(), map, now(), this);
     }
 
     private PartitionHandover.Time now() {
@@ -62,6 +71,23 @@ final class HandoverDriver implements HandoverOutbox {
 
     String obstacle() {
         return log.obstacle();
+    }
+
+    /** Any thread. */
+    void addGauges(Counters<HandoverLog.Gauge> gauges, List<Integer> owned) {
+        application.addGauges(gauges, owned);
+    }
+
+    boolean isLoaded(int partition) {
+        return machine.holds(partition) && application.isLoaded(partition);
+    }
+
+    private void onLoadEnded(int partition) {
+        input(() -> machine.onLoadEnded(partition));
+    }
+
+    void onPause(long nanos) {
+        input(() -> machine.onPause(nanos));
     }
 
     /** Takes the place of a closed handover with the same name, which may not have finished. */
@@ -94,7 +120,7 @@ final class HandoverDriver implements HandoverOutbox {
         Inventory wanted = codec().decode(request.payload());
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         long number = ++lastTake;
-        takes.put(number, reply);
+        takes.put(number, new Take(wanted.allowance(), reply));
         input(() -> {
             if (!machine.onTake(number, wanted.senderOr(request.from()), wanted)) {
                 takes.remove(number);
@@ -108,6 +134,8 @@ final class HandoverDriver implements HandoverOutbox {
         KeyCall call = KeyCall.decode(request.payload());
         int partition = machine.map().partition(call.key());
         if (!machine.holds(partition)) {
+            input(() -> machine.hurry(partition));
+            application.hurry(partition);
             return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(
                     machine.likelyHolder(partition).orElse("")));
         }
@@ -135,9 +163,22 @@ final class HandoverDriver implements HandoverOutbox {
             return CompletableFuture.completedFuture(null);
         }
         long nanos = settings.leaveTimeout().toNanos();
-        application.leaveWithin(Math.min(nanos, budgetNanos));
+        application.beginLeave();
+        // A handler that starts between two takes delays the next releases, so handlers get only half of the time.
+        Runnable cancel = host.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
+        var unused = ended.thenRun(cancel);
         input(() -> machine.leave(nanos));
         return awaitEnd(nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
+    }
+
+    private void redirectRequests() {
+        if (hasHeir()) {
+            application.refuseRequests();
+        }
+    }
+
+    private boolean hasHeir() {
+        return machine.map().members().stream().anyMatch(member -> !member.equals(host.name()));
     }
 
     /** Ends a leave as its timeout does, and returns how many partitions nobody has taken. */
@@ -206,11 +247,21 @@ final class HandoverDriver implements HandoverOutbox {
                 reply -> {
                     if (reply.length == 0) {
                         machine.onNotTaken(transfer, null);
+                    } else if (reply[0] == STATE || reply[0] == STATE_WITHIN_ALLOWANCE) {
+                        machine.onTaken(transfer, Arrays.copyOfRange(reply, 1, reply.length), reply[0] != STATE);
+                    } else if (announcedSize(reply) > transfer.allowance()) {
+                        machine.onTooLarge(transfer, announcedSize(reply));
                     } else {
-                        machine.onTaken(transfer, Arrays.copyOfRange(reply, 1, reply.length));
+                        machine.onNotTaken(transfer, transfer.copy.member() + " has sent a malformed reply");
                     }
                 },
                 failure -> machine.onNotTaken(transfer, String.valueOf(failure.getMessage())));
+    }
+
+    private static int announcedSize(byte[] reply) {
+        return reply[0] == SIZE_ONLY && reply.length > Integer.BYTES
+                ? ByteBuffer.wrap(reply).getInt(1)
+                : 0;
     }
 
     @Override
@@ -229,10 +280,21 @@ final class HandoverDriver implements HandoverOutbox {
 
     @Override
     public void give(long request, byte[] state, boolean repeated) {
-        CompletableFuture<byte[]> reply = requireNonNull(takes.remove(request));
-        byte[] grant = Texts.tagged(1, state);
+        Take take = requireNonNull(takes.remove(request));
+        byte[] grant = grant(state, take.allowance);
         var unused = (repeated ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
-                .thenAccept(reply::complete);
+                .thenAccept(take.reply::complete);
+    }
+
+    private static byte[] grant(byte[] state, int allowance) {
+        if (allowance == 0) {
+            return Texts.tagged(STATE, state);
+        }
+        return state.length <= allowance
+                ? Texts.tagged(STATE_WITHIN_ALLOWANCE, state)
+                : Texts.tagged(
+                        SIZE_ONLY,
+                        ByteBuffer.allocate(Integer.BYTES).putInt(state.length).array());
     }
 
     @Override
@@ -246,7 +308,7 @@ final class HandoverDriver implements HandoverOutbox {
             application.onReleased(partition);
             machine.onReleased(partition, state);
         };
-        inputAfter(application.release(partition), onReleased, failure -> onReleased.accept(Slot.NO_STATE));
+        inputAfter(application.release(partition, hasHeir()), onReleased, failure -> onReleased.accept(Slot.NO_STATE));
     }
 
     @Override

@@ -28,6 +28,14 @@ final class HandoverLog {
         PARTITION_STATES_MERGED
     }
 
+    /** The present work of all handovers of a node. */
+    enum Gauge {
+        PARTITIONS_HELD,
+        PARTITIONS_LOADING,
+        PARTITIONS_WAITING,
+        PARTITION_REQUESTS_WAITING
+    }
+
     /** A stalled handover reports again within a timeout and a retry. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(12);
 

@@ -49,7 +49,7 @@ interface HandoverOutbox {
     /** Leads to {@link PartitionHandover#onAnswer}, {@link PartitionHandover#onNoHandler} or {@link PartitionHandover#onUnanswered}. */
     void ask(Question question, Inventory inventory);
 
-    /** Leads to {@link PartitionHandover#onTaken} or {@link PartitionHandover#onNotTaken}. */
+    /** Leads to {@link PartitionHandover#onTaken}, {@link PartitionHandover#onTooLarge} or {@link PartitionHandover#onNotTaken}. */
     void take(Transfers.Transfer transfer, Inventory wanted);
 
     /** Leads to {@link PartitionHandover#onGone} if the member's machine refuses a connection. */
@@ -61,7 +61,10 @@ interface HandoverOutbox {
     /** Answers a take. A repeated answer must wait until the links are free. */
     void give(long request, byte[] state, boolean repeated);
 
-    /** Calls {@code onAcquire} with the first state, after {@code onConflict} has merged any others into it. */
+    /**
+     * Calls {@code onAcquire} with the first state, after {@code onConflict} has merged any others into it. Leads to
+     * {@link PartitionHandover#onLoadEnded}, unless a release comes first.
+     */
     void acquire(int partition, List<byte[]> states);
 
     /** Calls {@code onRelease}, which leads to {@link PartitionHandover#onReleased}. */

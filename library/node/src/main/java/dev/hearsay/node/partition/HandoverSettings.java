@@ -20,7 +20,9 @@ record HandoverSettings(
         boolean amongService,
         Map<String, KeyCall.Handler<?, ?>> handlers,
         @Nullable Duration explicitLeaveTimeout,
-        Duration failoverDelay) {
+        Duration failoverDelay,
+        int concurrency,
+        int loadConcurrency) {
     private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(20);
 
     Duration leaveTimeout() {

@@ -2,6 +2,7 @@ package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a member has of some partitions. docs/wire.md has the format.
@@ -14,6 +15,9 @@ import java.util.List;
  * @param settlesConflicts false from releases before 0.4, which go by {@link Lineage#beats} alone
  * @param unmovedNanos in a reply, for how long the sender has given none of the asked partitions away. {@link #UNTOLD}
  *     from releases before 0.5
+ * @param allowance in a take, the most bytes of state that the reply may have; 0 for no limit
+ * @param unresponsive the members that may hold partitions and do not answer, each with the rest of its failover delay in
+ *     nanoseconds. Empty from releases before 0.6
  */
 record Inventory(
         int keyspace,
@@ -23,7 +27,9 @@ record Inventory(
         String sender,
         List<String> silent,
         boolean settlesConflicts,
-        long unmovedNanos) {
+        long unmovedNanos,
+        int allowance,
+        Map<String, Long> unresponsive) {
     static final long UNTOLD = -1;
 
     /**
@@ -32,8 +38,13 @@ record Inventory(
      * @param active from {@code onAcquire} until {@code onRelease}
      * @param given whether a member has asked for this copy, and may have acquired it
      * @param reserved in a reply, that the asker must not acquire it. In a take, that it answers an offer
+     * @param loading whether it is active, but {@code onAcquire} has yet to return
      */
-    record Item(int partition, History history, boolean active, boolean given, boolean reserved) {
+    record Item(int partition, History history, boolean active, boolean given, boolean reserved, boolean loading) {
+        Item(int partition, History history, boolean active, boolean given, boolean reserved) {
+            this(partition, history, active, given, reserved, false);
+        }
+
         static Item none(int partition) {
             return new Item(partition, History.NONE, false, false, false);
         }
@@ -43,12 +54,30 @@ record Inventory(
         }
 
         Item reserve() {
-            return new Item(partition, history, active, given, true);
+            return new Item(partition, history, active, given, true, loading);
+        }
+
+        Item withLoading(boolean value) {
+            return new Item(partition, history, active, given, reserved, value);
+        }
+
+        boolean isServed() {
+            return active && !loading;
         }
     }
 
     Inventory(PartitionMap map, String sender, List<Item> items) {
-        this(keyspace(map), map.version(), items, List.of(), sender, List.of(), true, Long.MAX_VALUE);
+        this(keyspace(map), map.version(), items, List.of(), sender, List.of(), true, Long.MAX_VALUE, 0, Map.of());
+    }
+
+    Inventory withAllowance(int bytes) {
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, settlesConflicts, unmovedNanos, bytes, unresponsive);
+    }
+
+    Inventory withUnresponsive(Map<String, Long> members) {
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, settlesConflicts, unmovedNanos, allowance, members);
     }
 
     boolean takesOffers() {

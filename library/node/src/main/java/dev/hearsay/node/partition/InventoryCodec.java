@@ -7,6 +7,8 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -21,9 +23,11 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
     private static final int SENDER = 1;
     private static final int HISTORIES = 2;
     private static final int MOVES = 3;
+    private static final int LIMITS = 4;
     private static final int ACTIVE = 1;
     private static final int RESERVED = 2;
     private static final int GIVEN = 4;
+    private static final int LOADING = 8;
     private static final int LINEAGE_BYTES = 2 * Long.BYTES;
     private static final int ITEM_BYTES = Character.BYTES + LINEAGE_BYTES + 1;
 
@@ -37,26 +41,39 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
                 ? new byte[0]
                 : Texts.tagged(SENDER, Texts.encode(List.of(value.sender()), names(value.silent())));
         byte[] histories = value.settlesConflicts() ? histories(value.items()) : new byte[0];
+        byte[] limits = value.allowance() > 0 || !value.unresponsive().isEmpty() ? limits(value) : new byte[0];
         ByteBuffer out = ByteBuffer.allocate(Long.BYTES
                 + 2 * Integer.BYTES
                 + value.items().size() * ITEM_BYTES
                 + peers.length
                 + sender.length
                 + histories.length
+                + limits.length
                 + (value.takesOffers() ? 1 + Long.BYTES : 0));
         out.putInt(value.keyspace())
                 .putLong(value.version())
                 .putInt(value.items().size());
         for (Item item : value.items()) {
             put(item.lineage(), out.putChar((char) item.partition()));
-            out.put((byte)
-                    ((item.active() ? ACTIVE : 0) | (item.reserved() ? RESERVED : 0) | (item.given() ? GIVEN : 0)));
+            out.put((byte) ((item.active() ? ACTIVE : 0)
+                    | (item.reserved() ? RESERVED : 0)
+                    | (item.given() ? GIVEN : 0)
+                    | (item.loading() ? LOADING : 0)));
         }
         out.put(peers).put(sender).put(histories);
         if (value.takesOffers()) {
             out.put((byte) MOVES).putLong(value.unmovedNanos());
         }
-        return out.array();
+        return out.put(limits).array();
+    }
+
+    private static byte[] limits(Inventory value) {
+        byte[] names = names(List.copyOf(value.unresponsive().keySet()));
+        ByteBuffer out = ByteBuffer.allocate(
+                Integer.BYTES + names.length + value.unresponsive().size() * Long.BYTES);
+        out.putInt(value.allowance()).put(names);
+        value.unresponsive().values().forEach(out::putLong);
+        return Texts.tagged(LIMITS, out.array());
     }
 
     private byte[] histories(List<Item> items) {
@@ -99,7 +116,14 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
             items.replaceAll(item -> histories && item.history().exists() ? withHistory(item, in) : item);
             long unmoved =
                     histories && in.hasRemaining() && in.get() == MOVES ? Math.max(0, in.getLong()) : Inventory.UNTOLD;
-            return new Inventory(keyspace, version, items, peers, sender, silent, histories, unmoved);
+            int allowance = 0;
+            Map<String, Long> unresponsive = new TreeMap<>();
+            if (unmoved != Inventory.UNTOLD && in.hasRemaining() && in.get() == LIMITS) {
+                allowance = Math.max(0, in.getInt());
+                list(in, Texts::read).forEach(name -> unresponsive.put(name, Math.max(0, in.getLong())));
+            }
+            return new Inventory(
+                    keyspace, version, items, peers, sender, silent, histories, unmoved, allowance, unresponsive);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("the inventory is cut short after " + bytes.length + " bytes", e);
         }
@@ -112,12 +136,18 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         History history = lineage.equals(Lineage.NONE)
                 ? History.NONE
                 : new History(lineage, ago(poolMillis - lineage.origin()), List.of());
-        return new Item(partition, history, (flags & ACTIVE) != 0, (flags & GIVEN) != 0, (flags & RESERVED) != 0);
+        return new Item(
+                partition,
+                history,
+                (flags & ACTIVE) != 0,
+                (flags & GIVEN) != 0,
+                (flags & RESERVED) != 0,
+                (flags & LOADING) != 0);
     }
 
     private Item withHistory(Item item, ByteBuffer in) {
         History history = new History(item.lineage(), ago(in.getLong()), list(in, InventoryCodec::lineage));
-        return new Item(item.partition(), history, item.active(), item.given(), item.reserved());
+        return new Item(item.partition(), history, item.active(), item.given(), item.reserved(), item.loading());
     }
 
     private long ago(long millis) {

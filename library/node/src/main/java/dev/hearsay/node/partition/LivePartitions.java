@@ -39,6 +39,9 @@ final class LivePartitions implements Partitions {
     /** A map is empty for a moment at many starts, until the node has joined or registered its service. */
     private static final long EMPTY_WARNING_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+    /** How often the loads are checked while a future waits for them. A guess that adds little to a start. */
+    private static final long LOADED_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final Host host;
     private final NodePartitions node;
     private final String name;
@@ -51,6 +54,7 @@ final class LivePartitions implements Partitions {
     /** Completes on the loop when a closed map has handed over. */
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
+    private final List<CompletableFuture<Void>> awaitingLoads = new ArrayList<>();
     private final CompletableFuture<Void> closedFuture;
     private volatile PartitionMap map;
     private volatile boolean closed;
@@ -228,6 +232,38 @@ final class LivePartitions implements Partitions {
     @Override
     public List<Integer> mine() {
         return map.ownedBy(host.name());
+    }
+
+    @Override
+    public CompletableFuture<Void> loaded() {
+        CompletableFuture<Void> result = host.promises().make(() -> {});
+        host.loop().command(() -> {
+            awaitingLoads.add(result);
+            if (awaitingLoads.size() == 1) {
+                checkLoads();
+            }
+        });
+        return result;
+    }
+
+    private void checkLoads() {
+        if (closed || leaving) {
+            IllegalStateException failure =
+                    new IllegalStateException("partitions '" + name + "' are closed, or their member is shutting down");
+            awaitingLoads.forEach(future -> host.promises().fail(future, failure));
+            awaitingLoads.clear();
+        } else if (isLoaded()) {
+            awaitingLoads.forEach(future -> host.promises().complete(future, null));
+            awaitingLoads.clear();
+        } else {
+            host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
+        }
+    }
+
+    private boolean isLoaded() {
+        return node.arrival() == Arrival.Stage.ARRIVED
+                && !scheduled
+                && (handover == null || mine().stream().allMatch(handover::isLoaded));
     }
 
     @Override

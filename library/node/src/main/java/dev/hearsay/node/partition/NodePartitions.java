@@ -148,6 +148,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         for (Event event : events) {
             if (event instanceof Event.MemberEvent) {
                 onMembersChanged();
+            } else if (event instanceof Event.LocalPause pause) {
+                host.loop().execute(() -> openHandovers().forEach(handover -> handover.onPause(pause.nanos())));
             }
         }
     }
@@ -160,6 +162,14 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     @Override
     public void addFigures(Map<String, Object> figures) {
         counters.addTo(figures);
+        Counters<HandoverLog.Gauge> gauges = new Counters<>("hearsay.", HandoverLog.Gauge.class);
+        for (LivePartitions partitions : open) {
+            HandoverDriver handover = partitions.handover();
+            if (handover != null) {
+                handover.addGauges(gauges, partitions.mine());
+            }
+        }
+        gauges.addTo(figures);
     }
 
     private void onMembersChanged() {

@@ -3,6 +3,7 @@ package dev.hearsay.node.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.core.Prng;
 import dev.hearsay.node.partition.HandoverOutbox.Discard;
@@ -13,11 +14,14 @@ import dev.hearsay.node.partition.Inventory.Item;
 import dev.hearsay.node.partition.Slot.State;
 import dev.hearsay.node.partition.Transfers.Transfer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * the partition held. Whole maps need not agree, so one dispute does not stop other partitions from moving.
  *
  * <p>Some members cannot be asked: a silent one, or those that a starting node has not met. A partition still moves then
- * if a peer is found working on it, because nobody else can be.
+ * if a peer is found working on it, because nobody else can be. {@link UnseenHolders} and {@link Outages} cover the
+ * members that miss each other because one joins while the other is unresponsive.
  */
 final class PartitionHandover {
     /** The pause after a setback doubles from the first time to the last. Guesses, like the other times. */
@@ -78,12 +83,15 @@ final class PartitionHandover {
     private final HandoverOutbox out;
     private final Roster roster;
     private final Questions questions = new Questions();
-    private final Transfers transfers = new Transfers();
+    private final Transfers transfers;
     private final Moves moves = new Moves();
     private final Disputes disputes;
 
     /** The partitions that this node owns or has a copy of. */
     private final Map<Integer, Slot> slots = new TreeMap<>();
+
+    /** The acquired partitions whose {@code onAcquire} has yet to end. */
+    private final Set<Integer> loading = new TreeSet<>();
 
     private final Map<Timer.Kind, Long> timers = new EnumMap<>(Timer.Kind.class);
     private PartitionMap map;
@@ -92,11 +100,17 @@ final class PartitionHandover {
     private @Nullable Survey survey;
     private @Nullable Discard stoppedFor;
     private Time now;
-    private long restartedAt;
+    private long progressedAt;
     private int comparisons;
     private long retryNanos = FIRST_RETRY_NANOS;
 
-    PartitionHandover(String self, HandoverSettings settings, PartitionMap map, Time now, HandoverOutbox out) {
+    PartitionHandover(
+            String self,
+            HandoverSettings settings,
+            MessageConfig limits,
+            PartitionMap map,
+            Time now,
+            HandoverOutbox out) {
         this.self = self;
         this.salt = 1 + Math.floorMod(Prng.mix(self.hashCode()), 1000);
         this.settings = settings;
@@ -104,7 +118,8 @@ final class PartitionHandover {
         this.now = now;
         this.out = out;
         this.disputes = new Disputes(now.nanos);
-        this.roster = new Roster(self, settings, map);
+        this.roster = new Roster(self, settings, map, now.nanos);
+        this.transfers = new Transfers(limits);
     }
 
     /** Sets the time. A timer is always running, so one that is long overdue shows that the process was frozen. */
@@ -123,12 +138,18 @@ final class PartitionHandover {
         if (survey != null && survey.advance(roster, questions, now.nanos)) {
             conclude(survey);
         }
-        if (phase == Phase.LEAVING && (slots.isEmpty() || (map.members().isEmpty() && !roster.mayGetHeir()))) {
+        if (phase == Phase.LEAVING && (slots.isEmpty() || (map.members().isEmpty() && !roster.mayGetHeir(now.nanos)))) {
             stop(Discard.NO_HEIR);
         }
 
-        questions.begin(question -> out.ask(question, new Inventory(map, self, question.items())));
-        transfers.begin(transfer -> out.take(transfer, new Inventory(map, self, List.of(transfer.wanted()))));
+        questions.begin(question -> out.ask(
+                question, new Inventory(map, self, question.items()).withUnresponsive(roster.unresponsive(now.nanos))));
+        transfers.begin(
+                member -> loading.size() > settings.loadConcurrency() && roster.inMap(member),
+                now.nanos,
+                transfer -> out.take(
+                        transfer,
+                        new Inventory(map, self, List.of(transfer.wanted())).withAllowance(transfer.allowance())));
         if (phase == Phase.STOPPED && slots.isEmpty()) {
             out.ended();
         }
@@ -190,7 +211,10 @@ final class PartitionHandover {
         // A paused process may be killed later, so its machine is asked again.
         List<String> silent = roster.in(Roster.State.SILENT);
         silent.forEach(out::checkGone);
-        if (!silent.isEmpty()) {
+        boolean awaitsMember = !silent.isEmpty()
+                || !roster.unseenHolders(now.nanos).isEmpty()
+                || roster.mayHaveMissedSuccessor(now.nanos);
+        if (awaitsMember) {
             recheckVerdicts();
         }
         boolean greeted = greet();
@@ -198,9 +222,7 @@ final class PartitionHandover {
         if (!transfers.sources().isEmpty()) {
             report("states from " + transfers.sources() + " are still on their way, or in onRelease");
         }
-        wake(
-                Timer.Kind.CHECK,
-                roster.nextExpiry(now.nanos + (greeted || !silent.isEmpty() ? CHECK_NANOS : PATIENCE_NANOS)));
+        wake(Timer.Kind.CHECK, roster.nextExpiry(now.nanos + (greeted || awaitsMember ? CHECK_NANOS : PATIENCE_NANOS)));
     }
 
     /**
@@ -237,9 +259,14 @@ final class PartitionHandover {
 
     void onGone(String member) {
         if (phase != Phase.STOPPED && roster.is(member, Roster.State.SILENT)) {
-            roster.endSilence(member, Roster.State.GONE);
+            roster.onGone(member, now.nanos);
             restart();
         }
+    }
+
+    /** This process has just resumed after a pause. */
+    void onPause(long nanos) {
+        roster.onPause(nanos, now.nanos);
     }
 
     // ---- attempts
@@ -273,7 +300,7 @@ final class PartitionHandover {
     /** Begins anew, because answers from before this moment may be wrong. */
     private void restart() {
         cancel();
-        restartedAt = now.nanos;
+        progressedAt = now.nanos;
         retryNanos = FIRST_RETRY_NANOS;
         wake(Timer.Kind.CHECK, roster.nextExpiry(now.nanos + CHECK_NANOS));
         attempt();
@@ -285,7 +312,7 @@ final class PartitionHandover {
     }
 
     private void report(String obstacle) {
-        if (now.nanos - restartedAt > PATIENCE_NANOS) {
+        if (now.nanos - progressedAt > PATIENCE_NANOS) {
             out.stalled(obstacle);
         }
     }
@@ -319,15 +346,21 @@ final class PartitionHandover {
         for (Slot slot : slots.values()) {
             if (!owns(slot.partition) && !slot.is(State.TAKING)) {
                 offers.computeIfAbsent(map.ownersOf(slot.partition).get(0), owner -> new ArrayList<>())
-                        .add(slot.item());
+                        .add(show(slot));
             }
         }
         offers.forEach((owner, items) -> questions.add(Purpose.OFFER, owner, items));
     }
 
+    private Item show(Slot slot) {
+        return slot.item().withLoading(loading.contains(slot.partition));
+    }
+
     void onAnswer(Question question, Inventory theirs) {
         String member = question.member();
         roster.onAnswer(member);
+        roster.retractReports(member);
+        roster.onReport(member, theirs, now.nanos);
         Optional<String> unknown =
                 theirs.peers().stream().filter(roster::awaitsNewsOf).findFirst();
         compareMaps(member, theirs);
@@ -363,8 +396,9 @@ final class PartitionHandover {
         } else if (current && question.purpose() == Purpose.OFFER) {
             dropReplaced(theirs);
             if (question.items().stream().anyMatch(item -> slots.containsKey(item.partition()))) {
-                retry(question.member()
-                        + " has not acquired its partitions: it must have onAcquire and reach all members");
+                retry(
+                        question.member()
+                                + " has not acquired its partitions: it is still loading others, has no onAcquire, or cannot reach all members");
             }
         }
     }
@@ -398,6 +432,7 @@ final class PartitionHandover {
         if (slot.is(State.RELEASED)) {
             slot.drop(why, out);
             slots.remove(slot.partition);
+            progressedAt = now.nanos;
         }
     }
 
@@ -405,6 +440,10 @@ final class PartitionHandover {
         survey = null;
         boolean knowsAll = arrival == Arrival.Stage.ARRIVED
                 && roster.in(Roster.State.SILENT).isEmpty();
+        over.outOfReach.addAll(roster.unseenHolders(now.nanos));
+        if (roster.mayHaveMissedSuccessor(now.nanos)) {
+            over.outOfReach.add("members that joined during this member's outage");
+        }
         Map<String, List<Item>> yields = new TreeMap<>();
         for (Slot slot : over.slots.values()) {
             String obstacle = slot.answers.stream()
@@ -420,7 +459,7 @@ final class PartitionHandover {
                 slot.yields()
                         .forEach(copy -> yields.computeIfAbsent(copy.member(), member -> new ArrayList<>())
                                 .add(copy.item()));
-                slot.acquireIfComplete(now, salt, out);
+                acquireIfComplete(slot);
             } else {
                 slot.cancel();
                 // An arrival and the end of a silence restart the handover by themselves.
@@ -439,11 +478,26 @@ final class PartitionHandover {
         return member + " has another map: all members must have the same settings and see the same members";
     }
 
-    void onTaken(Transfer transfer, byte[] state) {
-        transfer.bytes = state;
+    private void acquireIfComplete(Slot slot) {
+        if (slot.acquireIfComplete(now, salt, out)) {
+            loading.add(slot.partition);
+        }
+    }
+
+    void onLoadEnded(int partition) {
+        loading.remove(partition);
+    }
+
+    void onTooLarge(Transfer transfer, int size) {
+        transfers.onTooLarge(transfer, size);
+    }
+
+    void onTaken(Transfer transfer, byte[] state, boolean withinAllowance) {
+        transfers.onArrived(transfer, state, withinAllowance, now.nanos);
+        progressedAt = now.nanos;
         end(transfer).ifPresent(slot -> {
             if (wants(slot.partition)) {
-                slot.acquireIfComplete(now, salt, out);
+                acquireIfComplete(slot);
             } else {
                 slot.keep(state);
                 restart();
@@ -475,11 +529,12 @@ final class PartitionHandover {
 
     void onReleased(int partition, byte[] state) {
         Slot slot = requireNonNull(slots.get(partition));
+        loading.remove(partition);
         slot.onReleased(state, out);
         if (phase == Phase.STOPPED) {
             releaseOrDrop(slot, stoppedFor);
         } else if (owns(partition)) {
-            restartedAt = now.nanos;
+            progressedAt = now.nanos;
             wake(Timer.Kind.RETRY, now.nanos + FIRST_RETRY_NANOS);
         }
     }
@@ -490,7 +545,16 @@ final class PartitionHandover {
         long unmoved = moves.unmovedNanos(asked.items(), now.nanos);
         if (phase == Phase.STOPPED && slots.isEmpty()) {
             return new Inventory(
-                    asked.keyspace(), asked.version(), List.of(), List.of(), self, List.of(), true, unmoved);
+                    asked.keyspace(),
+                    asked.version(),
+                    List.of(),
+                    List.of(),
+                    self,
+                    List.of(),
+                    true,
+                    unmoved,
+                    0,
+                    roster.unresponsive(now.nanos));
         }
         if (asked.keyspace() != Inventory.keyspace(map) || roster.awaitsNewsOf(from)) {
             // This node could not tell later askers about an unknown one, so that one has to wait.
@@ -503,6 +567,7 @@ final class PartitionHandover {
         }
         List<String> silent = roster.in(Roster.State.SILENT);
         roster.onAsked(from, now.nanos);
+        roster.onReport(from, asked, now.nanos);
         compareMaps(from, asked);
         reportAbsentOwners();
         if (phase != Phase.STOPPED && !roster.in(Roster.State.SILENT).equals(silent)) {
@@ -525,7 +590,7 @@ final class PartitionHandover {
                     compare(slot, theirs);
                 }
             }
-            Item ours = slot == null ? Item.none(partition) : slot.item();
+            Item ours = slot == null ? Item.none(partition) : show(slot);
             // A release without a failover delay does not wait by itself, but it respects a reservation.
             if (owns(partition)
                     || (slot != null && slot.is(State.TAKING))
@@ -539,7 +604,17 @@ final class PartitionHandover {
         List<String> peers = roster.running().stream()
                 .filter(peer -> asked.version() != map.version() || !roster.inMap(peer))
                 .toList();
-        return new Inventory(asked.keyspace(), map.version(), items, peers, self, silent, true, unmoved);
+        return new Inventory(
+                asked.keyspace(),
+                map.version(),
+                items,
+                peers,
+                self,
+                silent,
+                true,
+                unmoved,
+                0,
+                roster.unresponsive(now.nanos));
     }
 
     private void accept(Slot slot, Slot.Copy offer) {
@@ -588,14 +663,24 @@ final class PartitionHandover {
         return slots.containsKey(partition) && slots.get(partition).is(State.ACTIVE);
     }
 
+    /** A request waits for a partition. Its transfer goes ahead, unless a member that stays can serve it meanwhile. */
+    void hurry(int partition) {
+        Slot slot = slots.get(partition);
+        if (slot != null) {
+            slot.transfers.stream()
+                    .filter(transfer -> !transfer.served || !roster.inMap(transfer.copy.member()))
+                    .forEach(transfers::hurry);
+        }
+    }
+
     /** Returns a better member to ask for a partition that this node does not hold. */
     Optional<String> likelyHolder(int partition) {
         Slot slot = slots.get(partition);
         return slot != null && owns(partition)
                 ? slot.answers.stream()
-                        .filter(copy -> copy.item().active())
+                        .filter(copy -> copy.item().history().exists())
+                        .max(Comparator.comparing(copy -> copy.item().active()))
                         .map(Slot.Copy::member)
-                        .findFirst()
                 : map.ownersOf(partition).stream().findFirst();
     }
 

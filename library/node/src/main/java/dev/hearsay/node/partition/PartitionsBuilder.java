@@ -35,6 +35,8 @@ final class PartitionsBuilder implements Partitions.Builder {
     private BiConsumer<Integer, byte[]> onAcquire = (partition, state) -> {};
     private IntFunction<byte[]> onRelease = partition -> Slot.NO_STATE;
     private @Nullable BinaryOperator<byte[]> onConflict;
+    private int concurrency = 1;
+    private @Nullable Integer loadConcurrency;
     private boolean handsOver;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
@@ -160,6 +162,25 @@ final class PartitionsBuilder implements Partitions.Builder {
     }
 
     @Override
+    public Partitions.Builder concurrency(int calls) {
+        concurrency = checkCalls("concurrency", calls);
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder loadConcurrency(int calls) {
+        loadConcurrency = checkCalls("loadConcurrency", calls);
+        return this;
+    }
+
+    private static int checkCalls(String what, int calls) {
+        if (calls < 1) {
+            throw new IllegalArgumentException(what + " is " + calls + ": must be at least 1");
+        }
+        return calls;
+    }
+
+    @Override
     public Partitions.Lifecycle lifecycle() {
         return node;
     }
@@ -176,6 +197,10 @@ final class PartitionsBuilder implements Partitions.Builder {
         if (host.context().closed()) {
             throw new IllegalStateException("node '" + host.name() + "' is closed: partitions need a running node");
         }
+        if (loadConcurrency != null && loadConcurrency > concurrency) {
+            throw new IllegalArgumentException(
+                    "loadConcurrency is " + loadConcurrency + ": must be at most concurrency, which is " + concurrency);
+        }
         HandoverSettings handover = handsOver
                 ? new HandoverSettings(
                         name,
@@ -185,7 +210,9 @@ final class PartitionsBuilder implements Partitions.Builder {
                         service != null,
                         new TreeMap<>(handlers),
                         leaveTimeout,
-                        failoverDelay)
+                        failoverDelay,
+                        concurrency,
+                        loadConcurrency != null ? loadConcurrency : Math.max(1, concurrency / 2))
                 : null;
         LivePartitions partitions = new LivePartitions(host, node, name, service, settings, handover);
         node.add(partitions);

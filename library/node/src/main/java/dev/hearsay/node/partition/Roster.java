@@ -7,9 +7,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,10 +56,13 @@ final class Roster {
     private final HandoverSettings settings;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Map<String, ClusterMember> members = new LinkedHashMap<>();
+    private final UnseenHolders unseen = new UnseenHolders();
+    private final Outages outages;
     private PartitionMap map;
 
-    Roster(String self, HandoverSettings settings, PartitionMap map) {
+    Roster(String self, HandoverSettings settings, PartitionMap map, long now) {
         this.self = self;
+        this.outages = new Outages(settings.failoverDelay().toNanos(), now);
         this.settings = settings;
         this.map = map;
     }
@@ -125,6 +128,8 @@ final class Roster {
     void follow(PartitionMap next, List<ClusterMember> listed, long now) {
         members.clear();
         listed.forEach(member -> members.put(member.name(), member));
+        outages.follow(listed, now);
+        peers.keySet().stream().filter(this::awaitsNewsOf).forEach(name -> outages.onPeerEnded(name, now));
         peers.keySet().removeIf(name -> awaitsNewsOf(name) || (isFailed(name) && is(name, State.ABSENT)));
         peers.replaceAll((name, peer) -> {
             if (peer.state.isRunning() == isRunning(name)) {
@@ -135,6 +140,7 @@ final class Roster {
         map = next;
         map.members().forEach(this::add);
         listed.stream().filter(this::handsOver).forEach(member -> add(member.name()));
+        unseen.names().forEach(this::add);
     }
 
     private Peer silent(@Nullable Peer before, long now) {
@@ -173,7 +179,67 @@ final class Roster {
         peers.put(name, new Peer(next));
     }
 
+    void onGone(String name, long now) {
+        endSilence(name, State.GONE);
+        outages.onPeerEnded(name, now);
+    }
+
+    void onPause(long nanos, long now) {
+        outages.onPause(nanos, now);
+    }
+
+    /** Notes the possible holders that a peer's question or answer names. */
+    void onReport(String reporter, Inventory report, long now) {
+        long delay = settings.failoverDelay().toNanos();
+        report.peers().forEach(name -> unseen.add(reporter, name, now + delay));
+        report.silent().forEach(name -> unseen.add(reporter, name, now + delay));
+        report.unresponsive().forEach((name, nanos) -> unseen.add(reporter, name, now + Math.min(nanos, delay)));
+        report.unresponsive().keySet().forEach(this::add);
+        unseen.prune(this::isUnseen, now);
+    }
+
+    /** An answer is complete, so it replaces the peer's earlier reports. A leaving peer may have stopped keeping track. */
+    void retractReports(String reporter) {
+        if (inMap(reporter)) {
+            unseen.retract(reporter);
+        }
+    }
+
     // ---- conclusions
+
+    /** A node that saw the member fail or leave knows best how long to wait. */
+    private boolean isUnseen(String name) {
+        return !peers.containsKey(name) && (isFailed(name) || !members.containsKey(name));
+    }
+
+    /** Returns the possible holders that only peers have seen, and whose failover delay is not over. */
+    Set<String> unseenHolders(long now) {
+        unseen.prune(this::isUnseen, now);
+        return unseen.names();
+    }
+
+    /** Returns the value for {@link Inventory#unresponsive}. Peers that stay speak for themselves, so reports do not circle. */
+    Map<String, Long> unresponsive(long now) {
+        long delay = settings.failoverDelay().toNanos();
+        unseen.prune(this::isUnseen, now);
+        Map<String, Long> remaining = unseen.remainingNanos(reporter -> !inMap(reporter), now);
+        peers.forEach((name, peer) -> {
+            ClusterMember member = members.get(name);
+            if (peer.state == State.SILENT) {
+                remaining.put(name, peer.since + delay - now);
+            } else if (peer.state != State.ABSENT
+                    && member != null
+                    && member.status() == ClusterMember.Status.SUSPECT) {
+                remaining.put(name, delay);
+            }
+        });
+        return remaining;
+    }
+
+    /** Returns whether the last peers may have handed over to members that this node has yet to meet. */
+    boolean mayHaveMissedSuccessor(long now) {
+        return outages.mayHaveMissedSuccessor(now) && in(State.PRESENT).isEmpty();
+    }
 
     /** Returns when the first failover delay ends, or the given time if that is sooner. */
     long nextExpiry(long latest) {
@@ -191,23 +257,21 @@ final class Roster {
                         && each.getValue().lastMap.owns(each.getKey(), partition));
     }
 
-    /** Returns the members that may hold partitions according to a peer, and that this node cannot ask. */
+    /** Returns the members that a peer sees running, and that this node cannot ask. */
     List<String> outOfReach(Inventory answer) {
         if (settings.failoverDelay().isZero()) {
             return List.of();
         }
-        return Stream.concat(
-                        answer.peers().stream().filter(name -> isFailed(name) && !is(name, State.GONE)),
-                        // A node that saw the member fail knows best how long to wait.
-                        answer.silent().stream()
-                                .filter(name ->
-                                        !peers.containsKey(name) && (isFailed(name) || !members.containsKey(name))))
+        return answer.peers().stream()
+                .filter(name -> isFailed(name) && !is(name, State.GONE))
                 .toList();
     }
 
     /** Returns whether a peer may yet enter the empty map: it is silent, its service is not listed yet, or its leave is stale news. */
-    boolean mayGetHeir() {
+    boolean mayGetHeir(long now) {
         return !in(State.SILENT).isEmpty()
+                || !unseenHolders(now).isEmpty()
+                || mayHaveMissedSuccessor(now)
                 || running().stream()
                         .map(members::get)
                         .anyMatch(member -> !handsOver(member)

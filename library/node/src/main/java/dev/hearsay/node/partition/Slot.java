@@ -190,7 +190,10 @@ final class Slot {
                 .toList();
         transfers.clear();
         transfers.addAll(needed);
-        needed.forEach(each -> each.offered = false);
+        for (Transfer each : needed) {
+            each.offered = false;
+            each.served = rivals.size() == 1 && rivals.get(0).item.isServed();
+        }
         return needed;
     }
 
@@ -210,13 +213,13 @@ final class Slot {
     }
 
     /**
-     * Begins the work if all copies have arrived.
+     * Begins the work if all copies have arrived, and returns whether it did.
      *
      * @param salt above 0 and peculiar to this node, so that two members do not choose the same origin
      */
-    void acquireIfComplete(PartitionHandover.Time now, int salt, HandoverOutbox out) {
+    boolean acquireIfComplete(PartitionHandover.Time now, int salt, HandoverOutbox out) {
         if (!is(State.TAKING) || !transfers.stream().allMatch(Transfer::hasArrived)) {
-            return;
+            return false;
         }
         boolean ownCounts = rivals.stream().anyMatch(copy -> copy.member.isEmpty());
         boolean forks = (ownCounts && taker != null) || transfers.stream().anyMatch(each -> each.copy.item.given());
@@ -232,6 +235,7 @@ final class Slot {
                 ? new History(new Lineage(now.poolMillis() - salt, 0), now.nanos(), List.of())
                 : successor(forks ? salt : 0);
         endTaking(State.ACTIVE, NO_STATE);
+        return true;
     }
 
     /** Keeps the sole copy for the next owner, without working on it. */

@@ -1,75 +1,103 @@
 package dev.hearsay.node.partition;
 
+import static dev.hearsay.node.partition.Call.Kind.LOAD;
+import static dev.hearsay.node.partition.Call.Kind.RELEASE;
+import static dev.hearsay.node.partition.Call.Kind.REQUEST;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class CallQueueTest {
-    private final AtomicLong clock = new AtomicLong();
+    private static final int MAX_LOADS = 2;
 
-    /** A call's first letter is its partition. */
-    private final CallQueue<String> queue = new CallQueue<>(call -> call.charAt(0), clock::get);
+    private final CallQueue queue = new CallQueue(MAX_LOADS);
+    private final List<Call> waiting = new ArrayList<>();
 
-    private List<String> run(int calls, long millisEach) {
-        List<String> order = new ArrayList<>();
-        while (order.size() < calls) {
-            order.add(requireNonNull(queue.poll()));
-            clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(millisEach));
+    private void add(Call.Kind kind, int... partitions) {
+        for (int partition : partitions) {
+            Call call = new Call(kind, partition, () -> {}, () -> {});
+            waiting.add(call);
+            queue.add(call);
+        }
+    }
+
+    /** Runs the calls on one thread, and returns their partitions. A move takes twice as long as a request. */
+    private List<Integer> runAll() {
+        List<Integer> order = new ArrayList<>();
+        for (Call call = queue.poll(); call != null; call = queue.poll()) {
+            order.add(call.partition());
+            queue.finish(call, call.kind() == REQUEST ? 1 : 2);
         }
         return order;
     }
 
     @Test
-    void aMovingPartitionGoesAhead() {
-        List.of("a1", "b1", "c1", "a2", "c2").forEach(queue::add);
-        queue.promote('c');
-        assertEquals(List.of("c1", "c2", "a1", "b1", "a2"), run(5, 1));
-        assertNull(queue.poll());
+    void requestsRunInTheOrderOfTheirArrival() {
+        add(REQUEST, 1, 1, 2, 1, 3);
+        assertEquals(List.of(1, 1, 2, 1, 3), runAll());
     }
 
     @Test
-    void theBacklogOfOneMovingPartitionDoesNotHoldUpAnother() {
-        List.of("a1", "a2", "a3", "b1", "c1").forEach(queue::add);
-        queue.promote('a');
-        queue.promote('c');
-        assertEquals(List.of("a1", "c1", "a2", "a3", "b1"), run(5, 1));
+    void loadsLeaveHalfOfTheTimeToRequests() {
+        add(LOAD, 11, 12, 13);
+        add(REQUEST, 1, 2, 3, 4, 5);
+        assertEquals(List.of(11, 1, 2, 12, 3, 4, 13, 5), runAll());
     }
 
     @Test
-    void slowPromotedCallsLeaveHalfOfTheTimeToOthers() {
-        List.of("a1", "a2", "a3", "b1", "b2", "b3").forEach(queue::add);
-        queue.promote('b');
-        assertEquals(List.of("b1", "a1", "b2", "a2", "b3", "a3"), run(6, 1000));
+    void moveWithAWaitingRequestGoesFirst() {
+        add(LOAD, 1, 2);
+        add(RELEASE, 3, 4);
+        add(REQUEST, 2);
+        queue.hurry(4);
+        assertEquals(List.of(4, 2, 2, 3, 1), runAll());
     }
 
     @Test
-    void eachCallRunsOnceInTheOrderOfItsPartition() {
+    void leavePutsReleasesFirstAndLoadsOnlyForRequests() {
+        add(LOAD, 1, 2);
+        add(REQUEST, 3, 2);
+        add(RELEASE, 4, 5);
+        queue.beginLeave();
+        assertEquals(List.of(4, 5, 3, 2, 2), runAll());
+    }
+
+    @Test
+    void callsOfAPartitionRunOnceInOrderAndLoadsStayBounded() {
         Random random = new Random(1);
-        List<String> waiting = new ArrayList<>();
+        List<Call> running = new ArrayList<>();
         for (int step = 0; step < 20_000; step++) {
-            char partition = (char) ('a' + random.nextInt(5));
-            if (random.nextInt(3) == 0) {
-                queue.promote(partition);
-            } else if (waiting.isEmpty() || random.nextBoolean()) {
-                waiting.add(partition + "-" + step);
-                queue.add(partition + "-" + step);
-            } else {
-                String call = run(1, random.nextInt(200)).get(0);
-                String oldest = waiting.stream()
-                        .filter(each -> each.charAt(0) == call.charAt(0))
-                        .findFirst()
-                        .orElseThrow();
-                assertEquals(oldest, call);
+            int partition = random.nextInt(8);
+            int action = random.nextInt(10);
+            if (action == 0) {
+                queue.hurry(partition);
+            } else if (action == 1) {
+                assertEquals(of(waiting, partition), queue.withdraw(partition));
+                waiting.removeAll(of(waiting, partition));
+            } else if (action < 5) {
+                add(Call.Kind.values()[random.nextInt(3)], partition);
+            } else if (action < 8 && queue.startable() > 0) {
+                Call call = requireNonNull(queue.poll());
+                assertSame(of(waiting, call.partition()).get(0), call);
+                assertEquals(List.of(), of(running, call.partition()));
                 waiting.remove(call);
+                running.add(call);
+            } else if (!running.isEmpty()) {
+                queue.finish(running.remove(random.nextInt(running.size())), random.nextInt(200));
             }
-            assertEquals(waiting.size(), queue.size());
+            assertTrue(running.stream().filter(call -> call.kind() == LOAD).count() <= MAX_LOADS);
         }
+        running.forEach(call -> queue.finish(call, 0));
+        assertEquals(waiting.size(), runAll().size());
+    }
+
+    private static List<Call> of(List<Call> calls, int partition) {
+        return calls.stream().filter(call -> call.partition() == partition).toList();
     }
 }

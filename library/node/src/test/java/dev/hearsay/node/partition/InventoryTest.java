@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -17,6 +18,9 @@ class InventoryTest {
     private static final String FIRST_RELEASE =
             "00010000 fffffffffffffffe 00000001 ffff 0000000000000003 0000000000000004 03 00000001 0002 c3a9";
     private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), "a", Inventory.UNTOLD);
+
+    private static final Inventory LATEST =
+            sample(List.of(), "a", 9).withAllowance(256).withUnresponsive(Map.of("b", 10L));
 
     /** Its state is 7 ms old. */
     private static Inventory sample(List<Lineage> settled, String sender, long unmoved) {
@@ -29,7 +33,9 @@ class InventoryTest {
                 sender,
                 List.of(),
                 !sender.isEmpty(),
-                unmoved);
+                unmoved,
+                0,
+                Map.of());
     }
 
     private static void assertBytes(String hex, Inventory inventory) {
@@ -46,6 +52,10 @@ class InventoryTest {
         assertBytes(
                 FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009",
                 sample(List.of(), "a", 9));
+        assertBytes(
+                FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009"
+                        + "04 00000100 00000001 0001 62 000000000000000a",
+                LATEST);
     }
 
     @Test
@@ -56,7 +66,7 @@ class InventoryTest {
     @Property
     void damagedBytesAreReadOrRefused(@ForAll long seed) {
         Random random = new Random(seed);
-        byte[] bytes = Arrays.copyOf(CODEC.encode(SAMPLE), 1 + random.nextInt(100));
+        byte[] bytes = Arrays.copyOf(CODEC.encode(random.nextBoolean() ? SAMPLE : LATEST), 1 + random.nextInt(120));
         bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
         try {
             Inventory read = CODEC.decode(bytes);

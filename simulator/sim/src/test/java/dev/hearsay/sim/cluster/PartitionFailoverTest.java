@@ -43,6 +43,46 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(30));
     }
 
+    @SimulatedTest(nodes = 4, seeds = 6)
+    void shortOutageWhileTheOtherHolderIsReplacedLosesNothing(SimulatedClustersBuilder builder) {
+        Shards shards = twoHoldersAndASeed(builder);
+        SimulatedClusters clusters = shards.clusters;
+        if (clusters.seed() % 2 == 0) {
+            clusters.pause(1).after(ofSeconds(12), () -> clusters.resume(1));
+        } else {
+            clusters.isolate(1).after(ofSeconds(12), clusters::heal);
+        }
+        replaceFirstHolderAfterVerdict(shards);
+        clusters.run(ofSeconds(30));
+        shards.assertSettlesWithoutFaults(Duration.ZERO);
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 3)
+    void newMemberWaitsOnlyForTheRestOfADeadMachinesDelay(SimulatedClustersBuilder builder) {
+        Shards shards = twoHoldersAndASeed(builder);
+        shards.clusters.powerOff(1).run(ofSeconds(15));
+        shards.lose(1);
+        replaceFirstHolderAfterVerdict(shards);
+        shards.assertSettlesWithoutFaults(ofSeconds(10));
+    }
+
+    private static Shards twoHoldersAndASeed(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder.tags(node -> Map.of("role", node < 3 ? "shard" : "seed")));
+        shards.clusters.cluster(3).seeds(Seeds.of("n0"));
+        return shards.begin(2, settings -> settings.among("role", "shard"));
+    }
+
+    /** n2 replaces n0 without ever listing n1. The leave does not wait for n1. */
+    private static void replaceFirstHolderAfterVerdict(Shards shards) {
+        SimulatedClusters clusters = shards.clusters;
+        awaitVerdict(clusters, 1);
+        clusters.cluster(2).seeds(Seeds.of("n3"));
+        shards.start(2, settings -> settings.among("role", "shard"));
+        shards.maps.remove(0);
+        clusters.await(clusters.run(ofSeconds(1)).cluster(0).leave(), ofSeconds(3));
+        clusters.cluster(0).close();
+    }
+
     /** The paused member has the answers to its survey when it wakes, and they show the leaving one as the holder. */
     @SimulatedTest(nodes = 4, seeds = 3)
     void aMemberThatPausesBeforeItTakesAPartitionDoesNotDoubleIt(SimulatedClustersBuilder builder) {

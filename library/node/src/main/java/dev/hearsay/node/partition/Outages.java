@@ -1,0 +1,75 @@
+package dev.hearsay.node.partition;
+
+import dev.hearsay.api.ClusterMember;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tells whether this node may have missed a replacement. To a member that returns from a pause or a network outage, a
+ * peer that has handed its partitions to a new member looks like one that has crashed. A remaining peer would name the new
+ * member. If none remains, membership needs a moment to find it through the seeds.
+ */
+final class Outages {
+    /** A crash shows within this time, and no member is replaced within it. */
+    private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A verdict on the peers that went away follows within this time after an outage was noticed. A guess. */
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Covers several attempts to join the seeds. A guess. */
+    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final long searchNanos;
+
+    /** When each member last stopped answering. The fault may have been this node's own. */
+    private final Map<String, Long> unresponsiveAt = new TreeMap<>();
+
+    private Set<String> unresponsive = new TreeSet<>();
+    private long resumedAt;
+    private long searchEnds;
+
+    Outages(long failoverDelayNanos, long now) {
+        searchNanos = Math.min(SEARCH_NANOS, failoverDelayNanos);
+        resumedAt = now - RECENT_NANOS;
+        searchEnds = now;
+    }
+
+    void onPause(long nanos, long now) {
+        if (nanos >= SHORTEST_NANOS) {
+            resumedAt = now;
+        }
+    }
+
+    void follow(List<ClusterMember> members, long now) {
+        Set<String> before = unresponsive;
+        unresponsive = new TreeSet<>();
+        unresponsiveAt.values().removeIf(at -> now - at >= RECENT_NANOS);
+        for (ClusterMember member : members) {
+            if (member.status() == ClusterMember.Status.SUSPECT || member.status() == ClusterMember.Status.FAILED) {
+                unresponsive.add(member.name());
+                if (!before.contains(member.name())) {
+                    unresponsiveAt.put(member.name(), now);
+                }
+            }
+        }
+    }
+
+    /** A peer has left, or its process is gone. */
+    void onPeerEnded(String peer, long now) {
+        if (now - resumedAt < RECENT_NANOS
+                || unresponsiveAt.values().stream().anyMatch(at -> now - at >= SHORTEST_NANOS)) {
+            searchEnds = now + searchNanos;
+        } else {
+            // A crash that showed at once is no sign of an outage.
+            unresponsiveAt.remove(peer);
+        }
+    }
+
+    boolean mayHaveMissedSuccessor(long now) {
+        return searchEnds - now > 0;
+    }
+}
