@@ -3,6 +3,7 @@ package dev.hearsay;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Admission;
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.KeyringStore;
@@ -52,11 +53,8 @@ import org.slf4j.LoggerFactory;
  * Starts nodes.
  *
  * <pre>{@code
- * try (Cluster cluster = Hearsay.builder().name("orders-1").tag("role", "orders").start()) {
- *     cluster.listen(event -> System.out.println(event.kind() + " " + event.member().name()));
- *     cluster.join("10.0.0.1").get().orThrow();
- *     ...
- *     cluster.leave().get();
+ * try (Cluster cluster = Hearsay.builder().name("orders-1").seeds("orders-gossip").open()) {
+ *     cluster.state().map("flags", Codec.TEXT).put("dark-mode", "on").get();
  * }
  * }</pre>
  */
@@ -90,6 +88,11 @@ public final class Hearsay {
         private final List<SeedSource> sources = new ArrayList<>();
         private Prefer prefer = Prefer.NONE;
         private Duration leaveOnClose = Duration.ZERO;
+        private Bootstrap bootstrap = Bootstrap.AUTO;
+        private Duration shutdownTimeout = Duration.ZERO;
+        private @Nullable Duration drain;
+        private @Nullable Duration readyTimeout;
+        private @Nullable Boolean shutdownHook;
 
         private Builder() {
             settings.bindPort = DEFAULT_PORT;
@@ -269,6 +272,7 @@ public final class Hearsay {
          *   <li>{@code HEARSAY_NAME}: {@link #name}
          *   <li>{@code HEARSAY_ADVERTISE}: {@link #advertise}, as {@code host} or {@code host:port}
          *   <li>{@code HEARSAY_SEEDS}: {@link #seeds}, separated by commas
+         *   <li>{@code HEARSAY_BOOTSTRAP}: {@link #bootstrap}
          *   <li>{@code HEARSAY_VOTERS}: {@link #voters}, separated by commas
          *   <li>{@code HEARSAY_LABEL}: {@link #label}
          *   <li>{@code HEARSAY_ENCRYPT}: {@link #encrypt}
@@ -306,6 +310,7 @@ public final class Hearsay {
                             .map(String::strip)
                             .filter(seed -> !seed.isEmpty())
                             .toArray(String[]::new));
+                case BOOTSTRAP -> bootstrap(Bootstrap.parse(value));
                 case VOTERS -> voters(value);
                 case LABEL -> label(value);
                 case ENCRYPT -> encrypt(value);
@@ -519,10 +524,64 @@ public final class Hearsay {
         }
 
         /**
+         * Whether the member may start a new cluster if it finds none. Use {@link Bootstrap#NEVER} for jobs, and for
+         * upgrades of a cluster without stores. Default {@link Bootstrap#AUTO}.
+         */
+        public Builder bootstrap(Bootstrap mode) {
+            bootstrap = requireNonNull(mode, "mode is null");
+            return this;
+        }
+
+        /**
+         * How long {@link #open} waits until the member is ready. Default 3 minutes, which outlasts the wait for a hung seed.
+         *
+         * @throws IllegalArgumentException unless the time is positive
+         */
+        public Builder readyTimeout(Duration time) {
+            readyTimeout = positive("readyTimeout", time);
+            return this;
+        }
+
+        /**
+         * How long a graceful shutdown may take, including the {@link #drain}. Choose a little less than the supervisor's
+         * grace period. The default of 25 seconds fits Kubernetes; see {@link dev.hearsay.api.GracefulLeave#timeout}.
+         *
+         * @throws IllegalArgumentException unless the time is positive
+         */
+        public Builder shutdownTimeout(Duration time) {
+            shutdownTimeout = positive("shutdownTimeout", time);
+            return this;
+        }
+
+        /**
+         * How long a member that shuts down keeps serving, so that callers and load balancers notice. At most half of
+         * the {@link #shutdownTimeout}. Default: 2 seconds for a member from {@link #open} that has a service, a request
+         * handler or a {@linkplain Cluster#onShutdown server}, and otherwise zero.
+         *
+         * @throws IllegalArgumentException if the time is negative
+         */
+        public Builder drain(Duration time) {
+            if (requireNonNull(time, "time is null").isNegative()) {
+                throw new IllegalArgumentException("drain is " + time + ": must be zero or more");
+            }
+            drain = time;
+            return this;
+        }
+
+        /**
+         * Whether {@link #open} installs a JVM shutdown hook that closes the member at SIGTERM, SIGINT and
+         * {@code System.exit}. Turn the hook off if a framework closes the member. Default true.
+         */
+        public Builder shutdownHook(boolean install) {
+            shutdownHook = install;
+            return this;
+        }
+
+        /**
          * Has {@link Cluster#close()} leave the cluster first, as {@link Cluster#leave()} does, so that the others see
          * this node as left and not as failed. An idle node leaves within a second. The time is a budget for all steps,
          * as in {@link dev.hearsay.api.GracefulLeave#budget}: 25 seconds fit Kubernetes' default grace period.
-         * Default zero: it stops without leaving.
+         * Default zero: only a member from {@link #open} leaves.
          *
          * @throws IllegalArgumentException if the time is negative
          */
@@ -560,7 +619,22 @@ public final class Hearsay {
         }
 
         /**
-         * Starts the node and waits until its ports are bound. Must not be called on an event loop of the runtime. The
+         * Starts the member, and waits until it is {@linkplain Cluster#ready ready}. This is the recommended way to start.
+         * At {@link Cluster#close} or SIGTERM, the member withdraws its services, lets callers notice, stops the
+         * application's {@linkplain Cluster#onShutdown server}, hands its data over, and leaves. Must not be called on an
+         * event loop of the runtime.
+         *
+         * @throws HearsayException as {@link #start} does; or if the member is not ready within the {@link #readyTimeout},
+         *     or the thread is interrupted. The message has the reason, and the ports are free again
+         * @throws IllegalArgumentException if a setting breaks its rule; the message names setting, value and rule
+         */
+        public Cluster open() {
+            return Opening.open(startMember(), readyTimeout, shutdownHook == null || shutdownHook);
+        }
+
+        /**
+         * Starts the node and waits until its ports are bound. Unlike {@link #open}, this call neither waits until the
+         * member is ready nor arranges a graceful shutdown. Must not be called on an event loop of the runtime. The
          * node is alone until it joins others.
          *
          * @throws HearsayException if an address cannot be resolved or bound, or a file cannot be used; the message is
@@ -568,6 +642,18 @@ public final class Hearsay {
          * @throws IllegalArgumentException if a setting breaks its rule; the message names setting, value and rule
          */
         public Cluster start() {
+            refuseSettingsOfOpen();
+            return startMember();
+        }
+
+        private void refuseSettingsOfOpen() {
+            if (readyTimeout != null || Boolean.TRUE.equals(shutdownHook)) {
+                throw new IllegalArgumentException((readyTimeout != null ? "readyTimeout" : "shutdownHook")
+                        + " is set: it has an effect only with open()");
+            }
+        }
+
+        private NetCluster startMember() {
             if (settings.meta.length() > 0) {
                 throw new IllegalArgumentException(
                         "meta is set: must be empty in a Serf cluster, which has tags instead");
@@ -594,6 +680,11 @@ public final class Hearsay {
          */
         public MemberlistCluster startMemberlist(Delegate delegate) {
             requireNonNull(delegate, "delegate is null");
+            refuseSettingsOfOpen();
+            if (bootstrap != Bootstrap.AUTO) {
+                throw new IllegalArgumentException("bootstrap is " + bootstrap.label()
+                        + ": must be auto on bare memberlist, whose members are always ready");
+            }
             if (!tags.isEmpty()) {
                 throw new IllegalArgumentException("tags are " + tags + ": must be empty on bare memberlist; use meta");
             }
@@ -628,6 +719,12 @@ public final class Hearsay {
         }
 
         private NodeSettings settings(Versions usual) {
+            for (Duration limit : List.of(shutdownTimeout, leaveOnClose)) {
+                if (drain != null && !limit.isZero() && drain.compareTo(limit.dividedBy(2)) > 0) {
+                    throw new IllegalArgumentException(
+                            "drain is " + drain + ": must be at most half of the shutdown's time, " + limit);
+                }
+            }
             NodeSettings node = settings.copy();
             node.name = name == null ? hostName() : name;
             node.versions = versions == null ? usual : versions;
@@ -653,6 +750,9 @@ public final class Hearsay {
         }
 
         private <C extends NetCluster> C begin(C cluster) {
+            if (bootstrap != Bootstrap.AUTO) {
+                cluster.lifecycle().bootstrap(bootstrap);
+            }
             try {
                 cluster.seeds(seeds, sources);
             } catch (IllegalArgumentException refused) {
@@ -663,7 +763,18 @@ public final class Hearsay {
                 cluster.services().prefer(prefer);
             }
             cluster.leaveOnClose(leaveOnClose);
+            cluster.gracefulLeave().timeout(shutdownTimeout);
+            if (drain != null) {
+                cluster.gracefulLeave().drainPeriod(drain);
+            }
             return cluster;
+        }
+
+        private static Duration positive(String setting, Duration time) {
+            if (requireNonNull(time, "time is null").isNegative() || time.isZero()) {
+                throw new IllegalArgumentException(setting + " is " + time + ": must be more than zero");
+            }
+            return time;
         }
 
         private static String withoutPort(String what, String host) {

@@ -118,8 +118,9 @@ public final class Agent {
         security = new SecuritySettings(settings).http();
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
+        GracefulLeave.of(cluster).timeout(settings.time(Setting.SHUTDOWN_TIMEOUT));
         GracefulLeave.of(cluster).budget(settings.time(Setting.LEAVE_BUDGET));
-        started.push(security.watch(cluster.conditions()));
+        started.push(security.watch(cluster.conditionList()));
         Joining joining = new Joining(cluster, settings, lifecycle);
         started.push(joining);
         if (settings.has(Setting.DISCOVER)) {
@@ -236,7 +237,7 @@ public final class Agent {
 
             @Override
             public boolean isCutOff() {
-                return cluster.conditions().has(ConditionKind.CUT_OFF);
+                return cluster.conditionList().has(ConditionKind.CUT_OFF);
             }
 
             @Override

@@ -247,7 +247,7 @@ final class AgentCluster implements Cluster {
     }
 
     /** Returns the node's conditions, to which the agent adds its own. */
-    ConditionList conditions() {
+    ConditionList conditionList() {
         return node.feature(NodeConditions.class).list();
     }
 

@@ -1,6 +1,7 @@
 package dev.hearsay.agent;
 
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.node.text.Durations;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Signals and exit codes are Serf's: INT leaves the cluster and exits with 0, TERM stops without leaving and exits with 1. Two
  * settings change which signal leaves. A second signal during a leave exits at once with 1. {@code leave} over RPC exits with 0.
+ * A shutdown that has lost data exits with {@link MemberCommands#LOST_DATA_EXIT}.
  *
  * <p>An agent that stops without leaving is usually being restarted. So, unlike Serf's, it announces that it will be back
  * ({@link Cluster#announceRestart}).
@@ -129,7 +131,7 @@ final class Lifecycle {
         if (!reason.line().isEmpty()) {
             (reason.way() == Way.FAILED ? err : out).println("==> " + PlainText.line(reason.line()));
         }
-        drain(reason.drain());
+        drain(cluster.gracefulLeave(), reason.drain());
         int code = switch (reason.way()) {
             case LEAVING -> leave(cluster, leaveTimeout.multipliedBy(2).plusSeconds(1));
             case LEFT -> 0;
@@ -139,16 +141,30 @@ final class Lifecycle {
             }
             case FAILED -> 1;
         };
+        if (secondSignal.isDone()) {
+            // Keeps the close from handing writes over.
+            cluster.gracefulLeave().timeout(Duration.ofNanos(1));
+        }
         LOG.info("shutdown complete");
+        String loss = MemberCommands.loss(cluster);
+        if (!loss.isEmpty()) {
+            err.println("==> " + loss);
+            return MemberCommands.LOST_DATA_EXIT;
+        }
         return code;
     }
 
-    private void drain(Duration time) {
+    private void drain(GracefulLeave leave, Duration time) {
         if (!time.isZero()) {
             out.println("==> No longer ready, and draining for " + Durations.text(time)
                     + " so that load balancers notice. A second signal ends that.");
+            leave.drainPeriod(time);
+            var unused =
+                    leave.begin(GracefulLeave.WhenLate.WAIT).whenComplete((over, failure) -> drained.complete(null));
+            // The timeout is for a node whose loop stands still.
             drained.completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS)
                     .join();
+            leave.drainPeriod(Duration.ZERO);
         }
     }
 

@@ -87,7 +87,7 @@ final class NodeStart {
             builder.snapshotFile(settings.file(Setting.SNAPSHOT), settings.on(Setting.REJOIN));
         }
         AgentCluster cluster = new AgentCluster((NodeCluster<?>) builder.start(), settings);
-        reportExposure(settings, cluster.conditions());
+        reportExposure(settings, cluster.conditionList());
         return cluster;
     }
 

@@ -110,9 +110,9 @@ final class Reloading {
             keys.add(Setting.ENCRYPT.key());
         }
         if (keys.isEmpty()) {
-            cluster.conditions().clear(ConditionKind.RESTART_NEEDED);
+            cluster.conditionList().clear(ConditionKind.RESTART_NEEDED);
         } else {
-            cluster.conditions()
+            cluster.conditionList()
                     .raiseAnew(
                             ConditionKind.RESTART_NEEDED,
                             "a reload does not change " + String.join(", ", keys),

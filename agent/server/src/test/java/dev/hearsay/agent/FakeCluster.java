@@ -298,6 +298,14 @@ public final class FakeCluster implements Cluster {
         public void budget(Duration time) {}
 
         @Override
+        public void drainPeriod(Duration time) {}
+
+        @Override
+        public CompletableFuture<Void> begin(WhenLate whenLate) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
         public boolean admit(CompletionStage<?> finished) {
             return true;
         }

@@ -84,7 +84,9 @@ final class Publisher {
     synchronized void publish() {
         if (!closed) {
             ClusterMember.Status status = group.cluster().self().status();
-            retired |= status == ClusterMember.Status.LEAVING || status == ClusterMember.Status.LEFT;
+            retired |= (status == ClusterMember.Status.LEAVING
+                            && !group.cluster().self().draining())
+                    || status == ClusterMember.Status.LEFT;
             write();
         }
     }

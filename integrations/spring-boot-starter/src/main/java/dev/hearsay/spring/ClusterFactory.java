@@ -25,8 +25,8 @@ import org.springframework.util.StringUtils;
 final class ClusterFactory {
     private static final Logger log = LoggerFactory.getLogger(ClusterFactory.class);
 
-    /** For the goodbye. Partitions are handed over before, in their own time. */
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
+    /** Counts from the close. The deadlines of a shutdown that began earlier still apply. */
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(25);
 
     private final HearsayProperties properties;
     private final ConfigurableEnvironment environment;
@@ -101,6 +101,15 @@ final class ClusterFactory {
         Hearsay.Builder builder = Hearsay.builder()
                 .leaveOnClose(budget.isZero() ? LEAVE_TIMEOUT : budget)
                 .name(defaultName());
+        Duration timeout =
+                InvalidPropertyException.requireWait("hearsay.shutdown-timeout", properties.shutdownTimeout());
+        if (!timeout.isZero()) {
+            if (properties.drain().compareTo(timeout.dividedBy(2)) > 0) {
+                throw new InvalidPropertyException(
+                        "hearsay.shutdown-timeout", "it must be at least twice hearsay.drain");
+            }
+            builder.shutdownTimeout(timeout).leaveOnClose(timeout);
+        }
         builder.prefer(properties.prefer());
         apply("hearsay.name", properties.name(), builder::name);
         apply("hearsay.bind", properties.bind(), text -> {

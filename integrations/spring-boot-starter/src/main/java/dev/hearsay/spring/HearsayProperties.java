@@ -32,7 +32,8 @@ import org.springframework.util.unit.DataSize;
  * @param datacenter Name of the datacenter. Members that name different ones do not join.
  * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
  * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
- * @param leaveBudget How long all steps of the leave may take together. With 0 the default deadlines apply, which fit 25 seconds.
+ * @param shutdownTimeout How long the member's shutdown may take, including the drain. Set it below the supervisor's grace period. With 0 the default deadlines apply, which fit 25 seconds.
+ * @param leaveBudget Like shutdown-timeout, but without the drain and the destruction of beans.
  */
 @ConfigurationProperties("hearsay")
 record HearsayProperties(
@@ -61,6 +62,9 @@ record HearsayProperties(
 
         @DefaultValue("2s") @DurationUnit(ChronoUnit.SECONDS)
         Duration drain,
+
+        @DefaultValue("0s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration shutdownTimeout,
 
         @DefaultValue("0s") @DurationUnit(ChronoUnit.SECONDS)
         Duration leaveBudget,

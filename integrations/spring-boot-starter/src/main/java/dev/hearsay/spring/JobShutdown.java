@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +22,7 @@ import org.springframework.scheduling.TaskScheduler;
  * Holds the shutdown until the node has drained and locked work has ended, while the node renews its leases and all beans still work.
  *
  * <p>The web server before this step waits 30 s for an open long poll, and a scheduler after it as long for a task. That is all of
- * Kubernetes' grace period, so the node drains and leaves out of turn when the {@link ShutdownClock} says so.
+ * Kubernetes' grace period, so the node's shutdown {@linkplain GracefulLeave#begin begins} with the context's, and keeps its own deadlines.
  */
 final class JobShutdown extends LifecycleStep implements ApplicationListener<ContextClosedEvent> {
     private static final Logger log = LoggerFactory.getLogger(JobShutdown.class);
@@ -32,8 +31,7 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
     private final ConfigurableApplicationContext context;
     private final Duration timeout;
     private final Set<Work> open = ConcurrentHashMap.newKeySet();
-    private final ShutdownClock clock;
-    private volatile boolean draining;
+    private final ShutdownSettings settings;
     private boolean stopping;
 
     private record Work(String name, Thread thread, CompletableFuture<Void> ended) {}
@@ -43,14 +41,14 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
         this.cluster = cluster;
         this.context = context;
         this.timeout = InvalidPropertyException.requireWait(
-                ShutdownClock.JOBS_TIMEOUT, properties.jobs().shutdownTimeout());
-        this.clock = new ShutdownClock(properties, context.getEnvironment());
+                ShutdownSettings.JOBS_TIMEOUT, properties.jobs().shutdownTimeout());
+        this.settings = new ShutdownSettings(properties, context.getEnvironment());
     }
 
     /** Has the shutdown wait for work on this thread. Once it waits, it admits only work that is nested in other work. */
     synchronized boolean admit(String name, CompletableFuture<Void> ended) {
         Work work = new Work(name, Thread.currentThread(), ended);
-        if (stopping && open.stream().noneMatch(outer -> outer.thread.equals(work.thread))) {
+        if ((stopping || nodeRefusesWork()) && open.stream().noneMatch(outer -> outer.thread.equals(work.thread))) {
             log.info("The task '{}' is skipped, because the application is shutting down", name);
             return false;
         }
@@ -64,33 +62,15 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        if (event.getApplicationContext().equals(context)) {
-            clock.start(this::drainOutOfTurn, this::leaveOutOfTurn);
-        }
-    }
-
-    private void drainOutOfTurn() {
-        GracefulLeave leave = isRunning() ? leave() : null;
+        GracefulLeave leave = event.getApplicationContext().equals(context) && isRunning() ? leave() : null;
         if (leave != null) {
-            log.warn(
-                    "The shutdown is still waiting for open HTTP requests or a bean, so the member hands its partitions over meanwhile");
-            leave.admit(stopAdmitting());
-            var unused = drain(leave);
+            context.getBean(ServiceRegistration.class).beginShutdown(leave, settings.whenLate());
         }
     }
 
-    /** A drain that takes this long has been allowed to, and beans may still write after it. */
-    private void leaveOutOfTurn() {
-        if (context.isActive() && !draining && !holdsLock()) {
-            log.warn("The shutdown is still waiting for open HTTP requests or a bean, so the member leaves meanwhile."
-                    + " To make the member wait, set hearsay.leave-budget");
-            var unused = cluster.leave();
-        }
-    }
-
-    private boolean holdsLock() {
-        return Stream.of("hearsay.leases_held", "hearsay.claims_held")
-                .anyMatch(gauge -> !cluster.stats().getOrDefault(gauge, "0").equals("0"));
+    private boolean nodeRefusesWork() {
+        GracefulLeave leave = context.isClosed() ? leave() : null;
+        return leave != null && !leave.admit(CompletableFuture.completedFuture(null));
     }
 
     @Override
@@ -99,7 +79,6 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
         if (!context.isClosed()) {
             return;
         }
-        draining = true;
         closeSchedulersBeforeNode();
         CompletableFuture<Void> tasks = stopAdmitting();
         GracefulLeave leave = leave();
@@ -113,17 +92,16 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
             context.getBeanProvider(ListenerSubscriptions.class).ifAvailable(ListenerSubscriptions::stop);
             Waiting.join(drain(leave));
         }
-        draining = false;
         if (!tasks.isDone()) {
             log.warn(
-                    "The shutdown goes on without waiting for {} (hearsay.jobs.shutdown-timeout, hearsay.leave-budget)."
+                    "The shutdown goes on without waiting for {} (hearsay.jobs.shutdown-timeout, hearsay.shutdown-timeout)."
                             + " Another instance may start the same work",
                     open.stream().map(Work::name).toList());
         }
     }
 
     private CompletableFuture<Void> drain(GracefulLeave leave) {
-        return (clock.hasDefaultDeadlines() ? leave.drainByDefaultDeadlines(clock.spent()) : leave.drain(timeout))
+        return (settings.hasWorkTimeout() ? leave.drain(timeout) : leave.drainByDefaultDeadlines(Duration.ZERO))
                 .exceptionally(nodeClosed -> null);
     }
 

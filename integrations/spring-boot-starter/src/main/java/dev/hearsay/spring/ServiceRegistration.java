@@ -1,9 +1,11 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.spring.join.Waiting;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +37,7 @@ final class ServiceRegistration extends LifecycleStep
     private @Nullable Service service;
     private boolean ready;
     private volatile boolean wasReady;
+    private volatile @Nullable CompletableFuture<Void> drained;
 
     ServiceRegistration(Cluster cluster, HearsayProperties properties, ApplicationContext context) {
         super(REGISTER);
@@ -112,6 +115,19 @@ final class ServiceRegistration extends LifecycleStep
         registered = offered;
     }
 
+    /** Has the node begin its shutdown, with the drain period that this application needs. */
+    void beginShutdown(GracefulLeave leave, GracefulLeave.WhenLate whenLate) {
+        if (hasCallers()) {
+            leave.drainPeriod(drain);
+        }
+        drained = leave.begin(whenLate).exceptionally(nodeClosed -> null);
+    }
+
+    /** Also true without a registration: a load balancer in front needs the same time. */
+    private boolean hasCallers() {
+        return wasReady && local.port() != null;
+    }
+
     @Override
     void onStop() {
         synchronized (this) {
@@ -120,8 +136,10 @@ final class ServiceRegistration extends LifecycleStep
             }
             publish(false);
         }
-        // Without a registration, too: a load balancer in front needs the same time.
-        if (wasReady && local.port() != null) {
+        if (drained != null) {
+            Waiting.join(drained);
+        } else if (hasCallers()) {
+            // The context is only stopped, so the node does not drain.
             try {
                 Thread.sleep(drain.toMillis());
             } catch (InterruptedException e) {

@@ -39,7 +39,10 @@ class DefaultShutdownTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1024, hearsay.drain=2s, LEFT", "-1024, hearsay.drain=2s, LEFT", "1024, hearsay.leave-budget=25s, ALIVE"
+    @CsvSource({
+        "1024, hearsay.drain=2s, LEFT",
+        "-1024, hearsay.shutdown-timeout=8s, LEFT",
+        "1024, hearsay.leave-budget=12s, ALIVE"
     })
     void memberHandsOverWhileABeanIsStuck(int phaseAboveJobs, String setting, Status status) {
         Set<Integer> held = ConcurrentHashMap.newKeySet();

@@ -2,6 +2,8 @@ package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.lease.Cooldowns;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
@@ -31,10 +33,9 @@ import org.slf4j.LoggerFactory;
  * A running node: its view of the cluster, and what an application can do there.
  *
  * <p>Beyond membership, events and queries, it offers {@linkplain #state shared state}, {@linkplain #services services},
- * {@linkplain #request requests} and {@linkplain #topic topics}. Other capabilities have an {@code of(cluster)} of their
- * own: {@link dev.hearsay.api.lease.Leases} for locks and leaders, {@link dev.hearsay.api.lease.Cooldowns} for jobs that
- * must not repeat, {@link Partitions} for sharding, {@link Pool} for the live members and the end of the join, and
- * {@link Conditions} for what is wrong with the node.
+ * {@linkplain #request requests}, {@linkplain #topic topics}, {@linkplain #leases locks and leader election} and
+ * {@linkplain #partitions sharding}. {@code Hearsay.builder().open()} returns a member that is {@linkplain #ready ready},
+ * and that shuts down gracefully at {@link #close} or SIGTERM.
  *
  * <p>Any thread may call any method, also inside a {@link Listener}. Only {@link #close()} blocks. Reads come from an
  * immutable snapshot, which the node publishes after each change.
@@ -241,8 +242,33 @@ public interface Cluster extends AutoCloseable {
      * reach all. First the node refuses new requests, lets running handlers, listeners and jobs finish, and hands its
      * {@link Partitions} over. Then it refuses writes with {@link NodeLeavingException}, and hands the shared state off.
      * A callback that calls this method gets one second to finish. {@link GracefulLeave} limits the time.
+     * The future completes normally even if the handoff fails: {@link #shutdown} reports that.
      */
     CompletableFuture<Void> leave();
+
+    /**
+     * Shuts down gracefully without blocking: {@linkplain #leave leaves}, and then closes the node. The future completes
+     * normally even if data was lost, so check {@link ShutdownReport#lostData}. It fails with
+     * {@link IllegalStateException} if the node is closed before it has left.
+     */
+    default CompletableFuture<ShutdownReport> shutdown() {
+        GracefulLeave controls = gracefulLeave();
+        return leave().thenApply(left -> {
+            close();
+            return controls.report().orElseThrow();
+        });
+    }
+
+    /**
+     * Registers the application's server, so that the shutdown closes it after the drain period, while requests and
+     * writes still work. The server's {@code close} runs on a thread of the library, and should block until its open
+     * calls have ended. Several servers are closed in reverse order. An exception is logged.
+     *
+     * @return cancels the registration when closed
+     */
+    default Subscription onShutdown(AutoCloseable server) {
+        return gracefulLeave().onShutdown(server);
+    }
 
     /**
      * Runs an action when this node is about to say goodbye, by {@link #leave}, {@link #announceRestart} or a {@link #close} that
@@ -318,9 +344,8 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Looks up a capability of the node by its interface, and starts it on first use. Programs enter a capability through
-     * its own {@code of(cluster)}, which calls this, so new capabilities add no methods here. A class that wraps a cluster
-     * forwards this call.
+     * Looks up a capability of the node by its interface, and starts it on first use. Methods such as
+     * {@link #leases} call this one. A class that wraps a cluster forwards this call.
      *
      * @throws UnsupportedOperationException if the node has no such capability
      * @throws IllegalStateException on bare memberlist
@@ -330,7 +355,45 @@ public interface Cluster extends AutoCloseable {
                 + requireNonNull(type, "type is null").getName());
     }
 
-    /** Implements {@link Partitions#of}. A class that wraps a cluster forwards this call. */
+    /**
+     * Completes when this member can serve: it has the cluster's data or has bootstrapped a new cluster, and a voter
+     * may vote. See {@link Lifecycle#ready}. A member from {@code open()} is ready already.
+     */
+    default CompletableFuture<Void> ready() {
+        return lifecycle().ready();
+    }
+
+    /** Returns this member's phase, and why it is not ready. */
+    default Lifecycle lifecycle() {
+        return Lifecycle.of(this);
+    }
+
+    /** Returns distributed locks, leader election and scheduled jobs. */
+    default Leases leases() {
+        return Leases.of(this);
+    }
+
+    /** Returns the cooldowns, which keep a job from repeating too soon. */
+    default Cooldowns cooldowns() {
+        return Cooldowns.of(this);
+    }
+
+    /** Returns what is wrong with this member. */
+    default Conditions conditions() {
+        return Conditions.of(this);
+    }
+
+    /** Returns the live members and the seed sources. */
+    default Pool pool() {
+        return Pool.of(this);
+    }
+
+    /** Returns the controls of this member's shutdown, which frameworks need. */
+    default GracefulLeave gracefulLeave() {
+        return GracefulLeave.of(this);
+    }
+
+    /** Begins to build a partition map, for sharding. A class that wraps a cluster forwards this call. */
     default Partitions.Builder partitions() {
         throw new UnsupportedOperationException("this cluster has no partitions: use PartitionMap.of");
     }
@@ -494,8 +557,9 @@ public interface Cluster extends AutoCloseable {
     CompletableFuture<Void> closed();
 
     /**
-     * Stops the node. The others see it as failed, unless it has {@linkplain #leave left}, has
-     * {@linkplain #announceRestart announced a restart}, or was built with {@code leaveOnClose}, which leaves first.
+     * Stops the node. A member from {@code open()} or with {@code leaveOnClose} {@linkplain #leave leaves} first. Any
+     * other member finishes its own requests and publishes, and hands its unconfirmed writes over. The others then see
+     * it as failed, unless it has left or {@linkplain #announceRestart announced a restart}.
      * Returns when the node's ports and files are free, so that another node can use them. It waits at most 10 seconds
      * for that, besides the time for leaving. On a thread that runs nodes, such as in a listener on a direct executor,
      * it returns at once. Repeating the call has no effect.

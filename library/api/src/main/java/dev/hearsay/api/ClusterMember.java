@@ -73,6 +73,14 @@ public record ClusterMember(
         return Trailer.process(meta);
     }
 
+    /**
+     * Returns whether the member is {@link Status#LEAVING} and has announced its shutdown in advance. Such a member
+     * finishes the work that it has accepted, but should get no new requests.
+     */
+    public boolean draining() {
+        return status == Status.LEAVING && (Trailer.shutdown(meta) & Trailer.DRAINING) != 0;
+    }
+
     private ProcessId process() {
         return new ProcessId(processId(), incarnation);
     }

@@ -3,12 +3,13 @@ package dev.hearsay.api;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
  * Controls how long a leave may take, and what it waits for. It applies to {@link Cluster#leave}, to
- * {@link Cluster#announceRestart}, and to a {@link Cluster#close} with {@code leaveOnClose}. Any thread may call any
+ * {@link Cluster#announceRestart}, and to a {@link Cluster#close} that leaves. Any thread may call any
  * method; none blocks. The futures fail with {@link IllegalStateException} if the node is closed.
  */
 public interface GracefulLeave {
@@ -21,13 +22,63 @@ public interface GracefulLeave {
         return requireNonNull(cluster, "cluster is null").feature(GracefulLeave.class);
     }
 
+    /** What a member does if the framework that has called {@link #begin} is late with its next call. */
+    enum WhenLate {
+        /** The member waits for the framework. */
+        WAIT,
+        /** The member hands its partitions over in time, but accepts writes until it is closed. */
+        HAND_OVER,
+        /** The member takes all steps in time, including the goodbye. */
+        LEAVE
+    }
+
     /**
-     * Limits the time of all steps together. If it runs out, the node logs what it abandons, and still says goodbye.
+     * Limits the whole shutdown, including the drain period. A step that misses its share of the time is abandoned, so
+     * that the later steps still run.
+     *
+     * @param time a little less than the supervisor's grace period. With zero, the default, a shutdown ends within
+     *     25 seconds, unless a step has a timeout of its own, a job still holds its lock, or shared state is still being
+     *     transferred
+     * @throws IllegalArgumentException if the time is negative
+     */
+    default void timeout(Duration time) {
+        budget(time);
+    }
+
+    /**
+     * Sets how long the member keeps serving after it has withdrawn its services, so that callers and load balancers
+     * notice. Zero ends a drain period that is under way. The period takes at most half of a {@link #timeout}.
+     *
+     * @throws IllegalArgumentException if the time is negative
+     */
+    default void drainPeriod(Duration time) {
+        throw new UnsupportedOperationException("this cluster has no drain period");
+    }
+
+    /** Implements {@link Cluster#onShutdown}. */
+    default Cluster.Subscription onShutdown(AutoCloseable server) {
+        throw new UnsupportedOperationException("this cluster cannot stop servers");
+    }
+
+    /**
+     * Begins a shutdown for a framework that has steps of its own, and completes after the drain period. The framework
+     * then stops its server, calls {@link #drainByDefaultDeadlines}, destroys its components, and closes the cluster.
+     * There is no way back.
+     */
+    default CompletableFuture<Void> begin(WhenLate whenLate) {
+        throw new UnsupportedOperationException("this cluster cannot begin a shutdown for a framework");
+    }
+
+    /** Returns the outcome of the shutdown. It is present once a leave, a restart's announcement or a close has completed. */
+    default Optional<ShutdownReport> report() {
+        return Optional.empty();
+    }
+
+    /**
+     * Like {@link #timeout}, but the time counts from the end of the drain period. If it runs out, the node logs what it abandons, and still says goodbye.
      * The time between the end of {@link #drain} and the rest of the leave does not count.
      *
-     * @param time a little less than the supervisor's grace period. With zero, the default, a leave ends
-     *     within 25 seconds, unless a step has a timeout of its own, a job still holds its lock, or shared state is
-     *     still being transferred
+     * @param time zero, the default, for no budget
      * @throws IllegalArgumentException if it is negative
      */
     void budget(Duration time);

@@ -155,7 +155,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             node.start(now, out);
         });
         if (resources.store() instanceof StoreWriter store) {
-            store.reportTo(conditions(), broken -> driver.command(() -> driver.fail(broken)));
+            store.reportTo(conditionList(), broken -> driver.command(() -> driver.fail(broken)));
         }
         address.begin();
         snapshot.rejoin(this, loop, resources.settings().config.reconnectIntervalNanos());
@@ -166,7 +166,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         driver.execute(action);
     }
 
-    final ConditionList conditions() {
+    final ConditionList conditionList() {
         return driver.conditions();
     }
 
@@ -208,7 +208,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         if (resources.settings().advertiseHost != null && seeds.contains(own) && !addressVerified.getAndSet(true)) {
             driver.command(() -> driver.rejoin(own, true, outcome -> {
                 if (outcome.failure() == StreamFailure.REJECTED && !hasCompany()) {
-                    conditions()
+                    conditionList()
                             .raiseAnew(
                                     ConditionKind.CUT_OFF,
                                     "another process answers at " + own + ", the address that this node announces",

@@ -79,7 +79,7 @@ final class SnapshotKeeper {
             return;
         }
         if (from >= known.size()) {
-            cluster.conditions()
+            cluster.conditionList()
                     .raise(
                             ConditionKind.CUT_OFF,
                             "could not re-join any of the " + known.size() + " members that it remembers",

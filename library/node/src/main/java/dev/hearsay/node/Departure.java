@@ -5,28 +5,22 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.core.Config;
-import dev.hearsay.core.state.SharedState;
-import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Takes a member out of its pool, so that it finishes or hands on whatever it has accepted. Every way to leave takes the
  * same {@linkplain Step steps}, and callers differ only in how far they go and in their goodbye.
  *
- * <p>A step {@linkplain #begin begins}, and ends when it {@linkplain #isDone is done}. At its deadline it is
+ * <p>A step {@linkplain #enter begins}, and ends when it {@linkplain #isDone is done}. At its deadline it is
  * {@linkplain #abandon abandoned}. The application's threads report nothing to the loop, which would cost each callback
  * time, so a step that waits for them is polled. Private methods run on the loop, others on any thread.
  */
@@ -43,31 +37,30 @@ import org.slf4j.LoggerFactory;
 final class Departure implements GracefulLeave, Feature {
     private static final Logger log = LoggerFactory.getLogger(Departure.class);
 
-    /** How long a leave without a budget waits for a job that may hold a lock. Kubernetes and Spring allow as much. */
+    /** How long a leave without a timeout waits for a job that may hold a lock. Kubernetes and Spring allow as much. */
     private static final long LOCKED_JOB_NANOS = 30_000_000_000L;
-
-    /** How long a leave waits for a join. A silent seed takes 10 s, but a failing seed source never answers. */
-    private static final long JOIN_NANOS = 15_000_000_000L;
 
     /** How long work may take that perhaps waits for the leave, or for a thread that never comes. A guess. */
     private static final long STALLED_NANOS = 1_000_000_000;
 
-    private static final long POLL_NANOS = 10_000_000;
+    static final long POLL_NANOS = 10_000_000;
 
     /** The steps, in their order. */
     enum Step {
-        /** Withdraws services, refuses new calls, and interrupts jobs. */
-        WITHDRAW,
-        /** Waits for handlers, listeners and jobs, which may still use partitions. */
+        /** Withdraws services, tells callers, and keeps serving for the drain period. */
+        DRAIN,
+        /** Closes the application's servers, or waits until a framework has done so. */
+        STOP_SERVERS,
+        /** Refuses new calls and interrupts jobs. Waits for handlers, listeners and jobs, which may still use partitions. */
         FINISH_WORK,
         /** Serves partitions until others have taken them. */
         HAND_OVER,
-        /** Stops topics, which a partition's holder needs to the end. Waits for the work that remains or has begun since. */
+        /** Stops topics, which a partition's holder needs to the end. Waits for the remaining work and this member's own calls. */
         FINISH_LISTENERS,
-        /** Runs the actions of {@code beforeLeave}. */
+        /** Waits until a framework has destroyed its components, which may still write. */
+        AWAIT_FRAMEWORK,
+        /** Runs the actions of {@code beforeLeave}, and then refuses writes. */
         LAST_WRITES,
-        /** Refuses writes. A newcomer with data finishes its join: those it has met so far may be leaving too. */
-        FINISH_JOIN,
         /** Waits until a member that stays has the shared state. */
         HAND_OFF,
         /** Tells the others. */
@@ -83,14 +76,19 @@ final class Departure implements GracefulLeave, Feature {
     private final RunningWork work;
     private final Runnable onLeave;
     private final List<Runnable> beforeLeave = new CopyOnWriteArrayList<>();
-    private volatile LeaveBudget budget = LeaveBudget.NONE;
+    private final Deadlines deadlines;
+    private final Servers servers;
+    private final Losses losses;
 
     private final List<Waiter> waiters = new ArrayList<>();
-    private final Map<String, Integer> abandoned = new LinkedHashMap<>();
-    private final DefaultDeadlines defaults = new DefaultDeadlines();
-    private LeaveBudget closeBudget = LeaveBudget.NONE;
     private @Nullable Long workNanos;
-    private Step step = Step.WITHDRAW;
+    private boolean begun;
+    private boolean cancelled;
+    private boolean byFramework;
+    /** The last step that a caller has asked for. Later steps wait for a framework's next call until their deadline. */
+    private Step requested = Step.DRAIN;
+
+    private Step step = Step.DRAIN;
     private boolean stepEnded;
     private Runnable cancelPoll = () -> {};
 
@@ -99,20 +97,26 @@ final class Departure implements GracefulLeave, Feature {
 
     private long readAt;
     private long stepBegan;
+    private long workBegan;
 
     // What the steps wait for.
     private RunningWork.Snapshot running;
     private long lastActive;
     private CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
-    private boolean handedOff;
+    private boolean hasCallers;
+    private int untakenPartitions;
+    private @Nullable Handoff handoff;
     private boolean saidGoodbye;
 
-    Departure(FeatureContext context, Features features, Runnable onLeave) {
+    Departure(FeatureContext context, Features features, Deadlines deadlines, Servers servers, Runnable onLeave) {
         this.context = context;
         this.loop = context.loop();
         this.features = features;
         this.work = context.callbacks().work();
         this.running = work.snapshot();
+        this.deadlines = deadlines;
+        this.servers = servers;
+        this.losses = features.get(Losses.class);
         this.onLeave = onLeave;
     }
 
@@ -137,10 +141,10 @@ final class Departure implements GracefulLeave, Feature {
         return result;
     }
 
-    /** Leaves within the time, even if a slower leave is under way, and then runs the action on the loop. */
+    /** Leaves within the time (zero for the usual deadlines), even if a slower leave is under way, and then runs the action on the loop. */
     void leaveWithin(long nanos, Runnable then) {
         loop.command(() -> {
-            closeBudget = new LeaveBudget(readClock(), nanos);
+            deadlines.closeWithin(readClock(), nanos);
             if (step != Step.GOODBYE) {
                 after(Step.HAND_OFF, this::sayGoodbye);
             }
@@ -149,17 +153,35 @@ final class Departure implements GracefulLeave, Feature {
     }
 
     @Override
+    public CompletableFuture<Void> begin(WhenLate whenLate) {
+        requireNonNull(whenLate, "whenLate is null");
+        return call(Step.DRAIN, () -> {
+            byFramework = true;
+            if (whenLate == WhenLate.HAND_OVER) {
+                proceed(Step.FINISH_LISTENERS, () -> {});
+            } else if (whenLate == WhenLate.LEAVE) {
+                proceed(Step.HAND_OFF, () -> {
+                    if (requested.compareTo(Step.HAND_OFF) < 0) {
+                        sayGoodbye();
+                        after(Step.GOODBYE, () -> {});
+                    }
+                });
+            }
+        });
+    }
+
+    @Override
     public CompletableFuture<Void> drain(Duration workTimeout) {
-        long nanos = LeaveBudget.toNanos("workTimeout", workTimeout);
+        long nanos = Deadlines.toNanos("workTimeout", workTimeout);
         return call(Step.FINISH_LISTENERS, () -> workNanos = nanos);
     }
 
     @Override
     public CompletableFuture<Void> drainByDefaultDeadlines(Duration spent) {
-        long nanos = LeaveBudget.toNanos("spent", spent);
+        long nanos = Deadlines.toNanos("spent", spent);
         return call(Step.FINISH_LISTENERS, () -> {
-            if (step == Step.WITHDRAW) {
-                defaults.startEarlier(nanos);
+            if (!begun) {
+                deadlines.startEarlier(nanos);
             }
         });
     }
@@ -182,7 +204,27 @@ final class Departure implements GracefulLeave, Feature {
 
     @Override
     public void budget(Duration time) {
-        budget = new LeaveBudget(0, LeaveBudget.toNanos("time", time));
+        deadlines.setBudget(time);
+    }
+
+    @Override
+    public void timeout(Duration time) {
+        deadlines.setTimeout(time);
+    }
+
+    @Override
+    public void drainPeriod(Duration time) {
+        deadlines.setDrain(time);
+    }
+
+    @Override
+    public Subscription onShutdown(AutoCloseable server) {
+        return servers.add(server);
+    }
+
+    @Override
+    public Optional<ShutdownReport> report() {
+        return losses.report();
     }
 
     @Override
@@ -190,7 +232,7 @@ final class Departure implements GracefulLeave, Feature {
         requireNonNull(finished, "finished is null");
         // Before the check, so that a leave that begins meanwhile finds it.
         RunningWork.Task task = work.open(RunningWork.Kind.JOB);
-        if (context.lifecycle().phase().departing()) {
+        if (work.isClosed()) {
             task.close();
             return false;
         }
@@ -214,25 +256,45 @@ final class Departure implements GracefulLeave, Feature {
         advanceSoon();
     }
 
+    /** On the loop: takes no further step, and returns how many nanoseconds the application's limits leave. */
+    long cancel() {
+        long now = readClock();
+        waiters.clear();
+        cancelled = true;
+        return Math.max(0, deadlines.hard(Step.GOODBYE) - now);
+    }
+
+    @Override
+    public CompletableFuture<Void> stop() {
+        work.close();
+        servers.stop();
+        return Feature.super.stop();
+    }
+
     // ---- the steps
 
-    private void begin(Step next) {
+    private void enter(Step next) {
         step = next;
         stepEnded = false;
         stepBegan = elapsed;
         lastActive = elapsed;
         switch (step) {
-            case WITHDRAW -> {
-                context.lifecycle().depart(Phase.DRAINING);
+            case DRAIN -> beginDrain();
+            case STOP_SERVERS -> servers.stop();
+            case FINISH_WORK -> {
+                workBegan = elapsed;
+                work.close();
                 features.handing().forEach(HandsOver::withdraw);
+                running = work.snapshot();
             }
-            case FINISH_WORK -> running = work.snapshot();
             case HAND_OVER -> {
+                losses.onHandoverBegun();
                 handedOver = features.all(feature -> feature.beginHandover(Math.max(0, deadline() - elapsed)));
                 handedOver.thenRun(this::advanceSoon);
             }
             case FINISH_LISTENERS -> {
                 features.handing().forEach(HandsOver::stopDelivery);
+                context.promises().trackRequests(work);
                 running = work.snapshot();
             }
             case LAST_WRITES -> {
@@ -240,66 +302,68 @@ final class Departure implements GracefulLeave, Feature {
                 // The writes so far are in the loop's queue, ahead of this.
                 loop.command(() -> context.lifecycle().depart(Phase.HANDING_OFF));
             }
-            case FINISH_JOIN -> {}
-            case HAND_OFF ->
-                features.get(NodeSharedState.class).handOff(Long.MAX_VALUE, () -> {
-                    handedOff = true;
-                    advance();
-                });
-            case GOODBYE -> {} // Each caller has said its own.
+            case HAND_OFF -> handoff = new Handoff(context);
+            case AWAIT_FRAMEWORK, GOODBYE -> {} // Each caller has said its own goodbye.
+        }
+    }
+
+    private void beginDrain() {
+        hasCallers = !servers.isEmpty() || features.handing().anyMatch(HandsOver::hasCallers);
+        context.lifecycle().depart(Phase.DRAINING);
+        features.handing().forEach(HandsOver::deregister);
+        // Callers of a service or a key have other ways to learn of the leave.
+        Requests requests = features.started(Requests.class);
+        if (requests != null && requests.hasCallers()) {
+            new OwnMetadata(context).announceShutdown(Trailer.DRAINING);
         }
     }
 
     private boolean isDone() {
         return switch (step) {
-            case WITHDRAW -> true;
+            case DRAIN -> false;
+            case STOP_SERVERS -> servers.isEmpty() && requested.compareTo(step) > 0;
             case FINISH_WORK -> running.isFinished();
             case HAND_OVER -> handedOver.isDone();
             // A handover that was abandoned still calls onRelease.
             case FINISH_LISTENERS -> running.isFinished() && handedOver.isDone();
+            case AWAIT_FRAMEWORK -> requested.compareTo(step) > 0;
             case LAST_WRITES -> context.lifecycle().phase() != Phase.DRAINING;
-            case FINISH_JOIN ->
-                context.lifecycle().hasArrived() || !context.joining() || !testState(Departure::hasData);
-            case HAND_OFF -> handedOff;
+            case HAND_OFF -> requireNonNull(handoff).advance(true, this::advance);
             case GOODBYE -> saidGoodbye;
         };
     }
 
     /** Returns when the step is abandoned. Handover, handoff and goodbye also have limits of their own. */
     private long deadline() {
+        if (step == Step.DRAIN) {
+            return deadlines.drain(hasCallers);
+        }
+        // A framework closes the cluster late in its shutdown, so the time of leaveOnClose is no measure for the whole.
+        boolean explicit = deadlines.hasTimeout() || (deadlines.hasCloseTimeout() && !byFramework);
         long deadline =
-                hasExplicitLimit() ? Math.min(budget.deadline(step), closeBudget.deadline(step)) : defaultDeadline();
-        return switch (step) {
-            case FINISH_WORK, FINISH_LISTENERS -> Math.min(deadline, workDeadline());
-            case FINISH_JOIN -> Math.min(deadline, stepBegan + JOIN_NANOS);
-            case WITHDRAW, HAND_OVER, LAST_WRITES, HAND_OFF, GOODBYE -> deadline;
-        };
+                Math.min(deadlines.hard(step), explicit || mayEndLate() ? Long.MAX_VALUE : deadlines.byDefault(step));
+        return step == Step.FINISH_WORK || step == Step.FINISH_LISTENERS
+                ? Math.min(deadline, workDeadline())
+                : deadline;
     }
 
-    /** Returns whether the application has set a time for this step, which then replaces the default. */
-    private boolean hasExplicitLimit() {
-        if (budget.nanos() > 0 || closeBudget.nanos() > 0) {
-            return true;
-        }
+    /** Returns whether the step has a timeout of its own, or protects what is worth more than a punctual goodbye. */
+    private boolean mayEndLate() {
         return switch (step) {
-            case FINISH_WORK, FINISH_LISTENERS -> workNanos != null;
+            case FINISH_WORK -> workNanos != null;
             case HAND_OVER -> features.handing().anyMatch(HandsOver::hasExplicitTimeout);
+            case FINISH_LISTENERS ->
+                workNanos != null || (running.hasJob() && holdsLock() && elapsed - workBegan < LOCKED_JOB_NANOS);
+            case AWAIT_FRAMEWORK -> holdsLock() || deadlines.isOverdue();
+            case HAND_OFF -> requireNonNull(handoff).isTransferring();
             case GOODBYE ->
                 context.setup().config().leaveTimeoutNanos() > Config.lan().leaveTimeoutNanos();
-            case WITHDRAW, LAST_WRITES, FINISH_JOIN, HAND_OFF -> false;
+            case DRAIN, STOP_SERVERS, LAST_WRITES -> false;
         };
     }
 
-    /** A punctual goodbye is worth neither the lock of a running job nor the writes that are on their way. */
-    private long defaultDeadline() {
-        if (step == Step.FINISH_LISTENERS
-                && running.hasJob()
-                && features.handing().anyMatch(HandsOver::holdsLock)) {
-            return Math.max(defaults.of(step), LOCKED_JOB_NANOS);
-        }
-        return step == Step.HAND_OFF && testState(SharedState::isTransferringToHeir)
-                ? Long.MAX_VALUE
-                : defaults.of(step);
+    private boolean holdsLock() {
+        return features.handing().anyMatch(HandsOver::holdsLock);
     }
 
     private long workDeadline() {
@@ -309,35 +373,33 @@ final class Departure implements GracefulLeave, Feature {
         return Math.min(lastActive + STALLED_NANOS, workNanos == null ? Long.MAX_VALUE : stepBegan + workNanos);
     }
 
-    private static boolean hasData(SharedState state) {
-        return state.entries().values().stream()
-                .anyMatch(entry -> StateKind.isData(entry.id().kind()));
-    }
-
-    private boolean testState(Predicate<SharedState> condition) {
-        AtomicBoolean holds = new AtomicBoolean();
-        loop.turn((node, now, out) -> holds.set(condition.test(node.state())));
-        return holds.get();
-    }
-
     private void abandon() {
-        if (step == Step.FINISH_WORK && !hasExplicitLimit() && elapsed >= defaults.of(step)) {
-            log.info(
-                    "node '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
-                    context.name());
-            return;
-        }
         switch (step) {
-            case FINISH_WORK, FINISH_LISTENERS ->
-                running.abandon().forEach(kind -> count(kind.name().toLowerCase(Locale.ROOT), 1));
+            case STOP_SERVERS ->
+                log.warn(
+                        "node '{}' still waits for the application's server to stop, and hands its partitions over meanwhile",
+                        context.name());
+            case FINISH_WORK -> {
+                if (elapsed >= workDeadline()) {
+                    losses.abandon(running, elapsed);
+                } else {
+                    log.info(
+                            "node '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
+                            context.name());
+                }
+            }
             case HAND_OVER ->
-                count(
-                        "partition",
-                        features.handing().mapToInt(HandsOver::abandonHandover).sum());
-            case HAND_OFF ->
-                loop.turn((node, now, out) ->
-                        count("unconfirmed write", node.state().vitals().alone()));
-            case WITHDRAW, LAST_WRITES, FINISH_JOIN, GOODBYE -> {}
+                untakenPartitions =
+                        features.handing().mapToInt(HandsOver::abandonHandover).sum();
+            case FINISH_LISTENERS -> {
+                losses.abandon(running, elapsed);
+                losses.onUnreleased(handedOver.isDone() ? 0 : untakenPartitions);
+            }
+            case AWAIT_FRAMEWORK ->
+                log.warn(
+                        "node '{}' leaves although the application is still shutting down, so later writes fail. To make the member wait, raise the shutdown timeout",
+                        context.name());
+            case DRAIN, LAST_WRITES, HAND_OFF, GOODBYE -> {}
         }
     }
 
@@ -368,11 +430,21 @@ final class Departure implements GracefulLeave, Feature {
     /** Goes on at least to the end of that step, and then runs the action. */
     private void after(Step last, Runnable action) {
         readClock();
-        boolean resting = waiters.isEmpty();
+        requested = last.compareTo(requested) > 0 ? last : requested;
+        // Listeners have gone on running while the framework had its turn.
+        if (step == Step.AWAIT_FRAMEWORK || (step == Step.FINISH_LISTENERS && waiters.isEmpty())) {
+            enter(Step.FINISH_LISTENERS);
+        }
+        proceed(last, action);
+    }
+
+    /** Like {@link #after}, but gives a framework time for its own steps. */
+    private void proceed(Step last, Runnable action) {
+        readClock();
         waiters.add(new Waiter(last, action));
-        // Listeners have gone on running since a drain.
-        if (resting && (step == Step.WITHDRAW || step == Step.FINISH_LISTENERS)) {
-            begin(step);
+        if (!begun) {
+            begun = true;
+            enter(Step.DRAIN);
         }
         advanceSoon();
     }
@@ -383,7 +455,7 @@ final class Departure implements GracefulLeave, Feature {
 
     private void advance() {
         cancelPoll.run();
-        if (waiters.isEmpty() || loop.stopped()) {
+        if (waiters.isEmpty() || cancelled || loop.stopped()) {
             return;
         }
         readClock();
@@ -394,12 +466,11 @@ final class Departure implements GracefulLeave, Feature {
                 .filter(waiter -> waiter.after.compareTo(step) < 0 || (waiter.after == step && stepEnded))
                 .toList();
         if (!due.isEmpty()) {
-            warnOfAbandoned();
             waiters.removeAll(due);
             due.forEach(waiter -> waiter.action.run());
         }
         if (stepEnded && step != Step.GOODBYE && !waiters.isEmpty()) {
-            begin(Step.values()[step.ordinal() + 1]);
+            enter(Step.values()[step.ordinal() + 1]);
             advanceSoon();
         }
     }
@@ -414,8 +485,10 @@ final class Departure implements GracefulLeave, Feature {
             }
             abandon();
         }
-        defaults.onEnded(step, elapsed);
-        if (step == Step.GOODBYE) {
+        deadlines.onEnded(step, elapsed);
+        if (step == Step.HAND_OFF) {
+            losses.conclude(requireNonNull(handoff));
+        } else if (step == Step.GOODBYE) {
             context.lifecycle().depart(Phase.GONE);
         }
         return true;
@@ -426,23 +499,6 @@ final class Departure implements GracefulLeave, Feature {
         elapsed += waiters.isEmpty() ? 0 : now - readAt;
         readAt = now;
         return elapsed;
-    }
-
-    private void count(String what, int number) {
-        abandoned.merge(what, number, Integer::sum);
-    }
-
-    private void warnOfAbandoned() {
-        if (!abandoned.isEmpty()) {
-            log.warn(
-                    "node '{}' has run out of time to leave after {} ms, and abandons {}. Shorten that work, or allow the leave more time",
-                    context.name(),
-                    elapsed / 1_000_000,
-                    abandoned.entrySet().stream()
-                            .map(each -> each.getValue() + " " + each.getKey() + (each.getValue() == 1 ? "" : "s"))
-                            .collect(Collectors.joining(", ")));
-            abandoned.clear();
-        }
     }
 
     /** Checks the time, and rounds it up to whole seconds. */

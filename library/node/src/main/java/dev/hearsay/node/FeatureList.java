@@ -59,6 +59,7 @@ final class FeatureList {
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);
         all.add(NodeArrival.class, context -> new NodeArrival(context, joins)).answers(NodeArrival::answer);
         all.add(NodePool.class, context -> new NodePool(context, joins));
+        all.add(Losses.class, context -> new Losses(context, all));
         all.add(LoopTime.class, LoopTime::new);
         all.add(NodeConditions.class, context -> new NodeConditions(context, version, all::examine))
                 .answers(NodeConditions::answer);

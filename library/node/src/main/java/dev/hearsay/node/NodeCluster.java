@@ -2,6 +2,7 @@ package dev.hearsay.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Keys;
@@ -85,6 +86,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     private final RejectedCalls rejected;
     private final FeatureContext context = new Context();
     private final OwnMetadata metadata = new OwnMetadata(context);
+    private final Deadlines deadlines = new Deadlines();
     private final Departure departure;
     private final Shutdown shutdown;
     private final CompletableFuture<Void> closed;
@@ -108,7 +110,8 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.setup = setup;
         this.driver = parts.driver(new Dispatcher());
         this.closed = driver.promise();
-        this.shutdown = new Shutdown(driver);
+        Servers servers = new Servers(context);
+        this.shutdown = new Shutdown(context, servers);
         Callbacks given = setup.callbacks();
         FallbackExecutor following = new FallbackExecutor(setup.name(), given.following(), setup.fallback());
         this.rejected = new RejectedCalls(setup.name(), driver);
@@ -124,8 +127,9 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.features = FeatureList.of(
                 context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
         this.state = features.get(NodeSharedState.class);
-        this.departure = new Departure(context, features, this::onLeave);
+        this.departure = new Departure(context, features, deadlines, servers, this::onLeave);
         features.add(Departure.class, any -> departure);
+        features.get(Departure.class);
     }
 
     @Override
@@ -289,12 +293,24 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     }
 
     /**
-     * Makes {@link #close()} leave first, for at most this long. With zero, the default, it stops at once.
+     * Makes {@link #close()} leave first, for at most this long. With zero, the default, it does not leave.
      *
      * @throws IllegalArgumentException if it is negative
      */
     public final void leaveOnClose(Duration atMost) {
         shutdown.goodbyeWithin(atMost);
+    }
+
+    /** Makes {@link #close()} drain and leave, as for a member from {@code open()}. */
+    public final void closeGracefully() {
+        deadlines.drainByDefault();
+        shutdown.beGraceful();
+    }
+
+    /** Unlike {@link GracefulLeave#of}, this also works on bare memberlist. */
+    @Override
+    public final GracefulLeave gracefulLeave() {
+        return departure;
     }
 
     /** Returns how many nanoseconds {@link #close()} may take to hand over and say goodbye. */

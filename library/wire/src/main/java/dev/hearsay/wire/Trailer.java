@@ -25,7 +25,7 @@ import java.util.Set;
  * one node at a time.
  *
  * <p>A record of version 9 says that the member is not among the voters that it names. It has their maximum term in
- * seconds: 2 bytes.
+ * seconds: 2 bytes. A record of version 10 has 1 byte of flags about a shutdown: {@link #DRAINING} and {@link #LOST_DATA}.
  *
  * @param capabilities what the member announced and is known here; immutable
  * @param skipped records of versions not known here, and one more if bytes are left that are no record
@@ -37,6 +37,12 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
      * unreported.
      */
     public static final int MAX_RESTART_SECONDS = 3600;
+
+    /** A shutdown flag: the member has begun to shut down, and callers should choose other members. */
+    public static final int DRAINING = 1;
+
+    /** A shutdown flag: the member has failed to hand over its data. */
+    public static final int LOST_DATA = 2;
 
     private static final int MAGIC = 'H' << 8 | 'S';
     private static final int HEADER = 4;
@@ -53,6 +59,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int PROCESS_VERSION = 6;
     private static final int PROCESS_BYTES = 4;
     private static final int TCP_VERSION = 7;
+    private static final int SHUTDOWN_VERSION = 10;
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
@@ -86,6 +93,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
                 restart = Math.min(u16(meta, body), MAX_RESTART_SECONDS);
             } else if (version != DATACENTER_VERSION
                     && (version != TCP_VERSION || end != body)
+                    && (version != SHUTDOWN_VERSION || end - body != 1)
                     && (version != VOTERS_VERSION || end - body != VOTERS_BYTES)
                     && (version != PROCESS_VERSION || end - body != PROCESS_BYTES)
                     && (version != NON_VOTER_VERSION || end - body != NON_VOTER_BYTES)
@@ -196,6 +204,28 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     /** Returns whether a member announces the TCP transport. Never throws. */
     public static boolean acceptsTcp(Bytes meta) {
         return find(meta, TCP_VERSION, 0) >= 0;
+    }
+
+    /**
+     * Returns the metadata with these shutdown flags added. The flags are optional, so they are left out if they would
+     * take the room for the announcement of a restart.
+     */
+    public static Bytes announceShutdown(Bytes meta, int flags) {
+        int body = find(meta, SHUTDOWN_VERSION, 1);
+        if (body >= 0) {
+            byte[] marked = meta.toArray();
+            marked[body] |= (byte) flags;
+            return Bytes.adopt(marked);
+        }
+        return flags == 0 || meta.length() + 2 * HEADER + 1 + RESTART_BYTES > Limits.META_BYTES
+                ? meta
+                : append(meta, "the shutdown flags", SHUTDOWN_VERSION, 1, flags);
+    }
+
+    /** Returns a member's shutdown flags, or 0 if it announces none. Never throws. */
+    public static int shutdown(Bytes meta) {
+        int body = find(meta, SHUTDOWN_VERSION, 1);
+        return body < 0 ? 0 : u8(meta, body);
     }
 
     /** Returns where the body of such a record begins, or -1. */

@@ -441,13 +441,16 @@ public enum Setting {
                     "TIME",
                     "How long to keep serving after INT or TERM while not ready, so that load balancers notice. A second "
                             + "signal ends that.")),
-    LEAVE_BUDGET(time("leave_budget", "0s")
+    SHUTDOWN_TIMEOUT(time("shutdown_timeout", "0s")
             .zeroCounts()
             .flag(
-                    "-leave-budget",
+                    "-shutdown-timeout",
                     "TIME",
-                    "How long a leave or the announcement of a restart may take after the drain. Set it below the "
+                    "How long a shutdown may take. The drain gets at most half of this time. Set it below the "
                             + "supervisor's grace period. With 0s the default deadlines apply, which fit 25s.")),
+    LEAVE_BUDGET(time("leave_budget", "0s")
+            .zeroCounts()
+            .flag("-leave-budget", "TIME", "Like -shutdown-timeout, but the time counts from the end of the drain.")),
     RESTART_TIME(
             time("restart_time", "1m")
                     .zeroCounts()

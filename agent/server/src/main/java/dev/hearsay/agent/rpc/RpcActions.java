@@ -117,8 +117,9 @@ final class RpcActions {
     }
 
     /** Says goodbye to the cluster; returns when everybody could have heard. */
-    void leave() throws RpcException {
+    String leave() throws RpcException {
         await(MemberCommands.leave(cluster));
+        return MemberCommands.loss(cluster);
     }
 
     private Map<String, @Nullable Object> members(MemberFilter filter, boolean brief) throws RpcException {

@@ -171,9 +171,9 @@ final class RpcSession {
                 reply(seq, "", null);
             }
             case LEAVE -> {
-                actions.leave();
+                String loss = actions.leave();
                 try {
-                    reply(seq, "", null);
+                    reply(seq, loss, null);
                 } finally {
                     context.host().exit();
                 }

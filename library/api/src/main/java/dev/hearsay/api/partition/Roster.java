@@ -65,7 +65,7 @@ record Roster(List<Candidate> candidates, List<String> warnings) {
 
     private static boolean stays(ClusterMember member) {
         boolean present = member.status() == ClusterMember.Status.LEAVING
-                ? member.restarting()
+                ? member.restarting() || member.draining()
                 : member.status().live();
         // Damping is one node's view, and the member itself does not know of it. It answers, and goes on working.
         return (present || member.damped()) && !member.tags().containsKey(Partitions.LEAVING_TAG);

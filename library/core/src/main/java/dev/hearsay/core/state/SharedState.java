@@ -339,6 +339,16 @@ public final class SharedState {
         handoff.begin(limitNanos, now, out);
     }
 
+    /** See {@link StateHandoff#passOver}. */
+    public void passOverHeir(String name, long now, Outbox out) {
+        handoff.passOver(name, now, out);
+    }
+
+    /** See {@link StateHandoff#unconfirmedWrites}. */
+    public int unconfirmedWrites() {
+        return handoff.unconfirmedWrites();
+    }
+
     /** See {@link StateHandoff#isTransferring}. */
     public boolean isTransferringToHeir() {
         return handoff.isTransferring();

@@ -23,6 +23,7 @@ public record EnvironmentVariable(Kind kind, String name, String value) {
         NAME,
         ADVERTISE,
         SEEDS,
+        BOOTSTRAP,
         VOTERS,
         LABEL,
         ENCRYPT,

@@ -27,6 +27,7 @@ public final class Promises {
     private final BooleanSupplier closing;
     private final Map<Long, CompletableFuture<?>> made = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<?>> writes = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<?>> requests = new ConcurrentHashMap<>();
     private final AtomicLong last = new AtomicLong();
     private volatile BiConsumer<String, Throwable> failures = (call, failure) -> {};
 
@@ -91,6 +92,21 @@ public final class Promises {
         return future;
     }
 
+    /** Like {@link #make(Runnable)}, for a request of the application, which a shutdown waits for. */
+    public <T> CompletableFuture<T> makeForRequest(Runnable onFailure) {
+        return make(requests, onFailure);
+    }
+
+    /** Counts the open requests as running work, each once. Doing so at each request would slow all of them down. */
+    public void trackRequests(RunningWork work) {
+        requests.forEach((number, promise) -> {
+            made.put(number, promise);
+            requests.remove(number);
+            RunningWork.Task task = work.open(RunningWork.Kind.REQUEST);
+            var unused = outcome(promise).whenComplete((value, failure) -> task.close());
+        });
+    }
+
     private <T> CompletableFuture<T> make(Map<Long, CompletableFuture<?>> pending, Runnable onFailure) {
         CompletableFuture<T> promise = loop.promise();
         long number = last.incrementAndGet();
@@ -142,6 +158,7 @@ public final class Promises {
 
     /** Fails all pending futures, because the node has stopped. */
     public void close() {
+        made.putAll(requests);
         made.values().forEach(promise -> fail(promise, closedFailure()));
         writes.values()
                 .forEach(promise -> fail(

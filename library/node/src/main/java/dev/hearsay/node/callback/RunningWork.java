@@ -1,6 +1,7 @@
 package dev.hearsay.node.callback;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,10 +21,24 @@ public final class RunningWork {
         HANDLER,
         LISTENER,
         JOB,
-        PUBLISHER
+        PUBLISHER,
+        REQUEST,
+        SERVER
     }
 
     private final Set<Task> open = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean closed;
+
+    /** Notes that new calls and jobs are to be refused. */
+    public void close() {
+        closed = true;
+    }
+
+    /** Returns whether new calls and jobs are to be refused. */
+    public boolean isClosed() {
+        return closed;
+    }
 
     /** Returns an open task for one piece of work. */
     public Task open(Kind kind) {
@@ -40,10 +55,17 @@ public final class RunningWork {
     /** Notes that the work on this thread has asked for the leave, and may wait for it. */
     public void markCaller() {
         for (Task task : open) {
-            if (Thread.currentThread().equals(task.thread)) {
+            Thread thread = task.thread;
+            if (thread != null && (thread.equals(Thread.currentThread()) || awaitsShutdownHooks(thread))) {
                 task.callerStep = task.steps;
             }
         }
+    }
+
+    /** A callback that has called {@code System.exit} waits for the shutdown hook, and so for the leave. */
+    private static boolean awaitsShutdownHooks(Thread thread) {
+        return Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
     }
 
     /** Returns the work that is unfinished at this moment. */
@@ -113,6 +135,13 @@ public final class RunningWork {
         public boolean isFinished() {
             awaited.removeIf(each -> each.task.exempt || !open.contains(each.task) || each.task.steps > each.lastStep);
             return awaited.isEmpty();
+        }
+
+        /** Stops waiting for the application's callbacks and jobs, and returns this snapshot. */
+        public Snapshot withoutCallbacks() {
+            awaited.removeIf(
+                    each -> Set.of(Kind.HANDLER, Kind.LISTENER, Kind.JOB).contains(each.task.kind));
+            return this;
         }
 
         /** Returns whether a job is among what remains. */

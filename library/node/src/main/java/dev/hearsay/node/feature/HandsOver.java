@@ -3,11 +3,14 @@ package dev.hearsay.node.feature;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A feature that takes part in a leave. The leave calls the first four methods in this order, on the loop. It waits for
+ * A feature that takes part in a leave. The leave calls the first five methods in this order, on the loop. It waits for
  * the application's code through {@link dev.hearsay.node.callback.RunningWork}.
  */
 public interface HandsOver extends Feature {
-    /** Stops attracting new work. */
+    /** Stops attracting new work, but still accepts it. */
+    default void deregister() {}
+
+    /** Starts no further work. */
     default void withdraw() {}
 
     /**
@@ -26,6 +29,16 @@ public interface HandsOver extends Feature {
 
     /** Brings no further messages to the application. Repeating it has no effect. */
     default void stopDelivery() {}
+
+    /** On the loop: returns whether the application has services or request handlers here. */
+    default boolean hasCallers() {
+        return false;
+    }
+
+    /** On the loop: returns how many partition states the feature has discarded since the node's start. */
+    default long discardedStates() {
+        return 0;
+    }
 
     /** On the loop: returns whether the application has set a time for the handover. */
     default boolean hasExplicitTimeout() {

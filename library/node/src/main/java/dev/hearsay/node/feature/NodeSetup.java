@@ -76,10 +76,13 @@ public record NodeSetup(
         return all;
     }
 
-    /** Returns the metadata with the id of the node's process, if there is room. Bare metadata stays as it is. */
+    /** Returns the metadata with the id of the node's process and its shutdown flags, if there is room. Bare metadata stays as it is. */
     public Bytes withProcess(Bytes meta, Node node) {
         return bare
                 ? meta
-                : Trailer.announceProcess(meta, ProcessId.ofReplica(node.state().replica()));
+                : Trailer.announceShutdown(
+                        Trailer.announceProcess(
+                                meta, ProcessId.ofReplica(node.state().replica())),
+                        Trailer.shutdown(node.self().meta()));
     }
 }

@@ -91,7 +91,7 @@ final class KeyRequests {
             this.timeout =
                     Objects.requireNonNullElse(type.timeout(), host.messages().timeout());
             this.deadline = host.loop().nanoTime() + timeout.toNanos();
-            this.result = host.promises().make(() -> host.loop().execute(this::end));
+            this.result = host.promises().makeForRequest(() -> host.loop().execute(this::end));
         }
 
         void askOwner() {

@@ -212,6 +212,11 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     @Override
+    public long discardedStates() {
+        return counters.get(HandoverLog.Count.PARTITION_STATES_DISCARDED);
+    }
+
+    @Override
     public boolean hasExplicitTimeout() {
         return openHandovers().anyMatch(HandoverDriver::hasExplicitTimeout);
     }

@@ -3,7 +3,6 @@ package dev.hearsay.node.request;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
@@ -34,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 final class IncomingCalls {
     private final Links links;
     private final Callbacks callbacks;
-    private final Lifecycle lifecycle;
     private final InFlight inFlight;
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
@@ -48,10 +46,9 @@ final class IncomingCalls {
     private record Handler<Q, R>(
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code, boolean untilLeave) {}
 
-    IncomingCalls(Links links, Callbacks callbacks, Lifecycle lifecycle) {
+    IncomingCalls(Links links, Callbacks callbacks) {
         this.links = links;
         this.callbacks = callbacks;
-        this.lifecycle = lifecycle;
         this.inFlight = new InFlight(links.config);
     }
 
@@ -69,6 +66,10 @@ final class IncomingCalls {
         };
     }
 
+    boolean hasApplicationHandler() {
+        return !handlers.keySet().stream().allMatch(Interception::isInternal);
+    }
+
     void onCall(Link link, CallHead head, byte[] body) {
         links.counters.add(LinkCount.REQUESTS_IN, 1);
         Key key = new Key(link, head.id());
@@ -77,7 +78,7 @@ final class IncomingCalls {
             refuse(key, CallHead.Type.NO_HANDLER, "");
             return;
         }
-        if (handler.untilLeave() && lifecycle.phase().departing()) {
+        if (handler.untilLeave() && callbacks.work().isClosed()) {
             refuseAsLeaving(key);
             return;
         }

@@ -34,7 +34,7 @@ public final class Interception implements Feature {
 
     /** See {@link RequestInterceptor#send}. */
     public <R> CompletableFuture<R> send(String name, Function<Map<String, String>, CompletableFuture<R>> send) {
-        return interceptor == null || name.startsWith(OWN_PREFIX)
+        return interceptor == null || isInternal(name)
                 ? send.apply(Collections.emptyMap())
                 : interceptor.send(name, headers -> send.apply(limit(name, headers)));
     }
@@ -42,7 +42,7 @@ public final class Interception implements Feature {
     /** See {@link RequestInterceptor#handle}. */
     public <R> CompletionStage<R> handle(String name, Request<?> request, Callable<CompletionStage<R>> handler)
             throws Exception {
-        return interceptor == null || name.startsWith(OWN_PREFIX)
+        return interceptor == null || isInternal(name)
                 ? handler.call()
                 : interceptor.handle(
                         name,
@@ -84,5 +84,10 @@ public final class Interception implements Feature {
                     RequestInterceptor.MAX_HEADER_BYTES,
                     oversizedLines.takeHeldBack());
         }
+    }
+
+    /** Returns whether requests with this name are Hearsay's own. */
+    static boolean isInternal(String name) {
+        return name.startsWith(OWN_PREFIX);
     }
 }

@@ -175,10 +175,11 @@ final class OutgoingCalls {
             this.frame = new CallHead(codec == null ? CallHead.Type.MESSAGE : CallHead.Type.REQUEST, id, name, headers)
                     .frame(body);
             this.codec = codec;
-            this.result = promises.make(() -> {
+            Runnable onFailure = () -> {
                 release();
                 loop.execute(this::abandon);
-            });
+            };
+            this.result = Interception.isInternal(name) ? promises.make(onFailure) : promises.makeForRequest(onFailure);
         }
 
         void send() {

@@ -35,7 +35,7 @@ public final class Requests implements HandsOver, Links.Receiver {
         this.links = context.links();
         this.interception = context.feature(Interception.class);
         this.outgoing = new OutgoingCalls(links, context.promises(), this);
-        this.incoming = new IncomingCalls(links, context.callbacks(), context.lifecycle());
+        this.incoming = new IncomingCalls(links, context.callbacks());
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
     }
 
@@ -73,6 +73,11 @@ public final class Requests implements HandsOver, Links.Receiver {
     private <Q, R> RequestHandler<Q, CompletionStage<R>> intercepted(
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
         return request -> interception.handle(type.name(), request, () -> handler.handle(request));
+    }
+
+    @Override
+    public boolean hasCallers() {
+        return incoming.hasApplicationHandler();
     }
 
     @Override

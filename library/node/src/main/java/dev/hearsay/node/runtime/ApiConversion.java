@@ -38,7 +38,7 @@ public final class ApiConversion {
                 Endpoints.toSocket(member.address()),
                 meta.tags(),
                 member.meta(),
-                status(member, trailer),
+                status(member, meta),
                 member.incarnation(),
                 member.versions(),
                 trailer.capabilities(),
@@ -64,11 +64,11 @@ public final class ApiConversion {
 
     /** Returns the member's status as the application sees it. */
     public static ClusterMember.Status status(Member member) {
-        return status(member, DecodedMeta.of(member).trailer());
+        return status(member, DecodedMeta.of(member));
     }
 
-    private static ClusterMember.Status status(Member member, Trailer trailer) {
-        boolean going = member.leaving() || restarting(member, trailer);
+    private static ClusterMember.Status status(Member member, DecodedMeta meta) {
+        boolean going = member.leaving() || meta.draining() || restarting(member, meta.trailer());
         return switch (member.state()) {
             case ALIVE -> going ? ClusterMember.Status.LEAVING : ClusterMember.Status.ALIVE;
             case SUSPECT -> going ? ClusterMember.Status.LEAVING : ClusterMember.Status.SUSPECT;

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** A member's decoded metadata. It is most of a member's memory, so members with equal metadata share it. Immutable. */
-record DecodedMeta(Bytes meta, Map<String, String> tags, Trailer trailer) {
+record DecodedMeta(Bytes meta, Map<String, String> tags, Trailer trailer, boolean draining) {
     private static final DecodedMeta NOTHING =
-            new DecodedMeta(Bytes.EMPTY, Collections.emptyMap(), new Trailer(Collections.emptySet(), 0));
+            new DecodedMeta(Bytes.EMPTY, Collections.emptyMap(), new Trailer(Collections.emptySet(), 0), false);
 
     /** One value for each hash slot. A collision only costs another decoding. */
     private static final AtomicReferenceArray<DecodedMeta> RECENT = new AtomicReferenceArray<>(509);
@@ -25,7 +25,8 @@ record DecodedMeta(Bytes meta, Map<String, String> tags, Trailer trailer) {
         int slot = Math.floorMod(meta.hashCode(), RECENT.length());
         DecodedMeta decoded = RECENT.get(slot);
         if (decoded == null || !decoded.meta.equals(meta)) {
-            decoded = new DecodedMeta(meta, Tags.decode(meta), Trailer.decode(meta));
+            decoded = new DecodedMeta(
+                    meta, Tags.decode(meta), Trailer.decode(meta), (Trailer.shutdown(meta) & Trailer.DRAINING) != 0);
             RECENT.set(slot, decoded);
         }
         return decoded;

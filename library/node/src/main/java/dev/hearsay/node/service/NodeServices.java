@@ -109,7 +109,12 @@ public final class NodeServices implements Services, HandsOver {
     }
 
     @Override
-    public void withdraw() {
+    public boolean hasCallers() {
+        return !registry.registrations().isEmpty();
+    }
+
+    @Override
+    public void deregister() {
         registry.withdraw();
     }
 

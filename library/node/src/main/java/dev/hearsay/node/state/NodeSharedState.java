@@ -26,6 +26,7 @@ import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Instant;
@@ -209,8 +210,7 @@ public final class NodeSharedState implements State, Feature {
         } else if (event instanceof Event.StateCompared compared) {
             onCompared(compared);
             return true;
-        } else if (event instanceof Event.StateHandedOff end) {
-            stateLog.handedOff(end, store != null, core, poolMillis());
+        } else if (event instanceof Event.StateHandedOff) {
             afterHandoff.forEach(context.loop()::command);
             afterHandoff.clear();
             return true;
@@ -265,6 +265,13 @@ public final class NodeSharedState implements State, Feature {
     public void handOff(long atMostNanos, Runnable then) {
         afterHandoff.add(then);
         context.loop().turn((node, now, out) -> node.handOffState(atMostNanos, now, out));
+    }
+
+    /** Returns whether a working store keeps the entries. */
+    public boolean isStored() {
+        return store != null
+                && !context.loop().conditions().has(ConditionKind.STORE_MISSING)
+                && !context.loop().conditions().has(ConditionKind.STORE_FAILING);
     }
 
     private void logQuarantined(Quarantine.Quarantined what) {

@@ -165,31 +165,6 @@ public final class StateLog {
                 where);
     }
 
-    /** Warns if a leave goes on although no other member has everything. */
-    public void handedOff(Event.StateHandedOff end, boolean stored, SharedState state, long poolMillis) {
-        boolean kept =
-                stored && !conditions.has(ConditionKind.STORE_MISSING) && !conditions.has(ConditionKind.STORE_FAILING);
-        if (!end.complete()) {
-            log.warn(
-                    "node '{}' leaves before another member has confirmed all of its shared state: {} own writes are unconfirmed. {}",
-                    node,
-                    end.writes(),
-                    kept
-                            ? "Its store keeps them, and they spread when it returns"
-                            : "Whatever only this node has is lost");
-        } else if (!kept && !state.hasHeir()) {
-            long values = state.entries().values().stream()
-                    .filter(entry -> StateKind.isData(entry.id().kind()) && entry.holds(poolMillis))
-                    .count();
-            if (values > 0) {
-                log.warn(
-                        "node '{}' leaves with the only copy of the shared state: no member stays, and it has no store. {} entries are lost, unless another member has stored them",
-                        node,
-                        values);
-            }
-        }
-    }
-
     private String names(List<Entry> entries) {
         String first = entries.stream().limit(NAMED).map(StateLog::name).collect(Collectors.joining(", "));
         if (entries.size() <= NAMED) {

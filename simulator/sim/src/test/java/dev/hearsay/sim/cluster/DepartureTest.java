@@ -233,7 +233,7 @@ class DepartureTest {
         leaver.beforeLeave(() -> map(1).put("last", "v".repeat(5000)));
         GracefulLeave.of(leaver).budget(ofSeconds(8));
         pool.run(ofMillis(100));
-        assertEquals(4, stop(Way.LEAVE).toSeconds());
+        assertEquals(6, stop(Way.LEAVE).toSeconds());
         assertEquals(Map.of("ok", 1, "not run", 2), outcomes);
         pool.await(() -> map(0).size() == 1, MINUTE);
     }

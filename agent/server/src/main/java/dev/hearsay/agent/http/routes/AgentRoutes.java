@@ -145,7 +145,10 @@ final class AgentRoutes {
     /** The answer to a leave. */
     record LeftBody(
             @Field("Always true: the cluster knows, and the agent ends")
-            boolean left) {}
+            boolean left,
+
+            @Field("What the agent has failed to hand over; empty for nothing")
+            String loss) {}
 
     List<Route> routes() {
         return List.of(
@@ -273,7 +276,7 @@ final class AgentRoutes {
     private void leave(Call call) throws IOException, Problem {
         call.await(MemberCommands.leave(cluster));
         try {
-            call.reply(200, new LeftBody(true));
+            call.reply(200, new LeftBody(true, MemberCommands.loss(cluster)));
         } finally {
             context.agent().exit();
         }

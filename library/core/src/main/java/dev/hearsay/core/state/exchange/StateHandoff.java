@@ -136,7 +136,7 @@ public final class StateHandoff {
         boolean streaming = step == Step.OFFERING || exchange.streaming();
         if (now - begunAt >= limitNanos || (!streaming && now - progressAt >= PATIENCE_NANOS)) {
             end(false, out);
-        } else if (heir != null && partners.live(heir.name()) == null) {
+        } else if (heir != null && !partners.isRunning(heir.name())) {
             compare(now, out);
         } else if (!streaming && now - comparedAt >= answerNanos) {
             if (heir != null) {
@@ -182,9 +182,22 @@ public final class StateHandoff {
 
     /** A verdict takes less time than a long pause, and must not cost the writes that only this node has. */
     private boolean awaitsFailedMember(long now) {
-        return partners.anyFailedSince(now - PATIENCE_NANOS)
-                && unreplicated.entries().stream()
-                        .anyMatch(entry -> StateKind.isData(entry.id().kind()));
+        return partners.anyFailedSince(now - PATIENCE_NANOS) && unconfirmedWrites() > 0;
+    }
+
+    /** Prefers other members to one whose process is known to have ended. */
+    public void passOver(String name, long now, Outbox out) {
+        tried.add(name);
+        if (step == Step.COMPARING && heir != null && heir.name().equals(name) && partners.pickHeir(tried) != null) {
+            compare(now, out);
+        }
+    }
+
+    /** Returns how many of the application's writes on this node no other member has confirmed. */
+    public int unconfirmedWrites() {
+        return (int) unreplicated.entries().stream()
+                .filter(entry -> StateKind.isData(entry.id().kind()))
+                .count();
     }
 
     /** Returns whether a member has begun to take the entries. */
@@ -194,12 +207,12 @@ public final class StateHandoff {
 
     private @Nullable Member pickHeir() {
         tried.addAll(unfit);
-        Member untried = partners.pickExcept(tried);
+        Member untried = partners.pickHeir(tried);
         if (untried != null) {
             return untried;
         }
         tried.clear();
-        return partners.pickExcept(unfit);
+        return partners.pickHeir(unfit);
     }
 
     private void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out) {

@@ -67,6 +67,24 @@ public final class Partners {
         return null;
     }
 
+    /** Like {@link #pickExcept}, but falls back to a member that is listed as failed only because it has been flapping. */
+    public @Nullable Member pickHeir(Set<String> except) {
+        Member heir = pickExcept(except);
+        for (int i = table.live(); heir == null && i < table.size(); i++) {
+            Member member = table.at(i);
+            if (member.claimed().live() && stays(member) && !except.contains(member.name())) {
+                heir = member;
+            }
+        }
+        return heir;
+    }
+
+    /** Returns whether the member is live or merely damped. */
+    public boolean isRunning(String name) {
+        Member known = table.find(name);
+        return known != null && known.claimed().live() && takesPart(known);
+    }
+
     /**
      * Returns up to {@code count} partners that follow this node in the circle of names. It sorts all members, so it is
      * for small pools.

@@ -1,0 +1,27 @@
+package dev.hearsay.api;
+
+
+/** What became of a member's data and work at its shutdown. Immutable; {@code toString()} gives one line for people. */
+public interface ShutdownReport {
+    /**
+     * Returns whether the member has failed to hand over shared state or partition states, although the cluster may
+     * still be running. The result is false for the {@linkplain #lastMember last member}, and for shared state that
+     * the member's store keeps.
+     */
+    boolean lostData();
+
+    /** Returns whether all other members had stopped or were stopping too, so that no member could take the data. */
+    boolean lastMember();
+
+    /** Returns how many of this member's writes no other member has confirmed. Some of them may still have arrived. */
+    int unconfirmedWrites();
+
+    /** Returns the number of entries in the shared state if the handoff has failed, and otherwise 0. */
+    int entriesNotHandedOver();
+
+    /** Returns how many partition states were discarded during the shutdown. */
+    int lostPartitionStates();
+
+    /** Returns how many handlers, listeners, jobs, requests, publishers and servers were still running at their deadline. */
+    int abandonedTasks();
+}

@@ -1,0 +1,66 @@
+package dev.hearsay;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.net.NetCluster;
+import dev.hearsay.node.text.Durations;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link Hearsay.Builder#open} for a member that has started. */
+final class Opening {
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
+
+    private Opening() {}
+
+    static Cluster open(NetCluster cluster, @Nullable Duration readyTimeout, boolean shutdownHook) {
+        cluster.closeGracefully();
+        try {
+            if (shutdownHook) {
+                installHook(cluster);
+            }
+            awaitReady(cluster, readyTimeout == null ? READY_TIMEOUT : readyTimeout);
+            return cluster;
+        } catch (RuntimeException e) {
+            abort(cluster);
+            throw e;
+        } catch (InterruptedException e) {
+            abort(cluster);
+            Thread.currentThread().interrupt();
+            throw new HearsayException("interrupted while waiting until the member is ready", e);
+        }
+    }
+
+    private static void awaitReady(Cluster cluster, Duration timeout) throws InterruptedException {
+        String member = "member '" + cluster.self().name() + "'";
+        try {
+            cluster.ready().get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw new HearsayException(
+                    member + " is not ready after " + Durations.text(timeout) + ": "
+                            + cluster.lifecycle().reason(),
+                    e);
+        } catch (ExecutionException e) {
+            throw new HearsayException(member + " has stopped before it was ready", e);
+        }
+    }
+
+    private static void abort(Cluster cluster) {
+        cluster.gracefulLeave().drainPeriod(Duration.ZERO);
+        cluster.close();
+    }
+
+    private static void installHook(Cluster cluster) {
+        Thread hook = new Thread(cluster::close, "hearsay-shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+        var unused = cluster.closed().whenComplete((closed, failure) -> {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException jvmIsExiting) {
+                // The hook is running, and returns at once.
+            }
+        });
+    }
+}

@@ -1,0 +1,205 @@
+package dev.hearsay.node;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.core.state.SharedState;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.arrival.NodeArrival;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Trailer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds a successor for the shared state of a member that stops. On the loop.
+ *
+ * <p>The core offers the state to the members that it lists. If that does not succeed at once, this class asks the seeds
+ * for further members, and dials the listed ones to find those whose process has ended. The dials also tell a member
+ * that is cut off, which loses data, from the last member of its cluster.
+ */
+final class Handoff {
+    /** How long a newcomer waits for its join. A silent seed takes 10 s, but a failing seed source never answers. */
+    private static final long JOIN_NANOS = 15_000_000_000L;
+
+    /** How long the core tries before the search begins: many round trips on a LAN. */
+    private static final long SEARCH_AFTER_NANOS = 50_000_000;
+
+    /** How long the seeds may take: enough for two lost attempts to connect. */
+    private static final long SEEDS_NANOS = 4_000_000_000L;
+
+    /** How long others have to say that they are stopping too, and how often a member is dialed. */
+    private static final long NOTICE_NANOS = 1_000_000_000;
+
+    private static final int MAX_DIALS = 8;
+
+    private final FeatureContext context;
+    private final NodeLoop loop;
+    private final Set<Process> offered = new HashSet<>();
+    private final Set<Process> dialed = new HashSet<>();
+    private final Set<Process> gone = new HashSet<>();
+    private final long began;
+
+    private boolean attempted;
+    private boolean offering;
+    private boolean searching;
+    private boolean seedsAnswered;
+    /** When the last attempt began or ended. */
+    private long attemptAt;
+
+    private long searchBegan;
+    private long dialedAt;
+
+    private record Process(String name, int id) {
+        Process(ClusterMember member) {
+            this(member.name(), Trailer.process(member.meta()));
+        }
+    }
+
+    Handoff(FeatureContext context) {
+        this.context = context;
+        this.loop = context.loop();
+        this.began = loop.nanoTime();
+    }
+
+    /**
+     * Takes the next steps, and returns whether the handoff is over. The caller polls, and has the deadline.
+     *
+     * @param patient whether to wait for members whose process has ended, because they may restart
+     * @param onProgress runs on the loop when it is worth calling again
+     */
+    boolean advance(boolean patient, Runnable onProgress) {
+        long now = loop.nanoTime();
+        if (!attempted) {
+            // The members that a newcomer has met so far may be leaving too.
+            boolean joining = !context.lifecycle().hasArrived() && context.joining() && now - began < JOIN_NANOS;
+            if (!joining || !hasData()) {
+                offer(onProgress);
+            }
+            return false;
+        }
+        if (!offering && (hasSuccessor() || !hasData())) {
+            return true;
+        }
+        if (offering && (now - attemptAt < SEARCH_AFTER_NANOS || isTransferring())) {
+            return false;
+        }
+        search(now);
+        if (!offering && !offered.containsAll(running())) {
+            offer(onProgress);
+            return false;
+        }
+        if (!seedsAnswered && now - searchBegan < SEEDS_NANOS) {
+            return false;
+        }
+        if (offering || othersHaveStopped()) {
+            return !offering || (!patient && othersHaveStopped());
+        }
+        // Members that stop together refuse each other's offers, as members without room do.
+        new OwnMetadata(context).announceShutdown(Trailer.DRAINING);
+        return now - attemptAt >= NOTICE_NANOS;
+    }
+
+    private void offer(Runnable onProgress) {
+        attempted = true;
+        offering = true;
+        attemptAt = loop.nanoTime();
+        offered.addAll(running());
+        context.feature(NodeSharedState.class).handOff(Long.MAX_VALUE, () -> {
+            offering = false;
+            attemptAt = loop.nanoTime();
+            onProgress.run();
+        });
+    }
+
+    private void search(long now) {
+        if (!searching) {
+            searching = true;
+            searchBegan = now;
+            dialedAt = now;
+            context.feature(NodeArrival.class).askSeeds(() -> {
+                loop.publish();
+                seedsAnswered = true;
+            });
+        }
+        if (now - dialedAt >= NOTICE_NANOS) {
+            dialedAt = now;
+            dialed.clear();
+        }
+        for (Process process : candidates().limit(MAX_DIALS).map(Process::new).toList()) {
+            if (dialed.add(process)) {
+                context.links().checkGone(process.name, () -> {
+                    gone.add(process);
+                    loop.turn((node, time, out) -> node.state().passOverHeir(process.name, time, out));
+                });
+            }
+        }
+    }
+
+    /** Returns the other members that share state and may stay, including failed ones that may only be cut off. */
+    private Stream<ClusterMember> candidates() {
+        return context.members().all().stream()
+                .filter(member -> !member.name().equals(context.name())
+                        && member.capabilities().contains(Capability.STATE)
+                        && member.status() != Status.LEAVING
+                        && member.status() != Status.LEFT
+                        && !gone.contains(new Process(member)));
+    }
+
+    private List<Process> running() {
+        return candidates()
+                .filter(member -> member.status().live() || member.damped())
+                .map(Process::new)
+                .toList();
+    }
+
+    /** Returns whether each other member has left, is leaving, or refuses connections. */
+    boolean othersHaveStopped() {
+        return candidates().findAny().isEmpty();
+    }
+
+    /** Returns whether a member that stays is listed as running. */
+    boolean seesRunningMember() {
+        return !running().isEmpty();
+    }
+
+    boolean hasSuccessor() {
+        return read(SharedState::hasHeir);
+    }
+
+    boolean isTransferring() {
+        return read(SharedState::isTransferringToHeir);
+    }
+
+    int unconfirmedWrites() {
+        return hasSuccessor() ? 0 : read(SharedState::unconfirmedWrites);
+    }
+
+    /** Returns how many values the shared state has, if the member has looked for a successor in vain. */
+    int entriesNotHandedOver() {
+        if (hasSuccessor() || (!attempted && unconfirmedWrites() == 0)) {
+            return 0;
+        }
+        long millis = context.poolMillis();
+        return read(state -> (int) state.entries().values().stream()
+                .filter(entry -> StateKind.isData(entry.id().kind()) && entry.holds(millis))
+                .count());
+    }
+
+    private boolean hasData() {
+        return read(state -> state.entries().values().stream()
+                .anyMatch(entry -> StateKind.isData(entry.id().kind())));
+    }
+
+    private <T> T read(Function<SharedState, T> question) {
+        List<T> answer = new ArrayList<>(1);
+        loop.turn((node, now, out) -> answer.add(question.apply(node.state())));
+        return answer.get(0);
+    }
+}

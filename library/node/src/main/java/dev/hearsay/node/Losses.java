@@ -1,0 +1,149 @@
+package dev.hearsay.node;
+
+import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.callback.RunningWork;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.wire.Trailer;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Counts and reports what this member's shutdown loses, and counts the losses that other members announce. On the loop. */
+final class Losses implements Feature {
+    private static final Logger log = LoggerFactory.getLogger(Departure.class);
+
+    private final FeatureContext context;
+    private final Features features;
+    /** The listed members whose loss has been counted. */
+    private final Set<String> counted = new HashSet<>();
+
+    private final AtomicLong incompleteShutdowns = new AtomicLong();
+    private volatile @Nullable ShutdownReport report;
+    private @Nullable Long discardedBefore;
+    private int unreleasedPartitions;
+    private int abandonedTasks;
+
+    private record Report(
+            boolean lostData,
+            boolean lastMember,
+            int unconfirmedWrites,
+            int entriesNotHandedOver,
+            int lostPartitionStates,
+            int abandonedTasks)
+            implements ShutdownReport {
+        @Override
+        public String toString() {
+            return "unconfirmed writes: " + unconfirmedWrites + ", entries not handed over: " + entriesNotHandedOver
+                    + ", lost partition states: " + lostPartitionStates + ", abandoned tasks: " + abandonedTasks;
+        }
+    }
+
+    Losses(FeatureContext context, Features features) {
+        this.context = context;
+        this.features = features;
+    }
+
+    /** Any thread. */
+    Optional<ShutdownReport> report() {
+        return Optional.ofNullable(report);
+    }
+
+    void onHandoverBegun() {
+        discardedBefore = discarded();
+    }
+
+    /** Notes partitions whose states are lost without being counted as discarded, because {@code onRelease} is late. */
+    void onUnreleased(int partitions) {
+        unreleasedPartitions = partitions;
+    }
+
+    private long discarded() {
+        return features.handing().mapToLong(HandsOver::discardedStates).sum();
+    }
+
+    /** Stops waiting for the work, and warns of it. */
+    void abandon(RunningWork.Snapshot work, long elapsedNanos) {
+        Map<RunningWork.Kind, Integer> counts = new EnumMap<>(RunningWork.Kind.class);
+        for (RunningWork.Kind kind : work.abandon()) {
+            counts.merge(kind, 1, Integer::sum);
+            abandonedTasks++;
+        }
+        if (!counts.isEmpty()) {
+            log.warn(
+                    "node '{}' has run out of time to leave after {} ms, and abandons {}. Shorten that work, or raise the shutdown timeout",
+                    context.name(),
+                    elapsedNanos / 1_000_000,
+                    counts.entrySet().stream()
+                            .map(each -> each.getValue() + " "
+                                    + each.getKey().name().toLowerCase(Locale.ROOT) + (each.getValue() == 1 ? "" : "s"))
+                            .collect(Collectors.joining(", ")));
+        }
+    }
+
+    /** Makes the report, and tells the log and the other members of a loss. */
+    void conclude(Handoff handoff) {
+        int writes = handoff.unconfirmedWrites();
+        int entries = handoff.entriesNotHandedOver();
+        int states = discardedBefore == null ? 0 : (int) Math.max(unreleasedPartitions, discarded() - discardedBefore);
+        boolean stored = context.feature(NodeSharedState.class).isStored();
+        // A member that never became ready has reason to believe in a cluster that it has not reached.
+        boolean last = context.lifecycle().hasArrived() && handoff.othersHaveStopped();
+        // Failed members have confirmed all but this member's latest writes. A running member may be a newcomer.
+        boolean lostState = !stored && (writes > 0 || (entries > 0 && handoff.seesRunningMember()));
+        Report outcome = new Report(!last && (lostState || states > 0), last, writes, entries, states, abandonedTasks);
+        report = outcome;
+        if (outcome.lostData) {
+            log.error(
+                    "node '{}' has failed to hand over its data, so whatever only this member had is lost ({}). Check that a ready member is reachable and has room, or raise the shutdown timeout",
+                    context.name(),
+                    outcome);
+            new OwnMetadata(context).announceShutdown(Trailer.LOST_DATA);
+        } else if (stored && writes > 0 && !last) {
+            log.warn(
+                    "node '{}' stops while {} own writes are unconfirmed. Its store keeps them, and they spread when it returns",
+                    context.name(),
+                    writes);
+        } else if (!stored && entries > 0) {
+            log.warn(
+                    "node '{}' leaves with the only copy of the shared state: no member stays, and it has no store. {} entries are lost, unless another member has stored them",
+                    context.name(),
+                    entries);
+        }
+    }
+
+    @Override
+    public void onEvents(List<Event> events) {
+        for (Event event : events) {
+            if (event instanceof Event.MemberEvent about && !context.setup().bare()) {
+                Member member = about.member();
+                if (event instanceof Event.MemberReaped || (Trailer.shutdown(member.meta()) & Trailer.LOST_DATA) == 0) {
+                    counted.remove(member.name());
+                } else if (member.claimed().live()
+                        && !member.name().equals(context.name())
+                        && counted.add(member.name())) {
+                    incompleteShutdowns.incrementAndGet();
+                    log.warn("member '{}' has lost data at its shutdown: see that member's log", member.name());
+                }
+            }
+        }
+    }
+
+    @Override
+    public void addFigures(Map<String, Object> figures) {
+        figures.put("hearsay.shutdowns_incomplete", incompleteShutdowns.get());
+    }
+}
