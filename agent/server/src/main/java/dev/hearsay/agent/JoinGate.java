@@ -1,8 +1,10 @@
 package dev.hearsay.agent;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.node.feature.NodeLifecycle;
+import dev.hearsay.node.feature.Obstacle;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
@@ -23,6 +25,8 @@ final class JoinGate {
     /** The longest wait that {@link #awaitEnd} sits out: the default one. */
     private static final Duration LONGEST_HELD_WAIT = Duration.ofSeconds(15);
 
+    private static final String JOINING = "the agent is still joining its cluster";
+
     private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
 
     private final NodeLifecycle node;
@@ -32,14 +36,14 @@ final class JoinGate {
     private final Cluster.Subscription untilSeeded;
     private volatile boolean opened;
 
-    /** Makes a gate, which is open at once if the agent expects nobody or the wait is zero. */
+    /** Makes a gate, which is open at once if the agent may bootstrap, and expects nobody or has no wait. */
     JoinGate(Cluster cluster, boolean expectsOthers, Duration wait, BooleanSupplier certificateExpired) {
         this.node = cluster.feature(NodeLifecycle.class);
         this.state = cluster.feature(NodeSharedState.class);
         this.wait = wait;
         this.certificateExpired = certificateExpired;
         this.untilSeeded = expectsOthers ? node.hold() : () -> {};
-        if (expectsOthers && !wait.isZero()) {
+        if (node.bootstrap() == Bootstrap.NEVER || (expectsOthers && !wait.isZero())) {
             node.waitForPool(wait);
             node.watch(this::onPhase);
         } else {
@@ -71,19 +75,20 @@ final class JoinGate {
 
     /** Returns why the agent cannot answer for the cluster; empty if it can. Scripts know these texts. */
     String reason() {
-        if (wait.isZero()) {
+        if (wait.isZero() && node.bootstrap() != Bootstrap.NEVER) {
             return "";
         } else if (certificateExpired.getAsBoolean()) {
             return "this agent's certificate has expired";
-        } else if (node.phase().arriving() && state.isInFirstFetch()) {
+        } else if (node.phase().arriving() && node.obstacle() == null && state.isInFirstFetch()) {
             return "the agent is still fetching the shared state";
         } else if (opened || node.phase() == Phase.READY) {
             return "";
         }
-        String refused = node.refused();
-        return refused.isEmpty()
-                ? "the agent is still joining its cluster"
-                : "the cluster refuses this agent's " + refused;
+        Obstacle obstacle = node.obstacle();
+        return obstacle == null
+                ? JOINING
+                : (obstacle.refusal() ? "" : JOINING + ": ")
+                        + obstacle.summary().replace("this member", "this agent");
     }
 
     /** Returns whether the agent can answer for the cluster. Does not block. */

@@ -15,7 +15,7 @@ public interface Lifecycle {
         SEARCHING,
         /** It fetches the shared state. */
         FETCHING,
-        /** It has caught up with the pool, or has founded it. */
+        /** It has caught up with its cluster, or has bootstrapped it. */
         READY,
         /** It refuses new calls, finishes running work and hands its partitions over. It still takes writes. */
         DRAINING,
@@ -80,6 +80,11 @@ public interface Lifecycle {
         throw new UnsupportedOperationException("this life cycle has no bootstrap setting");
     }
 
+    /** Returns whether the member may start a new cluster. */
+    default Bootstrap bootstrap() {
+        return Bootstrap.AUTO;
+    }
+
     /** Returns why the member is not {@linkplain #ready ready}, for people; empty if it is ready. */
     String reason();
 
@@ -87,12 +92,12 @@ public interface Lifecycle {
     boolean founded();
 
     /**
-     * Makes the member search, and keeps it from founding a pool until the result is closed. It still becomes ready by
+     * Makes the member search, and keeps it from bootstrapping a cluster until the result is closed. It still becomes ready by
      * catching up with a ready member. Use it while seeds are not yet known, or may appear late.
      */
     Subscription hold();
 
-    /** Lets the member found a pool even though a seed refuses it or is stalled. It then lacks the state of that seed's pool. */
+    /** Sets {@link Bootstrap#ALWAYS}, unless the setting is {@link Bootstrap#NEVER}. */
     void ignoreRefusals();
 
     /** Calls the listener with the present phase and then with each change, in order, where listeners run. */

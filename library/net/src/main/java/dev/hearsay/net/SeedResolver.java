@@ -46,17 +46,25 @@ final class SeedResolver {
         if (literal != null) {
             return CompletableFuture.completedFuture(List.of(Address.of(literal, seed.port())));
         }
-        boolean service = isService(seed.host());
-        CompletableFuture<List<Address>> found = CompletableFuture.supplyAsync(dns, threads)
+        return CompletableFuture.supplyAsync(dns, threads)
                 .thenComposeAsync(
-                        lookup -> (service ? services(lookup, seed) : hosts(lookup, seed))
+                        lookup -> (isService(seed.host()) ? services(lookup, seed) : hosts(lookup, seed))
                                 .whenComplete((addresses, failure) -> lookup.close()),
                         threads);
-        return service ? found : found.exceptionallyAsync(unknown -> askSystem(seed), threads);
     }
 
-    private static CompletableFuture<List<Address>> hosts(DnsLookup lookup, Seed seed) {
-        return lookup.addresses(seed.host()).thenApply(found -> addresses(found, seed.port()));
+    private CompletableFuture<List<Address>> hosts(DnsLookup lookup, Seed seed) {
+        return lookup.addresses(seed.host())
+                .thenApply(found -> addresses(found, seed.port()))
+                .exceptionallyAsync(unknown -> askSystem(lookup, seed), threads);
+    }
+
+    /** A name in {@code .invalid} never exists, whatever DNS does (RFC 6761). */
+    private static Seed.Unresolved unresolved(DnsLookup lookup, Seed seed, String answer) {
+        return lookup.failure()
+                .filter(failure -> !seed.host().matches("(?i).*\\.invalid\\.?"))
+                .map(failure -> Seed.Unresolved.lookupFailed(seed, failure))
+                .orElseGet(() -> new Seed.Unresolved(seed, answer));
     }
 
     /** Returns whether the name is that of SRV records (RFC 2782). No host name begins with an underscore. */
@@ -84,7 +92,8 @@ final class SeedResolver {
                         threads)
                 .handle((found, failure) -> {
                     if (found == null || found.isEmpty()) {
-                        throw new Seed.Unresolved(
+                        throw unresolved(
+                                lookup,
                                 seed,
                                 found == null ? "no SRV records" : "its SRV records name no host with an address");
                     }
@@ -92,11 +101,11 @@ final class SeedResolver {
                 });
     }
 
-    private static List<Address> askSystem(Seed seed) {
+    private static List<Address> askSystem(DnsLookup lookup, Seed seed) {
         try {
             return addresses(Arrays.asList(InetAddress.getAllByName(seed.host())), seed.port());
         } catch (UnknownHostException e) {
-            throw new Seed.Unresolved(seed, "unknown host");
+            throw unresolved(lookup, seed, "unknown host");
         }
     }
 

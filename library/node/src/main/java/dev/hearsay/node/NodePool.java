@@ -6,27 +6,24 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Answers for {@link Pool} from a node's life cycle, members, joins and shared state. */
 final class NodePool implements Pool, Feature {
-    private static final long CHECK_NANOS = 20_000_000;
-
-    /** The checks slow down to this, because a member may wait for days. */
-    private static final long MAX_CHECK_NANOS = 1_000_000_000;
-
     /** A refusal takes one round trip, and a second more if a packet is lost. */
     private static final long REFUSAL_NANOS = 2_000_000_000;
 
     private final FeatureContext context;
     private final Joins joins;
+    private @Nullable CompletableFuture<Void> firstSync;
 
     NodePool(FeatureContext context, Joins joins) {
         this.context = context;
@@ -42,8 +39,18 @@ final class NodePool implements Pool, Feature {
 
     @Override
     public CompletableFuture<Void> joined() {
-        CompletableFuture<Void> result = context.promises().make();
-        context.loop().command(() -> completeWhenJoined(result, context.loop().nanoTime()));
+        CompletableFuture<Void> result = context.promises().make(context.lifecycle()::notifySubscribers);
+        context.loop().command(() -> {
+            if (firstSync == null) {
+                firstSync = Promises.outcome(
+                                context.feature(NodeSharedState.class).caughtUp())
+                        .thenRun(context.lifecycle()::notifySubscribers);
+            }
+            context.lifecycle()
+                    .when(
+                            () -> result.isDone() || hasJoined(),
+                            () -> context.promises().complete(result, null));
+        });
         return result;
     }
 
@@ -71,21 +78,12 @@ final class NodePool implements Pool, Feature {
         return joins.awaitsSource();
     }
 
-    /** The phase is not enough: a lone founder is ready, but has not joined while its seeds are absent. */
-    private void completeWhenJoined(CompletableFuture<Void> result, long since) {
-        NodeLoop loop = context.loop();
-        if (result.isDone() || loop.stopped()) {
-            return;
-        }
-        if (!context.lifecycle().phase().arriving()
+    /** This asks for more than readiness: a member that has bootstrapped alone has not joined while its seeds are absent. */
+    private boolean hasJoined() {
+        return !context.lifecycle().phase().arriving()
                 && !context.joining()
                 && !joins.expectsOthers()
-                && !loop.conditions().has(ConditionKind.CUT_OFF)
-                && context.feature(NodeSharedState.class).hasCaughtUp()) {
-            context.promises().complete(result, null);
-        } else {
-            long pause = Math.min(CHECK_NANOS + (loop.nanoTime() - since) / 256, MAX_CHECK_NANOS);
-            loop.schedule(() -> completeWhenJoined(result, since), pause);
-        }
+                && !context.loop().conditions().has(ConditionKind.CUT_OFF)
+                && context.feature(NodeSharedState.class).hasCaughtUp();
     }
 }

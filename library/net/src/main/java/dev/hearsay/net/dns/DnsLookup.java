@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
@@ -42,6 +43,7 @@ public final class DnsLookup implements AutoCloseable {
 
     private final EventLoop loop;
     private final Path resolvConf;
+    private final FailedQuestions failed = new FailedQuestions();
     /** Made only if the hosts file has no answer, because it loads many classes. */
     private @Nullable DnsNameResolver resolver;
 
@@ -85,6 +87,7 @@ public final class DnsLookup implements AutoCloseable {
                 // For answers that do not fit into a packet.
                 .socketChannelType(transport.streamType())
                 .queryTimeoutMillis(QUERY_TIMEOUT_MILLIS)
+                .dnsQueryLifecycleObserverFactory(failed::observe)
                 .resolveCache(NoopDnsCache.INSTANCE)
                 .cnameCache(NoopDnsCnameCache.INSTANCE)
                 .authoritativeDnsServerCache(NoopAuthoritativeDnsServerCache.INSTANCE)
@@ -163,6 +166,11 @@ public final class DnsLookup implements AutoCloseable {
         int port = content.readUnsignedShort();
         String target = DefaultDnsRecordDecoder.decodeName(content);
         return port == 0 || target.equals(".") ? null : new Service(priority, weight, port, target);
+    }
+
+    /** Returns why DNS has left a question open. Empty if it has answered all, be it with "no such name". Any thread. */
+    public Optional<String> failure() {
+        return failed.first();
     }
 
     /** Ends what is still under way. */

@@ -1,52 +1,74 @@
 package dev.hearsay.node.arrival;
 
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.arrival.Evidence.Fetch;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.NodeSharedState;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Fetches the state of members, once from each. On the loop. */
 final class CatchUp {
-    private final FeatureContext context;
-    private final Runnable onEnd;
-    private final Map<String, Boolean> done = new TreeMap<>();
+    /** The pause before a fetch without room is repeated, in case data was deleted. The core pauses as long. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    CatchUp(FeatureContext context, Runnable onEnd) {
+    private final FeatureContext context;
+    private final Predicate<String> hasMoreRoom;
+    private final Runnable onEnd;
+    private final Map<String, Fetch> fetches = new TreeMap<>();
+
+    CatchUp(FeatureContext context, Predicate<String> hasMoreRoom, Runnable onEnd) {
         this.context = context;
+        this.hasMoreRoom = hasMoreRoom;
         this.onEnd = onEnd;
     }
 
     /** Begins the fetch, unless it has begun. */
     void begin(String member) {
-        if (done.putIfAbsent(member, false) == null) {
+        if (fetches.putIfAbsent(member, Fetch.RUNNING) == null) {
+            fetch(member);
+        }
+    }
+
+    private void fetch(String member) {
+        if (context.lifecycle().isSearching()) {
             var unused = Promises.outcome(context.feature(NodeSharedState.class).caughtUp(member))
                     .whenComplete((none, failure) -> context.loop().command(() -> end(member, failure == null)));
         }
     }
 
-    /** A fetch from a live member fails if there is no state to share, or no room for it. Waiting would not help. */
+    /**
+     * A fetch from a live member also fails if that member shares no state, or if the state is full everywhere. Waiting
+     * would help in neither case.
+     */
     private void end(String name, boolean complete) {
         Member member = context.loop().member(name);
-        if (complete || (member != null && member.state().live())) {
-            done.put(name, true);
+        if (!complete && (member == null || !member.state().live())) {
+            fetches.remove(name);
+        } else if (!complete && context.loop().conditions().has(ConditionKind.STATE_FULL) && hasMoreRoom.test(name)) {
+            fetches.put(name, Fetch.NO_ROOM);
+            context.loop().schedule(() -> fetch(name), RETRY_NANOS);
         } else {
-            done.remove(name);
+            fetches.put(name, Fetch.DONE);
         }
         context.loop().publish();
         onEnd.run();
     }
 
-    boolean isDone(String member) {
-        return done.getOrDefault(member, false);
+    Fetch furthest() {
+        return fetches.values().stream().max(Comparator.naturalOrder()).orElse(Fetch.NONE);
     }
 
-    boolean isAnyDone() {
-        return done.containsValue(true);
-    }
-
-    boolean isRunning() {
-        return done.containsValue(false);
+    Fetch slowest(List<String> members) {
+        return members.stream()
+                .map(member -> fetches.getOrDefault(member, Fetch.NONE))
+                .min(Comparator.naturalOrder())
+                .orElse(Fetch.DONE);
     }
 }

@@ -29,7 +29,9 @@ public final class NodeArrival implements Feature {
     public static void answer(FeatureContext context, Requests requests) {
         Supplier<Status> own = () -> new Status(
                 context.feature(NodeArrival.class).status(),
-                context.loop().snapshot().live());
+                context.loop().snapshot().live(),
+                context.setup().state().maxEntries(),
+                context.setup().state().maxBytes());
         requests.register(
                 Status.REQUEST,
                 request -> CompletableFuture.completedFuture(own.get().encode()));
@@ -53,7 +55,7 @@ public final class NodeArrival implements Feature {
     /** Begins or advances the search, because something that it depends on has changed. */
     public void step() {
         if (search == null || search.isOver()) {
-            search = context.lifecycle().phase().arriving() ? new Search(context, joins) : null;
+            search = context.lifecycle().isSearching() ? new Search(context, joins) : null;
         }
         if (search != null) {
             search.step();

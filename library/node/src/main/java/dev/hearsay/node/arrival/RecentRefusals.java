@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Keeps a seed's refusal while that seed is briefly absent, because its pool is probably still there. On the loop. */
 final class RecentRefusals {
@@ -15,7 +16,7 @@ final class RecentRefusals {
 
     private Map<String, Refusal> byAddress = new LinkedHashMap<>();
 
-    /** Takes the seeds' latest outcomes, and returns the refusals that count. */
+    /** Takes the seeds' latest outcomes, and returns them with the earlier refusals that still count. */
     List<SeedOutcome> update(List<SeedOutcome> seeds, long now) {
         Map<String, Refusal> next = new LinkedHashMap<>();
         for (SeedOutcome seed : seeds) {
@@ -28,6 +29,8 @@ final class RecentRefusals {
             }
         }
         byAddress = next;
-        return next.values().stream().map(Refusal::outcome).toList();
+        return Stream.concat(next.values().stream().map(Refusal::outcome), seeds.stream())
+                .distinct()
+                .toList();
     }
 }

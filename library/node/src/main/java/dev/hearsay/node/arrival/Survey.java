@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the members that a newcomer has met for their {@link Status}. It begins with one seed, which is enough in a running
@@ -33,7 +34,7 @@ final class Survey {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Runnable onAnswer;
-    private final Map<String, Kind> answers = new TreeMap<>();
+    private final Map<String, Status> answers = new TreeMap<>();
     private final Set<String> pending = new TreeSet<>();
     private List<Member> sample = List.of();
     private long version = -1;
@@ -88,29 +89,23 @@ final class Survey {
         return sample.stream().map(Member::name).toList();
     }
 
-    /** Returns the members whose last answer was this. */
-    List<String> members(Kind kind) {
-        return members().stream().filter(name -> answers.get(name) == kind).toList();
-    }
-
-    boolean has(Kind kind) {
-        return answers.containsValue(kind);
-    }
-
-    boolean isComplete() {
-        return answers.size() == sample.size();
-    }
-
-    /** Returns the addresses of the members that have said that they are starting. */
-    List<String> starting() {
-        return sample.stream()
-                .filter(member -> isStarting(answers.getOrDefault(member.name(), Kind.UNKNOWN)))
-                .map(member -> member.address().toString())
+    List<Evidence.Answer> answers() {
+        return members().stream()
+                .map(name -> new Evidence.Answer(name, lastAnswer(name)))
                 .toList();
     }
 
-    private static boolean isStarting(Kind kind) {
-        return kind != Kind.READY && kind != Kind.UNKNOWN;
+    private @Nullable Kind lastAnswer(String member) {
+        Status status = answers.get(member);
+        return status == null ? null : status.kind();
+    }
+
+    /** Returns whether the member may hold more shared state than this one. */
+    boolean hasMoreRoom(String member) {
+        Status status = answers.get(member);
+        return status == null
+                || status.maxEntries() > context.setup().state().maxEntries()
+                || status.maxBytes() > context.setup().state().maxBytes();
     }
 
     /**
@@ -144,20 +139,20 @@ final class Survey {
     /** A member that knows more members may have met the pool since this one joined it. */
     private void onStatus(Member member, Status status) {
         int live = loop.snapshot().live();
-        if (status.live() > live && live <= MAX_MEMBERS && answers.get(member.name()) != status.kind()) {
-            loop.rejoin(member.address(), true, outcome -> record(member.name(), status.kind()));
+        if (status.live() > live && live <= MAX_MEMBERS && lastAnswer(member.name()) != status.kind()) {
+            loop.rejoin(member.address(), true, outcome -> record(member.name(), status));
         } else {
-            record(member.name(), status.kind());
+            record(member.name(), status);
         }
     }
 
-    private void record(String member, Kind kind) {
+    private void record(String member, Status status) {
         pending.remove(member);
-        Kind last = answers.get(member);
+        Kind last = lastAnswer(member);
         // Silence does not take back a sign that a pool exists.
-        boolean stands = kind == Kind.UNKNOWN && (last == Kind.REFUSED || last == Kind.STALLED);
+        boolean stands = status.kind() == Kind.UNKNOWN && (last == Kind.REFUSED || last == Kind.STALLED);
         if (members().contains(member) && !stands) {
-            answers.put(member, kind);
+            answers.put(member, status);
         }
         loop.command(onAnswer);
     }

@@ -5,34 +5,37 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Event;
-import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a member's life. Any thread.
  *
  * <pre>
  *              finds a ready member,            has their
- *              or only founders                 state
+ *              or only starting ones            state
  *   SEARCHING ----------------------&gt; FETCHING ----------&gt; READY --&gt; DRAINING --&gt; HANDING_OFF --&gt; GONE
  *     ^  |    &lt;----------------------                      ^  |
  *     |  |         they are gone                           |  |
- *     |  +---------- finds nobody, and is not refused -----+  |
+ *     |  +---------- finds nobody, and may bootstrap ------+  |
  *     +------------- gets seeds, joins, or is held -----------+
  * </pre>
  *
- * <p>A node begins ready, as a pool of one. A departure can begin in any phase, and is final. The package {@code arrival}
+ * <p>A node begins ready, as a cluster of one. A departure can begin in any phase, and is final. The package {@code arrival}
  * drives the left half, and {@code Departure} the right.
  */
 public final class NodeLifecycle implements Lifecycle, Feature {
@@ -42,29 +45,44 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     /** Far more changes than a life has. */
     private static final int MAX_WAITING = 1024;
 
+    /** The time that a member gives a running cluster to show up. */
+    public enum Wait {
+        NONE,
+        RUNNING,
+        OVER
+    }
+
+    /** How the member's last search has ended. A departure does not change it. */
+    private enum Outcome {
+        NEVER_SEARCHED,
+        OPEN,
+        JOINED,
+        BOOTSTRAPPED
+    }
+
+    private final FeatureContext context;
     private final NodeLoop loop;
-    private final Callbacks callbacks;
     private final Runnable advance;
     private final List<ListenerQueue<Phase>> watchers = new CopyOnWriteArrayList<>();
     private final List<Consumer<Phase>> observers = new CopyOnWriteArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
     private volatile Phase phase = Phase.READY;
     private String reason = "";
-    private String refused = "";
+    private @Nullable Obstacle obstacle;
+    private Outcome outcome = Outcome.NEVER_SEARCHED;
+    private Bootstrap mode = Bootstrap.AUTO;
+    private Wait ownWait = Wait.NONE;
     private int holds;
-    private boolean searched;
-    private boolean joined;
-    private boolean arrived = true;
-    private boolean heedsRefusals = true;
-    private boolean hasWait;
-    private boolean waiting;
+
+    /** Completes when this voter may vote. Null until {@link #ready} is called on a voter. */
+    private @Nullable CompletableFuture<Void> voting;
 
     private record Subscriber(BooleanSupplier condition, Runnable action) {}
 
     /** Makes the life cycle of a node. {@code advance} runs on the loop when the arrival has something new to consider. */
     public NodeLifecycle(FeatureContext context, Runnable advance) {
         this.loop = context.loop();
-        this.callbacks = context.callbacks();
+        this.context = context;
         this.advance = advance;
     }
 
@@ -79,7 +97,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
                 requireNonNull(listener, "listener is null"),
                 each -> 1,
                 MAX_WAITING,
-                callbacks,
+                context.callbacks(),
                 new AtomicLong(),
                 () -> {});
         watchers.add(queue);
@@ -91,18 +109,53 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     }
 
     @Override
-    public synchronized String reason() {
-        return reason;
+    public CompletableFuture<Void> ready() {
+        if (context.setup().voters().names().contains(context.name())) {
+            awaitVote(context.feature(Leases.class));
+        }
+        if (isReady()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> result = context.promises().make(this::notifySubscribers);
+        loop.command(() -> when(() -> result.isDone() || isReady() || phase.departing(), () -> {
+            if (phase.departing()) {
+                context.promises().fail(result, new IllegalStateException(reason()));
+            } else {
+                context.promises().complete(result, null);
+            }
+        }));
+        return result;
     }
 
-    /** Returns what the pool refuses of this member, such as "key"; empty if no refusal holds it back. */
-    public synchronized String refused() {
-        return refused;
+    private synchronized void awaitVote(Leases leases) {
+        if (voting == null) {
+            voting = Promises.outcome(leases.ready());
+            var unused = voting.thenRun(this::notifySubscribers);
+        }
+    }
+
+    /** Returns whether {@link #ready} waits until this voter may vote. */
+    public synchronized boolean awaitsVote() {
+        return voting != null && !voting.isDone();
+    }
+
+    private boolean isReady() {
+        return phase == Phase.READY && !awaitsVote();
+    }
+
+    @Override
+    public synchronized String reason() {
+        return phase == Phase.READY && awaitsVote() ? "this voter has just started, and does not vote yet" : reason;
+    }
+
+    /** Returns what keeps the member from becoming ready; null if it only needs time. */
+    public synchronized @Nullable Obstacle obstacle() {
+        return obstacle;
     }
 
     @Override
     public synchronized boolean founded() {
-        return !joined && arrived;
+        return outcome == Outcome.NEVER_SEARCHED || outcome == Outcome.BOOTSTRAPPED;
     }
 
     @Override
@@ -140,14 +193,14 @@ public final class NodeLifecycle implements Lifecycle, Feature {
         }
     }
 
-    // ---- what delays founding
+    // ---- what delays a bootstrap
 
     @Override
     public synchronized Subscription hold() {
         holds++;
-        searched = true;
         if (phase == Phase.READY) {
-            enter(Phase.SEARCHING, SEARCHES, "");
+            outcome = Outcome.OPEN;
+            enter(Phase.SEARCHING, SEARCHES, null);
         }
         loop.command(advance);
         AtomicBoolean closed = new AtomicBoolean();
@@ -157,24 +210,28 @@ public final class NodeLifecycle implements Lifecycle, Feature {
 
     @Override
     public synchronized void ignoreRefusals() {
-        heedsRefusals = false;
-        loop.command(advance);
+        bootstrap(mode == Bootstrap.NEVER ? mode : Bootstrap.ALWAYS);
     }
 
     @Override
-    public void bootstrap(Bootstrap mode) {
-        if (mode == Bootstrap.ALWAYS) {
-            ignoreRefusals();
-        } else if (mode == Bootstrap.NEVER) {
-            hold();
+    public synchronized void bootstrap(Bootstrap next) {
+        mode = requireNonNull(next, "mode is null");
+        if (next == Bootstrap.NEVER && !hasSearched() && !context.setup().bare()) {
+            hold().close();
+        } else if (isSearching()) {
+            loop.command(advance);
         }
     }
 
-    /** Keeps the member from founding a pool for this long. Unlike a {@link #hold}, it does not delay those that join it. */
+    @Override
+    public synchronized Bootstrap bootstrap() {
+        return mode;
+    }
+
+    /** Keeps the member from bootstrapping for this long. Unlike a {@link #hold}, it does not delay those that join it. */
     public synchronized void waitForPool(Duration wait) {
-        hasWait = true;
-        waiting = true;
-        loop.command(() -> loop.schedule(() -> change(() -> waiting = false), wait.toNanos()));
+        ownWait = Wait.RUNNING;
+        loop.command(() -> loop.schedule(() -> change(() -> ownWait = Wait.OVER), wait.toNanos()));
     }
 
     private void change(Runnable change) {
@@ -191,51 +248,52 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     }
 
     public synchronized boolean hasSearched() {
-        return searched;
+        return outcome != Outcome.NEVER_SEARCHED;
     }
 
-    /** Returns whether the member is ready, or was when it began to leave. */
+    /** Returns whether the member has joined or bootstrapped its cluster, even if it is leaving. */
     public synchronized boolean hasArrived() {
-        return arrived;
+        return outcome != Outcome.OPEN;
+    }
+
+    /** Returns whether the search goes on. It does while the member drains, because accepted work may need the cluster. */
+    public synchronized boolean isSearching() {
+        return outcome == Outcome.OPEN && phase.compareTo(Phase.DRAINING) <= 0;
     }
 
     public synchronized boolean isHeld() {
         return holds > 0;
     }
 
-    public synchronized boolean heedsRefusals() {
-        return heedsRefusals;
-    }
-
-    public synchronized boolean hasWait() {
-        return hasWait;
-    }
-
-    public synchronized boolean isWaiting() {
-        return waiting;
+    public synchronized Wait ownWait() {
+        return ownWait;
     }
 
     // ---- transitions
 
-    /** Moves an arriving member to a phase, with its {@link #reason} and what is {@link #refused}. */
-    public synchronized void arrive(Phase next, String why, String subject) {
+    /** Moves an arriving member to a phase, with its {@link #reason} and {@link #obstacle}. */
+    public synchronized void arrive(Phase next, String why, @Nullable Obstacle cause) {
         if (phase.arriving()) {
-            enter(next, why, subject);
+            enter(next, why, cause);
         }
     }
 
-    /** Makes an arriving member ready, because it has caught up with a ready one. */
-    public synchronized void join() {
-        joined = true;
-        arrive(Phase.READY, "", "");
+    /** Ends the search, because the member has caught up with a ready one. */
+    public synchronized void onJoined() {
+        endSearch(Outcome.JOINED);
     }
 
-    /** Makes an arriving member ready as a founder. Returns false, and changes nothing, if it is held. */
-    public synchronized boolean found() {
+    /** Ends the search with a new cluster, unless another thread has just taken a hold. */
+    public synchronized void onBootstrapped() {
         if (holds == 0) {
-            arrive(Phase.READY, "", "");
+            endSearch(Outcome.BOOTSTRAPPED);
         }
-        return holds == 0;
+    }
+
+    private void endSearch(Outcome end) {
+        outcome = end;
+        arrive(Phase.READY, "", null);
+        notifySubscribers();
     }
 
     /** Goes on to a phase of the departure. Returns false, and changes nothing, if the member has come that far. */
@@ -246,14 +304,13 @@ public final class NodeLifecycle implements Lifecycle, Feature {
         if (next.compareTo(phase) <= 0) {
             return false;
         }
-        enter(next, next == Phase.GONE ? "this member has left or stopped" : "this member is leaving", "");
+        enter(next, next == Phase.GONE ? "this member has left or stopped" : "this member is leaving", null);
         return true;
     }
 
-    private void enter(Phase next, String why, String subject) {
+    private void enter(Phase next, String why, @Nullable Obstacle cause) {
         reason = why;
-        refused = subject;
-        arrived = next.departing() ? arrived : next == Phase.READY;
+        obstacle = cause;
         if (next != phase) {
             phase = next;
             observers.forEach(observer -> observer.accept(next));

@@ -37,6 +37,9 @@ final class JoinRun {
     /** The most attempts at once, for a join that begins with few. A guess. */
     private static final int MAX_ATTEMPTS = 64;
 
+    /** How often a load balancer is asked. With one ready member among two, all attempts miss it in 1 of 1,024 starts. */
+    private static final int BALANCER_ATTEMPTS = 10;
+
     private final NodeLoop loop;
     private final List<Seed> seeds;
     private final boolean replay;
@@ -60,6 +63,7 @@ final class JoinRun {
     private boolean widening;
     private boolean over;
     private boolean ownClusterOnly;
+    private Predicate<Address> repeats = address -> false;
 
     /**
      * Prepares a join; {@link #start} begins it.
@@ -121,6 +125,11 @@ final class JoinRun {
         ownClusterOnly = true;
     }
 
+    /** Joins again through an address that has answered, while the test holds. Call it before {@link #start}. */
+    void repeatWhile(Predicate<Address> mayLeadElsewhere) {
+        repeats = mayLeadElsewhere;
+    }
+
     /** Gives up what is still under way; {@code onDone} is not called any more. */
     void abandon() {
         end();
@@ -138,7 +147,9 @@ final class JoinRun {
         if (addresses == null) {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             String error = cause instanceof Seed.Unresolved ? cause.getMessage() : null;
-            slots.add(failed(index, error == null ? String.valueOf(cause) : error));
+            boolean unknown = cause instanceof Seed.Unresolved unresolved && unresolved.isLookupFailure();
+            slots.add(failed(index, error == null ? String.valueOf(cause) : error)
+                    .withKind(unknown ? Kind.LOOKUP_FAILED : Kind.ABSENT));
             finishIfComplete();
             return;
         }
@@ -181,7 +192,7 @@ final class JoinRun {
             results.get(index)
                     .set(slot, new SeedOutcome(JoinResult.Seed.self(text, address.toString()), Kind.SELF, true));
         } else {
-            join(address, ownClusterOnly, outcome -> answered(index, slot, address, outcome));
+            join(address, ownClusterOnly, outcome -> answered(index, slot, address, outcome, 1));
         }
     }
 
@@ -199,11 +210,15 @@ final class JoinRun {
         attempts.add(number[0]);
     }
 
-    private void answered(int index, int slot, Address address, PendingJoins.Outcome outcome) {
+    private void answered(int index, int slot, Address address, PendingJoins.Outcome outcome, int attempt) {
         PendingJoins.Holder holder = outcome.holder();
         if (outcome.self() || holder == null) {
+            if (outcome.error().isEmpty() && attempt < BALANCER_ATTEMPTS && repeats.test(address) && !over) {
+                join(address, ownClusterOnly, next -> answered(index, slot, address, next, attempt + 1));
+            }
             settle(index, slot, address, outcome);
         } else {
+            results.get(index).set(slot, null);
             new NameHolderCheck(
                             loop,
                             (at, onOutcome) -> join(at, !at.equals(address), onOutcome),
@@ -230,7 +245,10 @@ final class JoinRun {
                 : new JoinResult.Seed(text, address.toString(), joined, outcome.members(), outcome.error());
         // Another datacenter may have taken over a former member's address.
         boolean foreign = ownClusterOnly && outcome.kind() == Kind.REFUSED_POLICY;
-        results.get(index).set(slot, new SeedOutcome(result, foreign ? Kind.ABSENT : outcome.kind(), true));
+        // A repeated attempt that reaches nobody else does not take back an earlier answer.
+        if (results.get(index).get(slot) == null || !(outcome.self() || outcome.kind() == Kind.ABSENT)) {
+            results.get(index).set(slot, new SeedOutcome(result, foreign ? Kind.ABSENT : outcome.kind(), true));
+        }
         next();
     }
 
@@ -239,14 +257,17 @@ final class JoinRun {
             resolved(
                     i,
                     null,
-                    new Seed.Unresolved(
+                    Seed.Unresolved.lookupFailed(
                             seeds.get(i),
                             "no answer within " + Duration.ofNanos(lookUpNanos).toMillis() + " ms"));
         }
     }
 
     private void finishIfComplete() {
-        if (over || lookedUp.contains(false) || results.stream().anyMatch(slots -> slots.contains(null))) {
+        if (over
+                || !attempts.isEmpty()
+                || lookedUp.contains(false)
+                || results.stream().anyMatch(slots -> slots.contains(null))) {
             return;
         }
         end();

@@ -13,6 +13,7 @@ import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedOutcome.Kind;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -86,8 +87,8 @@ public final class Joins {
         CompletableFuture<JoinResult> result = promises.make();
         JoinRun run = new JoinRun(loop, setup, parsed, replay, outcomes -> {
             JoinResult done = SeedOutcome.toResult(outcomes);
-            if (lifecycle.phase().arriving()) {
-                outcomes.forEach(each -> recent.put(each.result().address(), new Recent(each, loop.nanoTime())));
+            if (lifecycle.isSearching()) {
+                remember(outcomes);
             }
             if (!former && fruitless > 0 && done.seeds().stream().allMatch(JoinResult.Seed::self)) {
                 fruitless--;
@@ -106,6 +107,7 @@ public final class Joins {
             if (failure != null) {
                 loop.execute(run::abandon);
             }
+            lifecycle.notifySubscribers();
         });
         single.removeIf(CompletableFuture::isDone);
         single.add(result);
@@ -116,6 +118,17 @@ public final class Joins {
             run.start(resolver);
         });
         return result;
+    }
+
+    /** Nothing asks the address of a single join again, so waiting for its answer would be useless. */
+    private void remember(List<SeedOutcome> outcomes) {
+        if (SeedOutcome.has(outcomes, Kind.JOINED)) {
+            recent.values().removeIf(each -> each.outcome().kind() == Kind.NAME_TAKEN);
+        }
+        for (SeedOutcome each : outcomes) {
+            SeedOutcome kept = each.kind().unanswered() ? each.withKind(Kind.ABSENT) : each;
+            recent.put(each.result().address(), new Recent(kept, loop.nanoTime()));
+        }
     }
 
     /** See {@link dev.hearsay.api.Pool#seeds}. */
@@ -150,11 +163,6 @@ public final class Joins {
         return Stream.concat(
                         search.outcomes().stream(), recent.values().stream().map(Recent::outcome))
                 .toList();
-    }
-
-    /** On the loop: returns whether a seed that the search will ask again was stalled in its last round. */
-    public boolean hasStalledSeed() {
-        return search.hasStalledSeed();
     }
 
     /** Returns whether the search has yet to hear from all its seeds and sources. */

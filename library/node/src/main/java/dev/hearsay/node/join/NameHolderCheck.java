@@ -3,6 +3,7 @@ package dev.hearsay.node.join;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
+import dev.hearsay.node.runtime.SeedOutcome;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -95,8 +96,8 @@ final class NameHolderCheck {
     }
 
     private void refuse() {
-        onVerdict.accept(PendingJoins.Outcome.failed(
-                "name '" + name() + "' is already taken by the live member at " + holder.address()));
+        String error = "name '" + name() + "' is already taken by the live member at " + holder.address();
+        onVerdict.accept(new PendingJoins.Outcome(0, error, SeedOutcome.Kind.NAME_TAKEN, null, null));
     }
 
     private String name() {

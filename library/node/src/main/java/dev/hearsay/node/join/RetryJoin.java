@@ -1,6 +1,7 @@
 package dev.hearsay.node.join;
 
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
@@ -44,6 +45,9 @@ final class RetryJoin {
     /** The pause while a majority of the voters is missing. A lease is promised 10 s after a fault. */
     private static final Duration WITHOUT_MAJORITY = Duration.ofSeconds(3);
 
+    /** The shortest pause of a member that may not have found its cluster. */
+    private static final Duration SOON = Duration.ofSeconds(1);
+
     /** When gossip about members that started together has died down. A guess. */
     private static final Duration AFTER_RUSH = Duration.ofMillis(500);
 
@@ -72,6 +76,7 @@ final class RetryJoin {
     /** Whether the last round has raised the condition. */
     private boolean cutOff;
 
+    private long began;
     private long aloneSince;
     private long members = -1;
     private Set<Address> live = Collections.emptySet();
@@ -121,8 +126,10 @@ final class RetryJoin {
             }
             cutOff = false;
             reached = false;
-            aloneSince = loop.nanoTime();
+            began = loop.nanoTime();
+            aloneSince = began;
             ask();
+            lifecycle.when(() -> !lifecycle.isSearching(), this::slowDown);
         };
     }
 
@@ -140,13 +147,9 @@ final class RetryJoin {
         return firstRound;
     }
 
-    /** Returns the outcomes of the last round, or the successes of the first one so far. */
+    /** Returns the outcomes of the last round, or the answers in the first one so far. */
     List<SeedOutcome> outcomes() {
-        return lastRound.isEmpty() && round != null ? round.joined() : lastRound;
-    }
-
-    boolean hasStalledSeed() {
-        return outcomes().stream().anyMatch(seed -> seed.kind() == SeedOutcome.Kind.STALLED);
+        return lastRound.isEmpty() && round != null ? round.answered() : lastRound;
     }
 
     /** The member at this address has left or failed. */
@@ -194,6 +197,7 @@ final class RetryJoin {
         cancelPause();
         if (loop.stopped() || !hasSeeds() || gone()) {
             firstRound = false;
+            lifecycle.notifySubscribers();
             return;
         }
         int before = loop.snapshot().live();
@@ -207,9 +211,28 @@ final class RetryJoin {
 
     private JoinRun startJoin(List<Seed> through, Consumer<List<SeedOutcome>> onDone) {
         // A source may answer after the node has left.
-        JoinRun run = new JoinRun(loop, setup, gone() ? List.of() : through, seeds.replay(), onDone, FEW, this::isLive);
+        JoinRun run =
+                new JoinRun(loop, setup, gone() ? List.of() : through, seeds.replay(), onDone, FEW, this::isNeedless);
+        run.repeatWhile(this::mayLeadElsewhere);
         run.start(resolver);
         return run;
+    }
+
+    /** Only another join shows whether a taken name has become free. */
+    private boolean isNeedless(Address address) {
+        return isLive(address) && !(lifecycle.isSearching() && SeedOutcome.has(lastRound, SeedOutcome.Kind.NAME_TAKEN));
+    }
+
+    /**
+     * An address that answers but is no member's may be a load balancer, which picks another member each time. That
+     * matters to a member that looks for a ready member or a successor.
+     */
+    private boolean mayLeadElsewhere(Address address) {
+        if (lifecycle.phase() != Phase.SEARCHING && !lifecycle.phase().departing()) {
+            return false;
+        }
+        loop.publish();
+        return !gone() && !isLive(address);
     }
 
     /** A round that began during a split waits out its timeouts, while the missing voters may be back. */
@@ -247,9 +270,30 @@ final class RetryJoin {
             // Newcomers find it in its sources, so a cluster of one need not keep them busy.
             return Seeds.IN_COMPANY;
         }
-        boolean shutOut = !lifecycle.refused().isEmpty() || (lifecycle.phase().arriving() && hasStalledSeed());
-        Duration usual = alone() || shutOut ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
-        return !reached ? seeds.retry() : setup.voters().lackMajority(loop) ? WITHOUT_MAJORITY : usual;
+        if (!reached) {
+            return seeds.retry();
+        }
+        Duration usual = setup.voters().lackMajority(loop)
+                ? WITHOUT_MAJORITY
+                : alone() || lifecycle.isSearching() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
+        // DNS may lag, and groups that started during a split know each other only as seeds.
+        boolean mayMissMembers = lifecycle.isSearching()
+                || lifecycle.founded()
+                || result.seeds().stream().anyMatch(seed -> !seed.joined() && !seed.self());
+        return mayMissMembers ? Collections.min(List.of(usual, growingPause())) : usual;
+    }
+
+    /** Returns a share of the time since the first round. A source costs a query or a process, so it is spared. */
+    private Duration growingPause() {
+        Duration share = Duration.ofNanos((loop.nanoTime() - began) / (lifecycle.isSearching() ? 16 : 4));
+        return Collections.max(List.of(share, sources.callers().isEmpty() ? SOON : Seeds.WHILE_ALONE));
+    }
+
+    /** Most members become ready just after their first round, and need no second one soon. */
+    private void slowDown() {
+        if (pause != null && reached && !lifecycle.founded()) {
+            pause(pauseAfter(SeedOutcome.toResult(lastRound)));
+        }
     }
 
     private void tell(JoinResult result, int before, int unanswered) {

@@ -68,11 +68,11 @@ final class SeedRound {
                 .toList());
     }
 
-    /** Returns the seeds that have let this node in so far. */
-    List<SeedOutcome> joined() {
+    /** Returns the seeds that have let this node in so far, or have shown that its name is taken. */
+    List<SeedOutcome> answered() {
         return joins.stream()
                 .flatMap(join -> join.outcomes().stream())
-                .filter(each -> each.kind() == SeedOutcome.Kind.JOINED)
+                .filter(each -> each.kind() == SeedOutcome.Kind.JOINED || each.kind() == SeedOutcome.Kind.NAME_TAKEN)
                 .toList();
     }
 

@@ -42,7 +42,7 @@ final class SplitWatch {
                     : outcome.result().address();
             String renewer = renewals.get(outcome.result().seed());
             Outsider known = before.get(address);
-            boolean absent = outcome.kind().unanswered() || outcome.kind().refused();
+            boolean absent = outcome.kind().unanswered() || outcome.kind().clusterMayExist();
             boolean rival = outcome.kind() == SeedOutcome.Kind.SELF
                     && (renewer != null || (known != null && now - known.renewedAt < RENEWAL_NANOS));
             if (!absent && !rival) {

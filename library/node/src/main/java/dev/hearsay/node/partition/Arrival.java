@@ -3,7 +3,6 @@ package dev.hearsay.node.partition;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle.Phase;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -11,9 +10,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * holds from one whose holder it has not met. Runs on the loop, unless stated otherwise.
  */
 final class Arrival {
-    /** The pause between looks at the joins. A guess that adds little to a start. */
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
     /** What a node may acquire. */
     enum Stage {
         /** Nothing, because the application is not ready. */
@@ -42,6 +38,7 @@ final class Arrival {
         // On the loop, so that seeds which were given just before count.
         var unused = host.onLoop(closed).thenRun(() -> {
             holds.decrementAndGet();
+            host.context().lifecycle().notifySubscribers();
             onChange.run();
         });
         return () -> closed.complete(null);
@@ -52,26 +49,24 @@ final class Arrival {
         return holds.get() > 0;
     }
 
-    /** Returns the stage. The first call without a hold begins to poll. */
+    /** Returns the stage. The first call without a hold subscribes to the life cycle. */
     Stage stage() {
         if (held()) {
             return Stage.HELD;
         }
         if (!begun) {
             begun = true;
-            poll();
+            host.context().lifecycle().when(this::knowsAllHolders, () -> {
+                arrived = true;
+                onChange.run();
+            });
         }
         return arrived ? Stage.ARRIVED : Stage.JOINING;
     }
 
     /** One ready member ends the search, but a seed that has yet to answer may know further holders. */
-    private void poll() {
+    private boolean knowsAllHolders() {
         Phase phase = host.context().lifecycle().phase();
-        if (phase != Phase.SEARCHING && !phase.departing() && !host.context().joining() && !held()) {
-            arrived = true;
-            onChange.run();
-        } else if (!phase.departing()) {
-            host.loop().schedule(this::poll, POLL_NANOS);
-        }
+        return phase != Phase.SEARCHING && !phase.departing() && !host.context().joining() && !held();
     }
 }

@@ -12,41 +12,63 @@ public record SeedOutcome(JoinResult.Seed result, Kind kind, boolean tried) {
     /** Decisions depend on the kind, never on an error's text. */
     public enum Kind {
         /** It is this node. */
-        SELF(""),
+        SELF,
         /** It is a member. */
-        JOINED(""),
-        /** It is a member that has said that it is not ready. */
-        STARTING(""),
+        JOINED,
         /** Nothing shows that a member is there. A proxy without a backend also closes connections without an answer. */
-        ABSENT(""),
-        /** It accepts connections but does not answer, as a paused or overloaded member does. */
-        STALLED(""),
-        REFUSED_KEY("key"),
-        REFUSED_CERTIFICATE("certificate"),
-        REFUSED_TRANSPORT("transport"),
+        ABSENT,
+        /** A paused or overloaded member hangs in this way. */
+        STALLED("a seed accepts connections but does not answer", "resume or stop that process, or remove the seed"),
+        /** DNS has timed out or reported an error. "No such name" is an answer, and makes a seed absent. */
+        LOOKUP_FAILED("the DNS look-up of a seed fails", "repair DNS, or remove the seed"),
+        NAME_TAKEN("this member's name is taken", "give each member its own name"),
+        REFUSED_KEY("the cluster refuses this member's key", "give it the cluster's key"),
+        REFUSED_CERTIFICATE(
+                "the cluster refuses this member's certificate", "check its certificate and both sides' CAs"),
+        REFUSED_TRANSPORT(
+                "the cluster refuses this member's transport", "give it the cluster's transport and TLS settings"),
         /** It has sent a refusal, such as for another datacenter. */
-        REFUSED_POLICY("settings");
+        REFUSED_POLICY("the cluster refuses this member's settings", "give it the cluster's settings");
 
-        private final String subject;
+        private final String problem;
+        private final String remedy;
 
-        Kind(String subject) {
-            this.subject = subject;
+        Kind() {
+            this("", "");
         }
 
-        /** Returns whether a pool is there that does not admit this node. */
+        Kind(String problem, String remedy) {
+            this.problem = problem;
+            this.remedy = remedy;
+        }
+
+        /** Returns whether a cluster may be there that this node has not joined. */
+        public boolean clusterMayExist() {
+            return !problem.isEmpty();
+        }
+
+        /** Returns whether a cluster is there that does not admit this node. */
         public boolean refused() {
-            return !subject.isEmpty();
+            return clusterMayExist() && !unanswered() && this != NAME_TAKEN;
         }
 
         /** Returns whether no member has answered there. */
         public boolean unanswered() {
-            return this == ABSENT || this == STALLED;
+            return this == ABSENT || this == STALLED || this == LOOKUP_FAILED;
         }
 
-        /** Returns what was refused, as a noun; empty if nothing was. */
-        public String subject() {
-            return subject;
+        public String problem() {
+            return problem;
         }
+
+        public String remedy() {
+            return remedy;
+        }
+    }
+
+    /** Returns whether one of the outcomes is of this kind. */
+    public static boolean has(List<SeedOutcome> outcomes, Kind kind) {
+        return outcomes.stream().anyMatch(each -> each.kind() == kind);
     }
 
     /** Returns the outcome of a seed, or a source, that has no address. */

@@ -1,0 +1,54 @@
+package dev.hearsay.node.arrival;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.node.feature.NodeLifecycle.Wait;
+import dev.hearsay.node.runtime.SeedOutcome;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a starting member knows at one moment: the input of {@link Readiness}.
+ *
+ * @param asking whether a seed's first answer is due, or the application holds the member
+ * @param fromReady how far the fetch from a ready member has come
+ * @param merge how far the fetches from all other starting members have come
+ * @param sinceAskingNanos the time since the member last waited for its own seeds
+ */
+record Evidence(
+        Bootstrap mode,
+        List<SeedOutcome> seeds,
+        boolean asking,
+        List<Answer> members,
+        Fetch fromReady,
+        Fetch merge,
+        Wait ownWait,
+        long sinceAskingNanos) {
+
+    /** A member's last answer. The status is null before the first. */
+    record Answer(String name, Status.@Nullable Kind status) {
+        boolean isStarting() {
+            return status != null && status != Status.Kind.READY && status != Status.Kind.UNKNOWN;
+        }
+    }
+
+    /** The stages of a fetch, in order. */
+    enum Fetch {
+        NONE,
+        RUNNING,
+        /** This member has refused entries, and has lower limits than the other. */
+        NO_ROOM,
+        DONE
+    }
+
+    /** Returns the members whose last answer was this. */
+    List<String> names(Status.@Nullable Kind status) {
+        return members.stream()
+                .filter(member -> member.status() == status)
+                .map(Answer::name)
+                .toList();
+    }
+
+    boolean has(Status.@Nullable Kind status) {
+        return !names(status).isEmpty();
+    }
+}

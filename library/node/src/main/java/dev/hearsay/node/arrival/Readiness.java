@@ -1,0 +1,129 @@
+package dev.hearsay.node.arrival;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.node.arrival.Evidence.Fetch;
+import dev.hearsay.node.arrival.Status.Kind;
+import dev.hearsay.node.feature.NodeLifecycle;
+import dev.hearsay.node.feature.NodeLifecycle.Wait;
+import dev.hearsay.node.feature.Obstacle;
+import dev.hearsay.node.runtime.SeedOutcome;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a starting member is ready, as a pure function of its {@link Evidence}.
+ *
+ * <p>A member <em>joins</em> by catching up with a ready member. If there is none, the starting members merge their data
+ * and <em>bootstrap</em> a cluster. That is a guess, and a wrong one lets a rolling update stop the members that have the
+ * data. So any sign that a cluster may exist rules it out, here and at every member that knows this one.
+ *
+ * @param status what to tell other starting members
+ * @param reason why the member is not ready; empty if it is
+ */
+record Readiness(
+        Step step, Kind status, String reason, @Nullable Obstacle obstacle) {
+    /** How long other members' joins can delay a bootstrap. It is longer than an unresponsive seed takes. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private static final String FETCHES = "this member is still fetching the shared state";
+
+    private static final Obstacle NO_ROOM = new Obstacle(
+            "this member has no room for the cluster's shared state",
+            "its heap, maxEntries or maxBytes is too small",
+            "raise the heap, maxEntries (state_max_entries) or maxBytes (state_max_bytes) to that of the other members",
+            false);
+
+    /** What the member does next. */
+    enum Step {
+        WAIT,
+        FETCH_FROM_READY,
+        MERGE,
+        JOIN,
+        BOOTSTRAP
+    }
+
+    static Readiness of(Evidence known) {
+        boolean careful = known.mode() != Bootstrap.ALWAYS;
+        Readiness sign = careful ? signOfCluster(known) : null;
+        // Members would talk to the other process of this name, so catching up does not help.
+        if (sign != null && SeedOutcome.has(known.seeds(), SeedOutcome.Kind.NAME_TAKEN)) {
+            return sign;
+        }
+        if (known.fromReady() != Fetch.NONE || known.has(Kind.READY)) {
+            return fetching(known.fromReady(), careful, Kind.JOINING, Step.FETCH_FROM_READY, Step.JOIN);
+        }
+        if (sign != null) {
+            return sign;
+        }
+        Kind status = ownStatus(known);
+        if (status != Kind.FOUNDING || known.mode() == Bootstrap.NEVER || awaitsOthers(known)) {
+            return new Readiness(Step.WAIT, status, describeSearch(known), null);
+        }
+        return fetching(known.merge(), careful, status, Step.MERGE, Step.BOOTSTRAP);
+    }
+
+    private static Readiness fetching(Fetch fetch, boolean careful, Kind status, Step meanwhile, Step afterwards) {
+        if (fetch == Fetch.NO_ROOM && careful) {
+            return blocked(meanwhile, status, NO_ROOM);
+        }
+        return fetch == Fetch.DONE || fetch == Fetch.NO_ROOM
+                ? new Readiness(afterwards, status, "", null)
+                : new Readiness(meanwhile, status, FETCHES, null);
+    }
+
+    private static Kind ownStatus(Evidence known) {
+        return known.asking() ? Kind.JOINING : known.ownWait() == Wait.RUNNING ? Kind.WAITING : Kind.FOUNDING;
+    }
+
+    /** Another member's sign is not passed on, or two members would keep each other waiting after it has ended. */
+    private static @Nullable Readiness signOfCluster(Evidence known) {
+        List<SeedOutcome> signs = known.seeds().stream()
+                .filter(seed -> seed.kind().clusterMayExist())
+                .toList();
+        if (!signs.isEmpty()) {
+            SeedOutcome.Kind kind = signs.get(0).kind();
+            String detail = SeedOutcome.toResult(signs).failures();
+            return blocked(
+                    Step.WAIT,
+                    kind.unanswered() ? Kind.STALLED : Kind.REFUSED,
+                    new Obstacle(kind.problem(), detail, kind.remedy(), kind.refused()));
+        }
+        boolean refused = known.has(Kind.REFUSED);
+        String others = String.join(", ", known.names(refused ? Kind.REFUSED : Kind.STALLED));
+        String summary = refused
+                ? "the cluster refuses this member's peers"
+                : "another member gets no answer from a seed or DNS";
+        return others.isEmpty()
+                ? null
+                : blocked(
+                        Step.WAIT,
+                        ownStatus(known),
+                        new Obstacle(summary, others, "read those members' logs", refused));
+    }
+
+    private static Readiness blocked(Step step, Kind status, Obstacle obstacle) {
+        return new Readiness(step, status, obstacle.reason(), obstacle);
+    }
+
+    /** A member that has reached none of its seeds, and has no wait of its own, shares the wait of those that found it. */
+    private static boolean awaitsOthers(Evidence known) {
+        boolean sharesWait = known.ownWait() == Wait.NONE
+                && known.seeds().stream().allMatch(seed -> seed.kind().unanswered());
+        return (sharesWait && known.has(Kind.WAITING))
+                || (known.sinceAskingNanos() < PATIENCE_NANOS && (known.has(null) || known.has(Kind.JOINING)));
+    }
+
+    private static String describeSearch(Evidence known) {
+        long starting =
+                known.members().stream().filter(Evidence.Answer::isStarting).count();
+        String failures = SeedOutcome.toResult(known.seeds().stream()
+                        .filter(seed -> seed.kind().unanswered())
+                        .toList())
+                .failures();
+        return NodeLifecycle.SEARCHES
+                + (known.mode() == Bootstrap.NEVER ? ", and may not start a new one because bootstrap is never" : "")
+                + (starting == 0 ? "" : "; other members: " + starting + " starting")
+                + (failures.isEmpty() ? "" : "; unreachable seeds: " + failures);
+    }
+}
