@@ -15,6 +15,9 @@
     {{- if .Values.encrypt.enabled }}
     - -rotated-keys-file=/data/keys
     {{- end }}
+    {{- with .Values.bootstrap }}
+    - -bootstrap={{ . }}
+    {{- end }}
     {{- with .Values.transport }}
     - -transport={{ . }}
     {{- end }}

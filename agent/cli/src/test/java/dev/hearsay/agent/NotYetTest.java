@@ -3,7 +3,9 @@ package dev.hearsay.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.Hearsay;
 import dev.hearsay.agent.cli.Cli;
+import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -84,6 +86,20 @@ class NotYetTest {
             assertEquals(200, send("GET 7474 /v1/members").join().statusCode());
             assertEquals(200, send("GET 7474 /readyz").join().statusCode());
             Await.until("it says why", BOUND, () -> agent.log().contains("within 10s (join_wait)"));
+        }
+    }
+
+    @Test
+    void bootstrapNeverWaitsForAClusterEvenWithoutAJoinWait() throws Exception {
+        try (AgentProcess agent = start("-bootstrap=Never", "-join-wait=0")) {
+            assertEquals(503, send("GET 7474 /readyz").join().statusCode());
+            try (Cluster peer = Hearsay.builder().name("peer").bind(PEER, 0).start()) {
+                type(agent, "join", PEER + ":" + peer.self().address().getPort());
+                Await.until(
+                        "it is ready",
+                        BOUND,
+                        () -> send("GET 7474 /readyz").join().statusCode() == 200);
+            }
         }
     }
 

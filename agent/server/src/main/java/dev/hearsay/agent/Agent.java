@@ -21,10 +21,10 @@ import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.log.Syslog;
 import dev.hearsay.agent.metrics.StatsSender;
 import dev.hearsay.agent.rpc.RpcServer;
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.MemberEvent;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.text.HostPort;
@@ -130,6 +130,7 @@ public final class Agent {
         }
         JoinGate gate = new JoinGate(
                 cluster,
+                Bootstrap.parse(settings.text(Setting.BOOTSTRAP)),
                 joining.expectsOthers(remembered),
                 settings.time(Setting.JOIN_WAIT),
                 cluster::certificateExpired);
@@ -149,12 +150,8 @@ public final class Agent {
         out.println("==> Starting Hearsay agent RPC...");
         RpcServer rpc = startRpc(cluster, handlers, gate);
         dnsServer = ListenFailure.orWarning(settings, Setting.DNS_ADDR, "DNS", at -> startDns(at, cluster, gate));
-        CompletableFuture<Void> voting =
-                settings.list(Setting.VOTERS).contains(cluster.self().name())
-                        ? Leases.of(cluster).ready()
-                        : CompletableFuture.completedFuture(null);
         HttpHost host = new HttpHost(
-                cluster, settings, lifecycle, gate, voting, current, security, () -> figures(cluster, handlers, rpc));
+                cluster, settings, lifecycle, gate, current, security, () -> figures(cluster, handlers, rpc));
         HttpServers http = HttpServers.start(cluster, host, reloading);
         started.push(http);
         Banner.print(out, settings, cluster, rpc.address(), http);

@@ -8,7 +8,6 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.Reading;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -16,7 +15,6 @@ import java.util.function.Supplier;
  * The agent as its HTTP server sees it.
  *
  * @param settings the settings at the start
- * @param voting completes when the agent can vote on leases, or is no voter
  * @param current the settings in force
  */
 record HttpHost(
@@ -24,7 +22,6 @@ record HttpHost(
         AgentSettings settings,
         Lifecycle lifecycle,
         JoinGate gate,
-        CompletableFuture<Void> voting,
         CurrentSettings current,
         HttpSecurity security,
         Supplier<Map<String, ?>> counted)
@@ -54,7 +51,7 @@ record HttpHost(
         if (cluster.feature(NodeLifecycle.class).phase().departing()) {
             return "this member leaves the cluster";
         }
-        return voting.isDone() ? gate.reason() : "this voter abstains for 5 s after its start";
+        return gate.notReady();
     }
 
     @Override

@@ -37,13 +37,16 @@ final class JoinGate {
     private volatile boolean opened;
 
     /** Makes a gate, which is open at once if the agent may bootstrap, and expects nobody or has no wait. */
-    JoinGate(Cluster cluster, boolean expectsOthers, Duration wait, BooleanSupplier certificateExpired) {
+    JoinGate(
+            Cluster cluster, Bootstrap mode, boolean expectsOthers, Duration wait, BooleanSupplier certificateExpired) {
         this.node = cluster.feature(NodeLifecycle.class);
         this.state = cluster.feature(NodeSharedState.class);
         this.wait = wait;
         this.certificateExpired = certificateExpired;
         this.untilSeeded = expectsOthers ? node.hold() : () -> {};
-        if (node.bootstrap() == Bootstrap.NEVER || (expectsOthers && !wait.isZero())) {
+        node.bootstrap(mode);
+        var unused = node.ready();
+        if (mode == Bootstrap.NEVER || (expectsOthers && !wait.isZero())) {
             node.waitForPool(wait);
             node.watch(this::onPhase);
         } else {
@@ -89,6 +92,11 @@ final class JoinGate {
                 ? JOINING
                 : (obstacle.refusal() ? "" : JOINING + ": ")
                         + obstacle.summary().replace("this member", "this agent");
+    }
+
+    /** Returns why a rolling update must not go on; empty if it may. A voter answers requests before it votes. */
+    String notReady() {
+        return node.awaitsVote() ? "this voter abstains for 5 s after its start" : reason();
     }
 
     /** Returns whether the agent can answer for the cluster. Does not block. */

@@ -3,8 +3,12 @@ package dev.hearsay.net;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.Seeds;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +51,33 @@ class OwnAnswerTest {
                 result.seeds().stream().map(JoinResult.Seed::self).toList(),
                 result::toString);
         assertEquals(1, result.contacted());
+    }
+
+    @Test
+    void loadBalancerThatPicksNewMembersFirstStillLeadsToTheData() throws Exception {
+        Cluster old = nodes.start("old");
+        old.state().map("m", Codec.TEXT).put("k", "v").join();
+        Cluster starting = nodes.start("starting");
+        Lifecycle.of(starting).bootstrap(Bootstrap.NEVER);
+        Cluster node = nodes.start("new");
+        try (PortMapping balancer = new PortMapping(nodes.loop())) {
+            balancer.divert(Nodes.port(node), Nodes.port(node), Nodes.port(starting), Nodes.port(node));
+            balancer.to(Nodes.port(old));
+            node.seeds(Seeds.of("127.0.0.1:" + balancer.port()));
+            Lifecycle.of(node).ready().get(20, TimeUnit.SECONDS);
+            assertEquals("v", node.state().map("m", Codec.TEXT).get("k"));
+        }
+    }
+
+    @Test
+    void firstMemberBehindALoadBalancerBootstraps() throws Exception {
+        Cluster node = nodes.start("first");
+        try (PortMapping balancer = new PortMapping(nodes.loop())) {
+            balancer.to(Nodes.port(node));
+            node.seeds(Seeds.of("127.0.0.1:" + balancer.port()));
+            Lifecycle.of(node).ready().get(20, TimeUnit.SECONDS);
+            assertTrue(Lifecycle.of(node).founded());
+        }
     }
 
     @Test

@@ -13,6 +13,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -28,6 +31,7 @@ final class PortMapping implements AutoCloseable {
     private final AtomicInteger streams = new AtomicInteger();
     private final AtomicIntegerArray packets = new AtomicIntegerArray(256);
     private final AtomicLong streamBytes = new AtomicLong();
+    private final Queue<Integer> diversions = new ConcurrentLinkedQueue<>();
     private volatile int target;
 
     /** Packets pass on the loop of the nodes. A thread of their own could be held up alone, which would look like loss. */
@@ -50,6 +54,11 @@ final class PortMapping implements AutoCloseable {
     void to(int port) {
         target = port;
         start(this::passStreams);
+    }
+
+    /** Passes the next streams on to these ports, one each, as a load balancer does. */
+    void divert(Integer... ports) {
+        diversions.addAll(List.of(ports));
     }
 
     /** Streams that came through. */
@@ -91,7 +100,8 @@ final class PortMapping implements AutoCloseable {
     private void passStreams() throws IOException {
         while (!tcp.isClosed()) {
             Socket outside = tcp.accept();
-            Socket inside = new Socket(InetAddress.getLoopbackAddress(), target);
+            Socket inside =
+                    new Socket(InetAddress.getLoopbackAddress(), Objects.requireNonNullElse(diversions.poll(), target));
             open.addAll(List.of(outside, inside));
             streams.incrementAndGet();
             start(() -> copy(outside, inside));

@@ -75,7 +75,7 @@ class RefusedSeedsTest {
             Cluster node = start(builder("new").config(hasty), "new", own);
             node.seeds(Seeds.of("127.0.0.1:" + paused.getLocalPort()));
             NodeLifecycle life = node.feature(NodeLifecycle.class);
-            Await.until("it waits for the seed", () -> life.reason().contains("1 stalled"));
+            Await.until("it waits for the seed", () -> life.reason().contains("does not answer"));
             life.ignoreRefusals();
             Await.until("it is ready", () -> life.phase() == Phase.READY);
         }
@@ -83,7 +83,10 @@ class RefusedSeedsTest {
 
     private static void assertRefused(Cluster node, Cluster seed, String refused) {
         String failures = node.join(Nodes.address(seed)).join().failures();
-        assertEquals(refused, node.feature(NodeLifecycle.class).refused(), failures);
+        assertEquals(
+                "the cluster refuses this member's " + refused,
+                node.feature(NodeLifecycle.class).obstacle().summary(),
+                failures);
         assertEquals(Phase.SEARCHING, node.feature(NodeLifecycle.class).phase());
     }
 

@@ -2,6 +2,7 @@ package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.core.Address;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a seed's name stands for, by a real DNS server whose answers change. */
 class SeedResolverTest {
@@ -114,6 +117,31 @@ class SeedResolverTest {
                 resolve(resolver(), "localhost").size());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "orders.test, orders.test, 2, true",
+        "orders.test, orders.test, 5, true",
+        "orders.test, orders.test, 3, false",
+        "orders.test, orders.test, 0, false",
+        "orders, orders.shop.test, 2, true",
+        "orders, orders, 2, false",
+        "_gossip._tcp.orders.test, _gossip._tcp.orders.test, 2, true",
+        "_gossip._tcp.orders.test, _gossip._tcp.orders.test, 3, false"
+    })
+    void errorOfDnsIsToldFromAnUnknownName(String seed, String question, int code, boolean failed) throws IOException {
+        dns.fail(question, code);
+        assertEquals(
+                failed,
+                unresolved(resolver("search shop.test other.test"), seed).isLookupFailure());
+    }
+
+    @Test
+    void silentDnsIsAFailure() throws IOException {
+        SeedResolver resolver = resolver();
+        dns.close();
+        assertTrue(unresolved(resolver, "orders.test").isLookupFailure());
+    }
+
     private SeedResolver resolver(String... lines) throws IOException {
         Path file = dns.resolvConf(directory, lines);
         return new SeedResolver(
@@ -127,9 +155,13 @@ class SeedResolverTest {
     }
 
     private static String failure(SeedResolver resolver, String name) {
+        return String.valueOf(unresolved(resolver, name).getMessage());
+    }
+
+    private static Seed.Unresolved unresolved(SeedResolver resolver, String name) {
         CompletionException failure = assertThrows(
                 CompletionException.class,
                 () -> resolver.resolve(Seed.parse(name, 7946)).join());
-        return String.valueOf(failure.getCause().getMessage());
+        return (Seed.Unresolved) failure.getCause();
     }
 }

@@ -81,6 +81,11 @@ class ChartTest {
     }
 
     @Test
+    void bootstrapReachesTheAgent() throws Exception {
+        assertTrue(template("--set=bootstrap=never").container().getArgs().contains("-bootstrap=never"));
+    }
+
+    @Test
     void certificates_and_tokens_come_from_secrets_that_can_be_renewed() throws Exception {
         Manifest manifest = template(
                 "--set=tls.existingSecret=certs,tls.peers={*.a,b},tls.https=true,accessSecret=tokens,transport=mixed");

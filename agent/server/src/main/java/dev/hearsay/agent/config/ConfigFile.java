@@ -118,7 +118,13 @@ final class ConfigFile {
             Setting setting = Setting.find(key);
             ConsulKey consul = setting == null ? ConsulKey.find(key) : null;
             JsonToken token = parser.nextToken();
-            if (setting != null) {
+            if (setting == Setting.BOOTSTRAP
+                    && (token.isBoolean() || parser.getText().matches("(?i)true|false|0|1"))) {
+                addresses.want();
+                mistakes.warn(
+                        at(line, "it has no effect: true and false are Consul's values. Write auto, never or always")
+                                .getMessage());
+            } else if (setting != null) {
                 readSetting(setting, line);
             } else if (token == JsonToken.START_OBJECT && (Setting.isGroup(key) || ConsulKey.isGroup(key))) {
                 String outer = group;

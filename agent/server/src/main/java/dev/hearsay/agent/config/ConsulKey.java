@@ -49,7 +49,7 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
         add(Use.PORT, Setting.DNS_ADDR, "ports.dns");
 
         add(Use.IGNORED, "Hearsay has no servers, and every member holds the data", """
-                server bootstrap bootstrap_expect autopilot performance rpc server_name ports.server read_replica
+                server bootstrap_expect autopilot performance rpc server_name ports.server read_replica
                 non_voting_server raft_protocol raft_logstore raft_boltdb raft_snapshot_interval raft_snapshot_threshold
                 raft_trailing_logs cache discovery_max_stale use_streaming_backend session_ttl_min snapshot_agent""");
         add(Use.IGNORED, "a cluster is one datacenter", """

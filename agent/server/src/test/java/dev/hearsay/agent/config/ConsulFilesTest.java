@@ -140,6 +140,7 @@ class ConsulFilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            bootstrap = true                         | key 'bootstrap': it has no effect
             server = true                            | key 'server': it has no effect
             telemetry { disable_hostname = true }    | key 'telemetry.disable_hostname': it has no effect
             client_addr = "0.0.0.0"                  | listens on 127.0.0.1 only

@@ -1,5 +1,6 @@
 package dev.hearsay.spring.join;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Lifecycle;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,16 +26,19 @@ public final class FirstJoin {
     /** Gives a seed that refuses once several more chances within the default timeout. */
     private static final Duration RETRY = Duration.ofSeconds(2);
 
-    /** How long the member may take to found the pool after the timeout. Alone it needs one turn of its loop. */
+    /** How long the member may take to bootstrap after the timeout. Alone it needs one turn of its loop. */
     private static final long FOUNDING_MILLIS = 200;
 
     private final Cluster cluster;
+
+    /** Null if the application's own bean hides the life cycle. */
+    private final @Nullable Lifecycle lifecycle;
+
     private final List<String> seeds;
     private final Supplier<List<SeedSource>> findSeedSources;
     private final Duration timeout;
     private final CompletableFuture<Void> waited = new CompletableFuture<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private volatile Supplier<String> reason = () -> "the catalog has not arrived yet";
     private volatile long progressNanos;
     private boolean begun;
 
@@ -44,6 +49,15 @@ public final class FirstJoin {
         this.seeds = List.copyOf(seeds);
         this.findSeedSources = findSeedSources;
         this.timeout = timeout;
+        this.lifecycle = lifecycleOf(cluster);
+    }
+
+    private static @Nullable Lifecycle lifecycleOf(Cluster cluster) {
+        try {
+            return Lifecycle.of(cluster);
+        } catch (UnsupportedOperationException wrapper) {
+            return null;
+        }
     }
 
     /**
@@ -55,13 +69,26 @@ public final class FirstJoin {
     public CompletableFuture<Void> begin() {
         if (!waited.isDone()) {
             beginOnce(findSeedSources.get());
+            // Begins a voter's wait, so that the result is there when Boot asks.
+            var unused = readiness();
         }
         return waited.copy();
     }
 
-    /** Completes when the application may take traffic: when the member is ready, or at once with a timeout of zero. */
+    /** Completes when the application may take traffic. A timeout of zero skips the wait, unless bootstrap is never. */
     public CompletableFuture<Void> readiness() {
-        return timeout.isZero() ? CompletableFuture.completedFuture(null) : ready.copy();
+        if (timeout.isZero() && !mustJoin()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return lifecycle == null ? ready.copy() : lifecycle.ready();
+    }
+
+    private boolean mustJoin() {
+        return lifecycle != null && lifecycle.bootstrap() == Bootstrap.NEVER;
+    }
+
+    private String reason() {
+        return lifecycle == null ? "the catalog has not arrived yet" : lifecycle.reason();
     }
 
     /**
@@ -70,7 +97,7 @@ public final class FirstJoin {
      * @throws IllegalStateException if the member has not been ready yet
      */
     public void requireCatalog() {
-        String why = ready.isDone() ? "" : reason.get();
+        String why = ready.isDone() ? "" : reason();
         if (!why.isEmpty()) {
             throw new IllegalStateException("Hearsay is not ready: " + why + ". Try again");
         }
@@ -80,7 +107,7 @@ public final class FirstJoin {
         if (begun) {
             return;
         }
-        if (seeds.isEmpty() && found.isEmpty()) {
+        if (seeds.isEmpty() && found.isEmpty() && !mustJoin()) {
             ready.complete(null);
             waited.complete(null);
             return;
@@ -130,17 +157,13 @@ public final class FirstJoin {
     }
 
     private void follow(CompletableFuture<Void> searched) {
-        Lifecycle lifecycle;
-        try {
-            lifecycle = Lifecycle.of(cluster);
-        } catch (UnsupportedOperationException wrapper) {
-            // The application's own bean hides the life cycle, so any member's state has to do.
+        if (lifecycle == null) {
+            // Any member's state has to do.
             var unused = searched.thenCompose(
                             done -> liveMembers() > 1 ? cluster.state().caughtUp() : searched)
                     .runAfterEither(waited, () -> ready.complete(null));
             return;
         }
-        reason = lifecycle::reason;
         if (timeout.isZero()) {
             lifecycle.ignoreRefusals();
         }
@@ -167,7 +190,7 @@ public final class FirstJoin {
                     "No catalog from {} within {} ms (hearsay.join-timeout): {}. The application starts and keeps asking",
                     all,
                     timeout.toMillis(),
-                    reason.get());
+                    reason());
         }
         searched.complete(null);
         var unused =

@@ -56,7 +56,7 @@ final class FailedQuestions {
             }
         }
 
-        /** Local resolvers may reject a name without a domain instead of looking it up, so that error counts as an answer. */
+        /** systemd-resolved reports an error for an unknown name without a domain. That counts as an answer, as in c-ares. */
         @Override
         public DnsQueryLifecycleObserver queryNoAnswer(DnsResponseCode code) {
             if (question.name().matches("[^.]*\\.?")) {

@@ -39,6 +39,7 @@ public final class SmallDns implements AutoCloseable {
     private final ServerSocket streams;
     private final Map<String, List<byte[]>> records = new ConcurrentHashMap<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final Map<String, Integer> errors = new ConcurrentHashMap<>();
     private volatile @Nullable Path zone;
 
     /** Listens on a free port of 127.0.0.1. */
@@ -111,6 +112,11 @@ public final class SmallDns implements AutoCloseable {
         }
         put(name, SRV, data);
         return this;
+    }
+
+    /** Answers questions for the name with this response code, such as 2 for SERVFAIL. */
+    public void fail(String name, int code) {
+        errors.put(name, code);
     }
 
     private void put(String name, int type, List<byte[]> data) {
@@ -188,6 +194,9 @@ public final class SmallDns implements AutoCloseable {
                 .anyMatch(each -> each.getKey().startsWith(wanted + " ")
                         && !each.getValue().isEmpty());
         byte[] whole = answer(query, end, type, found, false, exists);
+        if (errors.containsKey(wanted)) {
+            whole[3] = (byte) (0x80 | errors.get(wanted));
+        }
         return whole.length <= most ? whole : answer(query, end, type, List.of(), true, exists);
     }
 

@@ -237,8 +237,8 @@ final class JoinRun {
             loop.conditions()
                     .observe(
                             ConditionKind.KEY_REFUSED,
-                            "cannot join " + address + ": " + outcome.error(),
-                            "restart this node with the cluster's present key. If the other side is another application, give each its own label");
+                            "the member at " + address + " has another key or label",
+                            "use the cluster's current key and label. If that member belongs to another application, correct the seeds");
         }
         JoinResult.Seed result = outcome.self()
                 ? JoinResult.Seed.self(text, address.toString())

@@ -36,10 +36,6 @@ public final class PendingJoins {
             SeedOutcome.Kind kind,
             @Nullable StreamFailure failure,
             @Nullable Holder holder) {
-        public static Outcome failed(String error) {
-            return new Outcome(0, error, SeedOutcome.Kind.ABSENT, null, null);
-        }
-
         /** Returns whether this node itself answered. */
         public boolean self() {
             return kind == SeedOutcome.Kind.SELF;

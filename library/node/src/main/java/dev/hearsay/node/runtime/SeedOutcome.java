@@ -22,7 +22,9 @@ public record SeedOutcome(JoinResult.Seed result, Kind kind, boolean tried) {
         /** DNS has timed out or reported an error. "No such name" is an answer, and makes a seed absent. */
         LOOKUP_FAILED("the DNS look-up of a seed fails", "repair DNS, or remove the seed"),
         NAME_TAKEN("this member's name is taken", "give each member its own name"),
-        REFUSED_KEY("the cluster refuses this member's key", "give it the cluster's key"),
+        REFUSED_KEY(
+                "the cluster refuses this member's key",
+                "give it the cluster's key and label: a wrong label looks like a wrong key"),
         REFUSED_CERTIFICATE(
                 "the cluster refuses this member's certificate", "check its certificate and both sides' CAs"),
         REFUSED_TRANSPORT(

@@ -150,7 +150,7 @@ class ArrivalTest {
         seeds(1, "n0");
         pool.run(ofSeconds(100));
         assertEquals(Phase.SEARCHING, life(1).phase());
-        assertTrue(life(1).reason().contains("1 stalled"), life(1)::reason);
+        assertTrue(life(1).reason().contains("does not answer"), life(1)::reason);
         pool.resume(0);
         awaitReady(1, ofSeconds(5));
         assertEquals(1, map(1).size());
@@ -164,7 +164,7 @@ class ArrivalTest {
         seeds(2, "n1");
         pool.run(ofSeconds(100));
         assertEquals(Phase.SEARCHING, life(2).phase());
-        assertTrue(life(2).reason().contains("a seed of n1 is stalled"), life(2)::reason);
+        assertTrue(life(2).reason().contains("no answer from a seed or DNS (n1)"), life(2)::reason);
         pool.resume(0);
         for (int node = 1; node <= 2; node++) {
             awaitReady(node, ofSeconds(7));
@@ -174,10 +174,13 @@ class ArrivalTest {
     }
 
     @Test
-    void aSeedThatNeverAnswersDelaysFoundingByTwoMinutes() {
+    void aHungSeedPreventsABootstrapUntilItStops() {
         pool.pause(0);
         seeds(1, "n0");
-        awaitReady(1, ofSeconds(140));
+        pool.run(ofMinutes(10));
+        assertEquals(Phase.SEARCHING, life(1).phase());
+        pool.crash(0);
+        awaitReady(1, ofSeconds(20));
         assertTrue(life(1).founded());
     }
 
