@@ -192,7 +192,6 @@ public final class Agent {
 
     private void listen(Cluster cluster) {
         LOG.info("Hearsay agent starting");
-        CatchUp.listen(cluster, new MemberLog());
         cluster.listen(this::stopIfNameLost);
         var unused = cluster.closed()
                 .whenComplete((ok, broken) ->

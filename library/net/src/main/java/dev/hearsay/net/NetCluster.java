@@ -15,9 +15,11 @@ import dev.hearsay.net.tls.Credentials;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.service.CheckRunner;
@@ -133,6 +135,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     /** Starts the node on its loop. With a state store, this waits until the stored state can be read. */
     private static void begin(NetCluster cluster, EventLoop loop, boolean keeps) {
+        cluster.beginReporting();
         Promise<Void> begun = loop.newPromise();
         loop.execute(() -> {
             try {
@@ -143,6 +146,15 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         });
         if (keeps && !loop.inEventLoop()) {
             begun.awaitUninterruptibly();
+        }
+    }
+
+    private void beginReporting() {
+        NodeSettings settings = resources.settings();
+        driverFeature(ActivityLog.class).begin(Protection.describe(settings));
+        Protection.warnIfOpen(settings, resources.sockets().local());
+        if (settings.credentials != null) {
+            driverFeature(NodeConditions.class).addCheck(settings.credentials::examine);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
@@ -69,7 +70,10 @@ public abstract class ClusterFacade implements Cluster {
     public CompletableFuture<Void> event(String name, byte[] payload, boolean coalesce) {
         requireNonNull(name, "name is null");
         Bytes content = Bytes.of(requireNonNull(payload, "payload is null"));
-        return context().promises().attempt((node, now, out) -> node.fire(name, content, coalesce, now, out));
+        Promises promises = context().promises();
+        return promises.reported(
+                "sending a user event",
+                promises.attempt((node, now, out) -> node.fire(name, content, coalesce, now, out)));
     }
 
     @Override
@@ -104,7 +108,7 @@ public abstract class ClusterFacade implements Cluster {
     @Override
     public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
         checkCall(member, type, payload);
-        return requests().send(member, type, payload);
+        return context().promises().reported("sending a message", requests().send(member, type, payload));
     }
 
     @Override

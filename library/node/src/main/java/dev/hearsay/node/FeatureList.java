@@ -12,6 +12,7 @@ import dev.hearsay.node.lease.NodeLeases;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Frame.Kind;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
@@ -43,6 +44,7 @@ final class FeatureList {
             Supplier<String> version) {
         // What a member may never use gets lambdas: a method reference would link its class, which loads many more.
         Features all = new Features(node);
+        all.add(ActivityLog.class, context -> new ActivityLog(context));
         all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
         all.add(Interception.class, Interception::new);
@@ -61,7 +63,7 @@ final class FeatureList {
         all.add(NodePool.class, context -> new NodePool(context, joins));
         all.add(Losses.class, context -> new Losses(context, all));
         all.add(LoopTime.class, LoopTime::new);
-        all.add(NodeConditions.class, context -> new NodeConditions(context, version, all::examine))
+        all.add(NodeConditions.class, context -> new NodeConditions(context, joins, version, all::examine))
                 .answers(NodeConditions::answer);
         all.get(NodeLifecycle.class);
         all.get(NodeConditions.class);

@@ -34,6 +34,7 @@ import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.join.SourceRunner;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
@@ -207,6 +208,10 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
     /** Does what {@link dev.hearsay.api.Pool#seeds} does, also on bare memberlist. */
     public final void seeds(Seeds seeds, List<SeedSource> sources) {
+        ActivityLog log = features.started(ActivityLog.class);
+        if (log != null) {
+            log.onSeeds(requireNonNull(seeds, "seeds is null").addresses(), sources);
+        }
         joins.seeds(seeds, sources);
     }
 
@@ -341,6 +346,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     /** See {@link Promises#fail}. */
     protected final void fail(CompletableFuture<?> future, Throwable failure) {
         promises.fail(future, failure);
+    }
+
+    /** Returns a feature for the driver, also on bare memberlist, and starts it if needed. */
+    protected final <F> F driverFeature(Class<F> type) {
+        return features.get(type);
     }
 
     /** Returns the node's name. */

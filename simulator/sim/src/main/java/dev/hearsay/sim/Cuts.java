@@ -75,6 +75,14 @@ public final class Cuts {
     }
 
     /** Blocks a part of what the senders send. */
+    /** Blocks the TCP connections that the senders open to the receivers, as a firewall that admits only UDP does. */
+    public Cut connections(Collection<SimNode> senders, Collection<SimNode> receivers) {
+        String text = text(senders, receivers) + ": connections";
+        faults.note(-1, text);
+        excuse(senders, receivers);
+        return add(new Cut(faults, text, senders, receivers, false, Cut.Stops.WHAT_COMES_UNASKED, Integer.MAX_VALUE));
+    }
+
     private Cut stopPart(Cut.Stops what, Collection<SimNode> senders, Collection<SimNode> receivers) {
         return stop(what, text(senders, receivers) + ": " + what, senders, receivers);
     }

@@ -45,6 +45,8 @@ public final class ClusterMetrics implements MeterBinder {
                 figures.put(name, Long.valueOf(text));
             } else if (text.equals("true") || text.equals("false")) {
                 figures.put(name, Boolean.valueOf(text));
+            } else {
+                figures.put(name, text);
             }
         });
         return figures;

@@ -10,6 +10,7 @@ import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -31,17 +33,22 @@ public final class NodeConditions implements Conditions, Feature {
     private final FeatureContext context;
     private final ConditionList list;
     private final Supplier<String> version;
-    private final Consumer<Checkup> checks;
+    private final Joins joins;
+    private final OutgoingPackets outgoing;
+    private final List<Consumer<Checkup>> checks = new CopyOnWriteArrayList<>();
     private final MissingMembers missing = new MissingMembers();
     private Reach reach = Reach.REACHED;
     private long checkedMembers = -1;
+    private boolean pastFirstTurn;
 
     /** The checks are those of all features that have started. */
-    public NodeConditions(FeatureContext context, Supplier<String> version, Consumer<Checkup> checks) {
-        this.checks = checks;
+    public NodeConditions(FeatureContext context, Joins joins, Supplier<String> version, Consumer<Checkup> checks) {
+        this.checks.add(checks);
+        this.joins = joins;
         this.context = context;
         this.list = context.loop().conditions();
         this.version = version;
+        this.outgoing = new OutgoingPackets(list);
     }
 
     /** Lets the node answer the doctor. */
@@ -61,6 +68,11 @@ public final class NodeConditions implements Conditions, Feature {
     /** Returns the list, to which the process around the node adds its own conditions. */
     public ConditionList list() {
         return list;
+    }
+
+    /** Adds a check of the driver, which runs on the loop when the doctor asks. Any thread. */
+    public void addCheck(Consumer<Checkup> check) {
+        checks.add(check);
     }
 
     /** Counts the node as cut off until it has met another member. Any thread. */
@@ -85,7 +97,7 @@ public final class NodeConditions implements Conditions, Feature {
     private MemberReport report() {
         MemberReport report = new MemberReport(version.get());
         report.problems.addAll(current());
-        checks.accept(report);
+        checks.forEach(check -> check.accept(report));
         return report;
     }
 
@@ -98,6 +110,7 @@ public final class NodeConditions implements Conditions, Feature {
         checkup.setting("reconnect_timeout", time(setup.config().reapFailedAfterNanos()));
         Keyring keys = context.loop().wire().keyring();
         checkup.setting("encrypt_key", keys == null ? "none" : "fingerprint " + KeyFingerprint.of(keys.primary()));
+        SeedChecks.examine(joins.outcomes(), context.loop().snapshot(), checkup);
     }
 
     private static String time(long nanos) {
@@ -108,6 +121,7 @@ public final class NodeConditions implements Conditions, Feature {
     public void addFigures(Map<String, Object> figures) {
         list.addFigures(figures);
         figures.put("hearsay.members_missing", missing.count());
+        figures.put("hearsay.version", version.get());
     }
 
     @Override
@@ -135,9 +149,14 @@ public final class NodeConditions implements Conditions, Feature {
         checkMembers();
     }
 
-    /** A node hears no event about its own start. */
     @Override
     public void onTurnEnd() {
+        // The first view is published after the first turn.
+        if (pastFirstTurn && !context.setup().tcp()) {
+            outgoing.check(context.loop().snapshot());
+        }
+        pastFirstTurn = true;
+        // A node hears no event about its own start.
         if (checkedMembers < 0 && !context.setup().datacenter().isEmpty()) {
             checkMembers();
         }

@@ -12,6 +12,7 @@ import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
@@ -301,6 +302,10 @@ final class LeaseDriver {
         private void grant(Request request, Handle handle) {
             request.handle = handle;
             request.grantedAt = loop.nanoTime();
+            ActivityLog activity = context.started(ActivityLog.class);
+            if (activity != null && handle instanceof Lease lease) {
+                activity.onGranted(lease);
+            }
             request.requester.onGranted(handle);
         }
 

@@ -131,7 +131,8 @@ public final class NodeTopics implements HandsOver {
                 throw new IllegalArgumentException(
                         "message has " + encoded.length + " bytes: a topic takes at most " + MAX_BYTES + " (1 MiB)");
             }
-            CompletableFuture<Void> promise = context.promises().make();
+            CompletableFuture<Void> promise = context.promises()
+                    .reported("publishing to a topic", context.promises().make());
             Runnable release = window.reserve(name, encoded);
             if (release == null) {
                 context.promises()

@@ -124,6 +124,9 @@ abstract class ProjectCommand extends PlainCommand {
         }
         LogRing ring = new LogRing();
         AgentLog.install(ring, level);
+        if (level.compareTo(LogLevel.WARN) >= 0) {
+            AgentLog.omitActivity();
+        }
         try (ConsoleLog log = ConsoleLog.start(ring, () -> level, err)) {
             return run(Project.of(Path.of(projectFlag)));
         } catch (ConfigException e) {

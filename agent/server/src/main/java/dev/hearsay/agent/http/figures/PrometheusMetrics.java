@@ -10,10 +10,17 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.internal.FigureMeters;
 import dev.hearsay.api.internal.MemberMeters;
 import dev.hearsay.api.internal.ServiceMeters;
+import io.micrometer.core.instrument.binder.jvm.JvmInfoMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows the agent's metrics to Prometheus, under names that begin with {@code hearsay_}. Micrometer costs time and memory, so it
+ * Shows the agent's metrics and those of its process to Prometheus. Micrometer costs time and memory, so it
  * is loaded by the first scrape, or by {@link #load}. Thread-safe.
  */
 public final class PrometheusMetrics {
@@ -63,6 +70,7 @@ public final class PrometheusMetrics {
         if (registry == null) {
             PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
             MemberMeters.register(meters, cluster);
+            registerProcess(meters);
             earlyListener.close();
             earlyEvents.forEach((kind, count) -> meters.counter(
                             "hearsay.member.events", "kind", kind.name().toLowerCase(Locale.ROOT))
@@ -76,6 +84,18 @@ public final class PrometheusMetrics {
             registry = new Registry(meters, new FigureMeters(meters, figures));
         }
         return registry;
+    }
+
+    /** Adds the meters that Spring Boot gives an application, under the same names. They cost nothing between scrapes. */
+    private static void registerProcess(PrometheusMeterRegistry meters) {
+        List.of(
+                        new UptimeMetrics(),
+                        new ProcessorMetrics(),
+                        new FileDescriptorMetrics(),
+                        new JvmMemoryMetrics(),
+                        new JvmThreadMetrics(),
+                        new JvmInfoMetrics())
+                .forEach(binder -> binder.bindTo(meters));
     }
 
     public HttpMeters http() {

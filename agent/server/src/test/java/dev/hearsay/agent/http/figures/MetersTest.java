@@ -16,6 +16,7 @@ import dev.hearsay.api.Propagation;
 import dev.hearsay.api.internal.FigureMeters;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.net.Await;
+import dev.hearsay.net.Release;
 import dev.hearsay.wire.DropReason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,13 +80,22 @@ class MetersTest {
                     missing.add(figure);
                 }
             }
-            assertEquals(Set.of("hearsay.health_reason", "hearsay.reach"), missing, "a word is no number");
+            assertEquals(
+                    Set.of("hearsay.health_reason", "hearsay.reach", "hearsay.version"),
+                    missing,
+                    "a word is no number");
             assertEquals("counter", page.types().get("hearsay_bytes_in_total"));
             assertEquals("gauge", page.types().get("hearsay_health_score"));
             assertEquals("gauge", page.types().get("hearsay_state_entries"));
             assertEquals("counter", page.types().get("hearsay_state_writes_total"));
             assertEquals(1.0, page.samples().get("hearsay_members{status=\"alive\"}"));
-            assertTrue(page.types().keySet().stream().allMatch(name -> name.startsWith("hearsay_")), page.toString());
+            assertTrue(
+                    page.types().keySet().stream().allMatch(name -> name.matches("(hearsay|process|system|jvm)_.*")),
+                    page.toString());
+            assertEquals(1.0, page.samples().get("hearsay_build_info{version=\"" + Release.version() + "\"}"));
+            for (String usual : List.of("process_start_time_seconds", "process_cpu_usage", "jvm_memory_used_bytes")) {
+                assertEquals("gauge", page.types().get(usual), usual);
+            }
         }
     }
 
@@ -136,7 +146,7 @@ class MetersTest {
                 if (!counted.contains(name)
                         && !traffic
                         && !gauge
-                        && !Set.of("health_reason", "reach").contains(name)) {
+                        && !Set.of("health_reason", "reach", "version").contains(name)) {
                     undecided.add(name);
                 }
             }
