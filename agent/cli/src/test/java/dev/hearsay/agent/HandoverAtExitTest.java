@@ -1,5 +1,6 @@
 package dev.hearsay.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.net.Await;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -46,6 +48,32 @@ class HandoverAtExitTest {
             for (int i = 0; i < KEYS; i++) {
                 assertTrue(reader.state().mapValue("m", "k" + i).found(), agent.log());
             }
+        }
+    }
+
+    @Test
+    void agentAndCommandExitWith3AfterALossButNotForTheLastMember() throws Exception {
+        try (AgentProcess other = AgentProcess.startHearsay("other", "127.0.74.9", "-profile=wan");
+                AgentProcess agent =
+                        AgentProcess.startHearsay("writer", "127.0.74.8", "-join=127.0.74.9", "-shutdown-timeout=1s");
+                RpcClient writer = RpcClient.connect(agent.rpcAddress(), "")) {
+            other.pause();
+            writer.state().put("m", "k", new byte[5000], Duration.ZERO);
+
+            Process leave = new ProcessBuilder(AgentProcess.hearsay("leave", "-rpc-addr=" + agent.rpc()))
+                    .redirectErrorStream(true)
+                    .start();
+
+            assertTrue(
+                    new String(leave.getInputStream().readAllBytes(), UTF_8).contains("unconfirmed writes: 1"),
+                    agent.log());
+            assertEquals(3, leave.waitFor());
+            assertEquals(3, agent.exitCode(), agent.log());
+
+            other.resume();
+            other.type("map", "put", "m", "last", "v");
+            other.leave();
+            assertEquals(0, other.exitCode(), other.log());
         }
     }
 }
