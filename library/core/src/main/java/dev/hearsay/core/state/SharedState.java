@@ -247,10 +247,14 @@ public final class SharedState {
         exchange.arrived(entry.hash(), now, out);
     }
 
-    /** Merges an entry that has come outside of gossip. Returns false if this node has to refuse it. */
-    public boolean merge(Entry entry, long now, Outbox out) {
+    /**
+     * Merges an entry that has come outside of gossip. Returns false if this node has to refuse it.
+     *
+     * @param announce whether to tell other members of it, if it is new
+     */
+    public boolean merge(Entry entry, boolean announce, long now, Outbox out) {
         int refusals = merging.refusals();
-        receive(entry, StateFrame.Pushed.OLD - 1, now, out);
+        receive(entry, announce ? StateFrame.Pushed.OLD - 1 : StateFrame.Pushed.OLD, now, out);
         return merging.refusals() == refusals;
     }
 

@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's version of one cooldown, as a request and as its reply. The receiver of either merges it.
+ * A member's version of one cooldown, as release 0.5's request and reply. The receiver of either merges it.
  *
  * <p>The bytes are the status; the map's name and the key, each after its length of two bytes; and 1 and the entry, or 0.
  * Readers ignore further bytes.

@@ -1,6 +1,5 @@
 package dev.hearsay.node.state;
 
-import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.internal.CooldownStore;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.LeaseException;
@@ -12,28 +11,24 @@ import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Requests;
-import dev.hearsay.wire.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node's cooldowns: entries of shared state, whose reads and writes wait for a {@link CooldownQuorum}. Both are the same
- * {@link CooldownExchange}. A read looks at the local entry after it. A write changes that entry between two of them.
+ * round of {@link Confirmations}. A read looks at the local entry after it. A write changes that entry between two of them.
  */
 public final class NodeCooldowns implements CooldownStore, Feature {
-    /** How often a call asks again, and looks whether silent members have failed. A guess. */
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     /** As long as a claim waits. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final FeatureContext context;
     private final NodeSharedState state;
-    private final CooldownExchange exchange;
     private final String map;
 
     /** Starts nothing. Any thread. */
@@ -41,15 +36,12 @@ public final class NodeCooldowns implements CooldownStore, Feature {
         String group = context.setup().voters().group();
         this.context = context;
         this.state = context.feature(NodeSharedState.class);
-        this.exchange = new CooldownExchange(context, state, store);
         this.map = group.isEmpty() ? Cooldowns.MAP : Cooldowns.MAP + "." + group;
     }
 
     /** Lets the node answer for the cooldowns of others. */
     public static void answer(FeatureContext context, Requests requests) {
-        requests.register(
-                CooldownExchange.REQUEST,
-                request -> context.feature(NodeCooldowns.class).exchange.answer(request.payload()));
+        NodeSharedState.answer(context, requests);
     }
 
     @Override
@@ -123,73 +115,26 @@ public final class NodeCooldowns implements CooldownStore, Feature {
 
     /** Runs the action once a quorum has confirmed the entry. Otherwise the result fails with that text and the reason. */
     private void confirm(EntryId id, CompletableFuture<?> result, String failure, Runnable onReached) {
-        context.loop().command(() -> new Round(id, result, failure, onReached).onTick());
+        Confirmations.Outcome outcome = problem -> {
+            if (problem != null) {
+                context.promises().fail(result, new LeaseException(failure + problem));
+            } else if (!result.isDone()) {
+                onReached.run();
+            }
+        };
+        context.loop().command(() -> {
+            if (!result.isDone()) {
+                List<Entry> known = Stream.ofNullable(state.entries().get(id)).toList();
+                long deadline = context.loop().nanoTime() + TIMEOUT_NANOS;
+                state.confirmations().start(new CooldownQuorum(voters()), known, id, deadline, outcome);
+            }
+        });
     }
 
     private List<String> voters() {
         return context.setup().voters().names().stream()
-                .filter(voter -> context.members()
-                        .find(voter)
-                        .map(NodeCooldowns::sharesState)
-                        .orElse(true))
+                .filter(voter ->
+                        context.members().find(voter).map(Roster::sharesState).orElse(true))
                 .toList();
-    }
-
-    /** Returns the live members that share state, by name. */
-    private List<String> liveMembers() {
-        return context.members().all().stream()
-                .filter(member -> member.status().live() && sharesState(member))
-                .map(ClusterMember::name)
-                .sorted()
-                .toList();
-    }
-
-    private static boolean sharesState(ClusterMember member) {
-        return member.capabilities().contains(Capability.STATE);
-    }
-
-    /** One call's wait for its quorum. On the loop. */
-    private final class Round {
-        private final EntryId id;
-        private final CompletableFuture<?> result;
-        private final String failure;
-        private final Runnable onReached;
-        private final CooldownQuorum quorum = new CooldownQuorum(voters());
-        private final long deadline = context.loop().nanoTime() + TIMEOUT_NANOS;
-        private boolean ended;
-
-        Round(EntryId id, CompletableFuture<?> result, String failure, Runnable onReached) {
-            this.id = id;
-            this.result = result;
-            this.failure = failure;
-            this.onReached = onReached;
-        }
-
-        void onTick() {
-            advance(true);
-            if (!ended) {
-                context.loop().schedule(this::onTick, RETRY_NANOS);
-            }
-        }
-
-        private void advance(boolean retry) {
-            ended |= result.isDone() || context.loop().stopped();
-            if (ended) {
-                return;
-            }
-            for (String member : quorum.toAsk(liveMembers(), retry)) {
-                exchange.ask(member, id, standing -> {
-                    quorum.onAnswer(member, standing);
-                    advance(false);
-                });
-            }
-            if (quorum.isReached()) {
-                ended = true;
-                onReached.run();
-            } else if (quorum.isLost() || context.loop().nanoTime() - deadline >= 0) {
-                ended = true;
-                context.promises().fail(result, new LeaseException(failure + quorum.problem()));
-            }
-        }
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.Propagation;
 import dev.hearsay.api.QuarantinedEntry;
 import dev.hearsay.api.State;
@@ -21,14 +22,14 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
-import dev.hearsay.core.state.Write;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,12 +63,16 @@ public final class NodeSharedState implements State, Feature {
     private final StateWriter writer;
     private final PublishedEntries entries = new PublishedEntries();
     private final StateWatchers watchers;
+    private final LiveFacts liveFacts;
 
     /** Tombstones of registers, which the store gets after the turn's values. On the loop, like the fields below. */
     private final List<EntryId> replacedValues = new ArrayList<>();
 
     @SuppressWarnings("NullAway.Init") // Since begin().
     private SharedState core;
+
+    private @Nullable Confirmations confirmations;
+    private @Nullable ConfirmQueue confirmQueue;
 
     private boolean changed;
 
@@ -122,6 +127,7 @@ public final class NodeSharedState implements State, Feature {
         this.clock = new PoolClock(context.loop());
         this.store = store;
         this.watchers = new StateWatchers(context);
+        this.liveFacts = new LiveFacts(context, this);
         this.pace = new WritePace(config.maxBacklogBytes());
         this.writer = new StateWriter(context, store, pace);
         this.backup = new NodeBackup(context, this);
@@ -133,11 +139,40 @@ public final class NodeSharedState implements State, Feature {
         setAside = saver;
     }
 
+    /** Lets the node confirm the writes and cooldowns of other members. */
+    public static void answer(FeatureContext context, Requests requests) {
+        Supplier<EntryExchange> exchange =
+                () -> context.feature(NodeSharedState.class).confirmations().exchange;
+        requests.register(EntryExchange.REQUEST, request -> exchange.get().onRequest(request.payload()));
+        requests.register(
+                EarlierCooldowns.REQUEST, request -> exchange.get().earlier.onRequest(request.payload()));
+    }
+
     // ---- on the loop
+
+    Confirmations confirmations() {
+        if (confirmations == null) {
+            confirmations = new Confirmations(context, new EntryExchange(context, this, store));
+        }
+        return confirmations;
+    }
+
+    private ConfirmQueue confirmQueue() {
+        if (confirmQueue == null) {
+            confirmQueue = new ConfirmQueue(context.loop(), confirmations());
+        }
+        return confirmQueue;
+    }
+
+    @Override
+    public void onEvents(List<Event> events) {
+        liveFacts.onEvents();
+    }
 
     /** Restores the stored entries, before the node starts. */
     public void begin(SharedState state, long now, Outbox out) {
         core = state;
+        watchers.begin(state);
         replica = state.replica();
         beganAt = now;
         state.onClock(context.loop().wallMillis(), now);
@@ -174,7 +209,7 @@ public final class NodeSharedState implements State, Feature {
     /** Handles an event, and returns whether it was about shared state. */
     public boolean on(Event event) {
         if (event instanceof Event.StateChanged change) {
-            watchers.onChanged(change, core);
+            watchers.onChanged(change);
             entries.apply(change, entries());
             if (!changed) {
                 changed = true;
@@ -316,6 +351,7 @@ public final class NodeSharedState implements State, Feature {
     public CompletableFuture<Void> stop() {
         // These writes have taken place, and must not fail with the node.
         pace.release(0);
+        watchers.stop();
         return store == null ? CompletableFuture.completedFuture(null) : store.close();
     }
 
@@ -378,44 +414,52 @@ public final class NodeSharedState implements State, Feature {
     }
 
     @Override
+    public State confirmedBy(int members, Duration timeout) {
+        if (members < 0) {
+            throw new IllegalArgumentException("members is " + members + ": must be 0 or more");
+        }
+        Confirmation confirmation = new Confirmation(new Quorum.Copies(members), timeout);
+        return members == 0 ? this : confirmed(confirmation);
+    }
+
+    @Override
+    public State confirmedByAll(Duration timeout) {
+        return confirmed(new Confirmation(new Quorum.All(), timeout));
+    }
+
+    private State confirmed(Confirmation confirmation) {
+        return new ConfirmedState(
+                this, writer.confirming((written, outcome) -> confirmQueue().add(confirmation, written, outcome)));
+    }
+
+    @Override
     public CompletableFuture<Void> fact(String key, byte[] value) {
-        requireNonNull(key, "key is null");
-        Bytes content = Bytes.of(requireNonNull(value, "value is null"));
-        return writer.write(() -> new Write.Fact(factKey(key), content), StateWriter::nothing);
+        return writer.fact(key, value);
     }
 
     @Override
     public CompletableFuture<Void> removeFact(String key) {
-        requireNonNull(key, "key is null");
-        return writer.write(() -> new Write.Fact(factKey(key), null), StateWriter::nothing);
-    }
-
-    private static Bytes factKey(String key) {
-        Bytes bytes = KeyText.bytes(key);
-        if (ReservedFacts.contains(bytes)) {
-            throw new IllegalArgumentException("the fact '" + key + "' is reserved for services: choose another key");
-        }
-        return bytes;
+        return writer.removeFact(key);
     }
 
     @Override
     public <V> SharedMap<V> map(String name, Codec<V> codec) {
-        return new SharedTypes.TypedMap<>(this, name, codec);
+        return new SharedTypes.TypedMap<>(this, writer, name, codec);
     }
 
     @Override
     public <E> SharedSet<E> set(String name, Codec<E> codec) {
-        return new SharedTypes.TypedSet<>(this, name, codec);
+        return new SharedTypes.TypedSet<>(this, writer, name, codec);
     }
 
     @Override
     public SharedCounter counter(String name) {
-        return new SharedTypes.TypedCounter(this, name);
+        return new SharedTypes.TypedCounter(this, writer, name);
     }
 
     @Override
     public <V> SharedRegister<V> register(String name, Codec<V> codec) {
-        return new SharedTypes.TypedRegister<>(this, name, codec);
+        return new SharedTypes.TypedRegister<>(this, writer, name, codec);
     }
 
     @Override
@@ -448,6 +492,22 @@ public final class NodeSharedState implements State, Feature {
     public Subscription watch(StateListener listener) {
         requireNonNull(listener, "listener is null");
         return watchers.add(change -> true, listener);
+    }
+
+    @Override
+    public Subscription watchWithContents(StateListener listener) {
+        requireNonNull(listener, "listener is null");
+        return watchers.addWithContents(Map::values, change -> true, listener);
+    }
+
+    @Override
+    public List<MemberFact> liveFacts(String prefix) {
+        return liveFacts.read(requireNonNull(prefix, "prefix is null"));
+    }
+
+    @Override
+    public Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
+        return liveFacts.watch(requireNonNull(prefix, "prefix is null"), requireNonNull(listener, "listener is null"));
     }
 
     @Override
@@ -508,6 +568,7 @@ public final class NodeSharedState implements State, Feature {
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
         figures.put("state_listener_dropped", watchers.skipped());
+        writer.addFigures(figures);
         figures.put("state_max_entries", (long) config.maxEntries());
         figures.put("state_max_bytes", config.maxBytes());
         clock.addFigures(figures);

@@ -37,11 +37,13 @@ final class SharedTypes {
     /** A shared map with values of a type. */
     static final class TypedMap<V> implements SharedMap<V> {
         private final NodeSharedState state;
+        private final StateWriter writer;
         private final String name;
         private final Codec<V> codec;
 
-        TypedMap(NodeSharedState state, String name, Codec<V> codec) {
+        TypedMap(NodeSharedState state, StateWriter writer, String name, Codec<V> codec) {
             this.state = state;
+            this.writer = writer;
             this.name = requireNonNull(name, "name is null");
             this.codec = requireNonNull(codec, "codec is null");
         }
@@ -60,22 +62,32 @@ final class SharedTypes {
 
         @Override
         public Subscription watch(BiConsumer<String, Optional<V>> listener) {
-            requireNonNull(listener, "listener is null");
-            return state.watchers()
-                    .add(
-                            change -> change.type() == StateType.MAP
-                                    && change.collection().equals(name),
-                            new StateListener() {
-                                @Override
-                                public void onChange(StateChange change) {
-                                    listener.accept(
-                                            KeyText.text(change.key()), Optional.ofNullable(change.after(codec)));
-                                }
+            return state.watchers().add(this::concerns, decoding(listener));
+        }
 
-                                /** The listener still gets each key's latest value, which is all that it is promised. */
-                                @Override
-                                public void onGap(long dropped) {}
-                            });
+        @Override
+        public Subscription watchWithContents(BiConsumer<String, Optional<V>> listener) {
+            return state.watchers()
+                    .addWithContents(
+                            all -> Views.collection(all, StateKind.MAP, name), this::concerns, decoding(listener));
+        }
+
+        private boolean concerns(StateChange change) {
+            return change.type() == StateType.MAP && change.collection().equals(name);
+        }
+
+        private StateListener decoding(BiConsumer<String, Optional<V>> listener) {
+            requireNonNull(listener, "listener is null");
+            return new StateListener() {
+                @Override
+                public void onChange(StateChange change) {
+                    listener.accept(KeyText.text(change.key()), Optional.ofNullable(change.after(codec)));
+                }
+
+                /** The listener still gets each key's latest value, which is all that it is promised. */
+                @Override
+                public void onGap(long dropped) {}
+            };
         }
 
         @Override
@@ -100,7 +112,7 @@ final class SharedTypes {
             requireNonNull(key, "key is null");
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return state.writer().write(() -> mapPut(key, content, timeToLive), StateWriter::nothing);
+            return writer.write(() -> mapPut(key, content, timeToLive), StateWriter::nothing);
         }
 
         @Override
@@ -110,10 +122,9 @@ final class SharedTypes {
             Map<String, Bytes> contents = new LinkedHashMap<>();
             values.forEach(
                     (key, value) -> contents.put(requireNonNull(key, "key is null"), encode(codec, "value", value)));
-            return state.writer()
-                    .putAll(() -> contents.entrySet().stream()
-                            .map(each -> mapPut(each.getKey(), each.getValue(), timeToLive))
-                            .toList());
+            return writer.putAll(() -> contents.entrySet().stream()
+                    .map(each -> mapPut(each.getKey(), each.getValue(), timeToLive))
+                    .toList());
         }
 
         private Write.MapPut mapPut(String key, Bytes content, Duration timeToLive) {
@@ -123,24 +134,25 @@ final class SharedTypes {
         @Override
         public CompletableFuture<Boolean> remove(String key) {
             requireNonNull(key, "key is null");
-            return state.writer()
-                    .write(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key)), StateWriter::any);
+            return writer.write(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key)), StateWriter::any);
         }
 
         @Override
         public CompletableFuture<Void> clear() {
-            return state.writer().clear(() -> new Deletions(state, StateKind.MAP, KeyText.name(name)));
+            return writer.clear(() -> new Deletions(state, StateKind.MAP, KeyText.name(name)));
         }
     }
 
     /** A shared set with elements of a type. */
     static final class TypedSet<E> implements SharedSet<E> {
         private final NodeSharedState state;
+        private final StateWriter writer;
         private final String name;
         private final Codec<E> codec;
 
-        TypedSet(NodeSharedState state, String name, Codec<E> codec) {
+        TypedSet(NodeSharedState state, StateWriter writer, String name, Codec<E> codec) {
             this.state = state;
+            this.writer = writer;
             this.name = requireNonNull(name, "name is null");
             this.codec = requireNonNull(codec, "codec is null");
         }
@@ -183,31 +195,31 @@ final class SharedTypes {
         public CompletableFuture<Void> add(E element, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "element", element);
-            return state.writer()
-                    .write(
-                            () -> new Write.SetAdd(KeyText.name(name), content, millis(timeToLive)),
-                            StateWriter::nothing);
+            return writer.write(
+                    () -> new Write.SetAdd(KeyText.name(name), content, millis(timeToLive)), StateWriter::nothing);
         }
 
         @Override
         public CompletableFuture<Boolean> remove(E element) {
             Bytes content = encode(codec, "element", element);
-            return state.writer().write(() -> new Write.SetRemove(KeyText.name(name), content), StateWriter::any);
+            return writer.write(() -> new Write.SetRemove(KeyText.name(name), content), StateWriter::any);
         }
 
         @Override
         public CompletableFuture<Void> clear() {
-            return state.writer().clear(() -> new Deletions(state, StateKind.SET, KeyText.name(name)));
+            return writer.clear(() -> new Deletions(state, StateKind.SET, KeyText.name(name)));
         }
     }
 
     /** A shared counter. */
     static final class TypedCounter implements SharedCounter {
         private final NodeSharedState state;
+        private final StateWriter writer;
         private final String name;
 
-        TypedCounter(NodeSharedState state, String name) {
+        TypedCounter(NodeSharedState state, StateWriter writer, String name) {
             this.state = state;
+            this.writer = writer;
             this.name = requireNonNull(name, "name is null");
         }
 
@@ -219,26 +231,27 @@ final class SharedTypes {
         @Override
         public CompletableFuture<Long> add(long amount, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
-            return state.writer()
-                    .write(
-                            () -> new Write.CounterAdd(KeyText.name(name), amount, millis(timeToLive)),
-                            (entries, shared, now) -> Views.counter(shared.entries(), name, shared.wallMillis(now)));
+            return writer.write(
+                    () -> new Write.CounterAdd(KeyText.name(name), amount, millis(timeToLive)),
+                    (entries, shared, now) -> Views.counter(shared.entries(), name, shared.wallMillis(now)));
         }
 
         @Override
         public CompletableFuture<Void> clear() {
-            return state.writer().clear(() -> new Deletions(state, StateKind.COUNTER, KeyText.name(name)));
+            return writer.clear(() -> new Deletions(state, StateKind.COUNTER, KeyText.name(name)));
         }
     }
 
     /** A shared register with values of a type. */
     static final class TypedRegister<V> implements SharedRegister<V> {
         private final NodeSharedState state;
+        private final StateWriter writer;
         private final String name;
         private final Codec<V> codec;
 
-        TypedRegister(NodeSharedState state, String name, Codec<V> codec) {
+        TypedRegister(NodeSharedState state, StateWriter writer, String name, Codec<V> codec) {
             this.state = state;
+            this.writer = writer;
             this.name = requireNonNull(name, "name is null");
             this.codec = requireNonNull(codec, "codec is null");
         }
@@ -252,15 +265,13 @@ final class SharedTypes {
         public CompletableFuture<Void> set(V value, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return state.writer()
-                    .write(
-                            () -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)),
-                            StateWriter::nothing);
+            return writer.write(
+                    () -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)), StateWriter::nothing);
         }
 
         @Override
         public CompletableFuture<Void> clear() {
-            return state.writer().write(() -> new Write.RegisterClear(KeyText.name(name)), StateWriter::nothing);
+            return writer.write(() -> new Write.RegisterClear(KeyText.name(name)), StateWriter::nothing);
         }
     }
 

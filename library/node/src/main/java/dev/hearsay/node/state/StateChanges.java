@@ -14,17 +14,42 @@ import java.time.Instant;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Turns changes of entries into the changes that an application would see between two reads. On the loop. */
+/** Turns changes of entries into the changes that an application would see between two reads. */
 public final class StateChanges {
     private static final StateType[] TYPES = StateType.values();
 
     private final long replica;
+    private final Predicate<Entry> visible;
 
-    /** @param replica this process's id as a writer */
-    public StateChanges(long replica) {
+    /**
+     * Creates a reporter.
+     *
+     * @param replica this process's id as a writer
+     * @param visible whether an entry is neither deleted nor expired
+     */
+    public StateChanges(long replica, Predicate<Entry> visible) {
         this.replica = replica;
+        this.visible = visible;
+    }
+
+    /** Reports the values in a part of the entries, as if they had just been written. */
+    void tellContents(Iterable<Entry> part, NavigableMap<EntryId, Entry> entries, Consumer<StateChange> told) {
+        EntryId lastElement = null;
+        for (Entry entry : part) {
+            EntryId id = entry.id();
+            if (id.kind() == StateKind.SET) {
+                EntryId element = EntryId.first(id.kind(), id.collection(), id.key());
+                if (visible.test(entry) && !element.equals(lastElement)) {
+                    lastElement = element;
+                    tell(entry, null, entry.value(), told);
+                }
+            } else if (id.kind() != StateKind.FACT || id.key().length() > 0) {
+                tell(new Event.StateChanged(null, entry, 0), entries, told);
+            }
+        }
     }
 
     /**
@@ -67,9 +92,9 @@ public final class StateChanges {
         }
     }
 
-    private static @Nullable Bytes fact(@Nullable Entry entry, @Nullable Entry boot) {
+    private @Nullable Bytes fact(@Nullable Entry entry, @Nullable Entry boot) {
         return boot != null
-                        && !boot.deleted()
+                        && visible.test(boot)
                         && entry != null
                         && entry.writer() == boot.writer()
                         && !ReservedFacts.contains(entry.id().key())
@@ -82,7 +107,7 @@ public final class StateChanges {
             Event.StateChanged event, Entry subject, NavigableMap<EntryId, Entry> entries, Consumer<StateChange> told) {
         EntryId id = subject.id();
         for (Entry other : Views.key(entries, id.kind(), id.collection(), id.key())) {
-            if (!other.deleted() && !other.id().equals(id)) {
+            if (visible.test(other) && !other.id().equals(id)) {
                 return;
             }
         }
@@ -110,8 +135,8 @@ public final class StateChanges {
                 subject.writer() == replica));
     }
 
-    private static @Nullable Bytes value(@Nullable Entry entry) {
-        return entry == null || entry.deleted() ? null : entry.value();
+    private @Nullable Bytes value(@Nullable Entry entry) {
+        return entry == null || !visible.test(entry) ? null : entry.value();
     }
 
     private static StateType type(int kind) {

@@ -43,6 +43,19 @@ sealed interface StateNews {
         }
     }
 
+    /** A new watcher's first news. It reads a snapshot on the watcher's thread, so it neither holds up the loop nor fills a queue. */
+    record Contents(Runnable delivery) implements StateNews {
+        @Override
+        public void tell(StateListener listener) {
+            delivery.run();
+        }
+
+        @Override
+        public EntryId subject() {
+            return EntryId.first(0, "contents");
+        }
+    }
+
     /** How far this member is in fetching everything. */
     record Progress(int entries, int total, boolean complete) implements StateNews {
         private static final EntryId NO_ENTRY = EntryId.first(0, "");

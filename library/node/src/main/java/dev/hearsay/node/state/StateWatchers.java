@@ -1,19 +1,24 @@
 package dev.hearsay.node.state;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SharedState;
-import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the changes of a turn, and gives each watcher those that it wants. On the loop, unless said otherwise. */
 final class StateWatchers {
@@ -25,12 +30,20 @@ final class StateWatchers {
     private final AtomicLong skipped = new AtomicLong();
     private final List<StateNews> turn = new ArrayList<>();
 
+    /** Null until the first subscription. */
+    private volatile @Nullable VisibleChanges changes;
+
+    private @Nullable SharedState core;
+
     private final class Watcher {
         final Predicate<StateChange> wanted;
+        final StateListener listener;
         final ListenerQueue<StateNews> queue;
+        volatile boolean closed;
 
         Watcher(Predicate<StateChange> wanted, StateListener listener) {
             this.wanted = wanted;
+            this.listener = listener;
             this.queue = new ListenerQueue<>(
                     news -> news.tell(listener),
                     listener::onGap,
@@ -39,7 +52,23 @@ final class StateWatchers {
                             context.setup().state().maxBytes() / TRANSIENT_DIVISOR),
                     context.callbacks(),
                     skipped,
-                    () -> watchers.remove(this));
+                    this::onClose);
+        }
+
+        private void onClose() {
+            closed = true;
+            watchers.remove(this);
+        }
+
+        /** Delivers one value of the contents, under the rules by which the queue delivers a change. */
+        void deliver(StateChange value) {
+            try {
+                if (!closed) {
+                    listener.onChange(value);
+                }
+            } catch (RuntimeException | Error e) {
+                context.callbacks().failures().failed(value, e);
+            }
         }
     }
 
@@ -47,20 +76,58 @@ final class StateWatchers {
         this.context = context;
     }
 
+    void begin(SharedState state) {
+        core = state;
+    }
+
+    private synchronized VisibleChanges startChanges() {
+        VisibleChanges started = changes;
+        if (started == null) {
+            started = new VisibleChanges(context, turn::add, this::onTurnEnd);
+            changes = started;
+            context.loop().command(this::onTurnEnd);
+        }
+        return started;
+    }
+
     /** Subscribes a listener. Any thread; the filter runs on the loop. */
     Cluster.Subscription add(Predicate<StateChange> wanted, StateListener listener) {
         Watcher watcher = new Watcher(wanted, listener);
         watchers.add(watcher);
+        startChanges();
         return watcher.queue;
     }
 
-    void onChanged(Event.StateChanged event, SharedState core) {
-        Entry subject = event.after() != null ? event.after() : event.before();
-        if (subject != null && !watchers.isEmpty()) {
-            // Watchers hear of a set's elements, not of each member's additions.
-            long owner = subject.id().kind() == StateKind.SET ? 0 : subject.id().owner();
-            new StateChanges(core.replica())
-                    .tell(event, core.entries(), change -> turn.add(new StateNews.Changed(change, owner)));
+    /** Like {@link #add}, but the listener first gets the values in a part of the entries. */
+    Cluster.Subscription addWithContents(
+            Function<NavigableMap<EntryId, Entry>, Iterable<Entry>> part,
+            Predicate<StateChange> wanted,
+            StateListener listener) {
+        Watcher watcher = new Watcher(wanted, listener);
+        context.loop().command(() -> {
+            SharedState state = requireNonNull(core);
+            StateChanges reader = startChanges().freeze(state);
+            NavigableMap<EntryId, Entry> entries = state.snapshot();
+            handOut();
+            watchers.add(watcher);
+            watchers.removeIf(each -> each.closed);
+            watcher.queue.offer(
+                    new StateNews.Contents(() -> reader.tellContents(part.apply(entries), entries, watcher::deliver)));
+        });
+        return watcher.queue;
+    }
+
+    void onChanged(Event.StateChanged event) {
+        VisibleChanges started = changes;
+        if (started != null) {
+            started.onChanged(event, requireNonNull(core), !watchers.isEmpty());
+        }
+    }
+
+    void stop() {
+        VisibleChanges started = changes;
+        if (started != null) {
+            started.stop();
         }
     }
 
@@ -68,8 +135,16 @@ final class StateWatchers {
         turn.add(new StateNews.Progress(progress.entries(), progress.total(), progress.complete()));
     }
 
-    /** Hands out the turn's news. Call it once readers see the changes. */
+    /** Hands out the turn's news and the expiries that are due. Call it once readers see the changes. */
     void onTurnEnd() {
+        VisibleChanges started = changes;
+        if (started != null && core != null && !context.loop().stopped()) {
+            started.followTime(core);
+        }
+        handOut();
+    }
+
+    private void handOut() {
         if (turn.isEmpty()) {
             return;
         }

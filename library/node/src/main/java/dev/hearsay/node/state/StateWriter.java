@@ -1,7 +1,11 @@
 package dev.hearsay.node.state;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.NodeLeavingException;
+import dev.hearsay.api.UnconfirmedWriteException;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
@@ -9,17 +13,24 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.core.state.merge.DeltaMutator;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.ReservedFacts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the application's writes to the core. Each completes when the store has it and the {@link WritePace} allows. */
+/**
+ * Takes the application's writes to the core. Each completes when the store has it, the {@link WritePace} allows, and, if
+ * this writer has a {@link Confirmer}, other members have confirmed it.
+ */
 final class StateWriter {
     /** A slice of many puts is one turn of the loop, and takes as much of the backlog as a long value. */
     private static final int SLICE_BYTES = 64 << 10;
@@ -35,16 +46,63 @@ final class StateWriter {
         @Nullable T of(List<Entry> entries, SharedState state, long now);
     }
 
+    /** Has other members confirm entries. On the loop. */
+    @FunctionalInterface
+    interface Confirmer {
+        void confirm(List<Entry> entries, Confirmations.Outcome outcome);
+    }
+
     private final FeatureContext context;
     private final StateConfig config;
     private final @Nullable StateStore store;
     private final WritePace pace;
+    private final @Nullable Confirmer confirmer;
+    private final AtomicLong unconfirmed;
 
     StateWriter(FeatureContext context, @Nullable StateStore store, WritePace pace) {
+        this(context, store, pace, null, new AtomicLong());
+    }
+
+    private StateWriter(
+            FeatureContext context,
+            @Nullable StateStore store,
+            WritePace pace,
+            @Nullable Confirmer confirmer,
+            AtomicLong unconfirmed) {
         this.context = context;
         this.config = context.setup().state();
         this.store = store;
         this.pace = pace;
+        this.confirmer = confirmer;
+        this.unconfirmed = unconfirmed;
+    }
+
+    /** Returns a writer whose writes also wait for confirmation. */
+    StateWriter confirming(Confirmer by) {
+        return new StateWriter(context, store, pace, by, unconfirmed);
+    }
+
+    void addFigures(Map<String, Long> figures) {
+        figures.put("state_confirm_failures", unconfirmed.get());
+    }
+
+    CompletableFuture<Void> fact(String key, byte[] value) {
+        requireNonNull(key, "key is null");
+        Bytes content = Bytes.of(requireNonNull(value, "value is null"));
+        return write(() -> new Write.Fact(factKey(key), content), StateWriter::nothing);
+    }
+
+    CompletableFuture<Void> removeFact(String key) {
+        requireNonNull(key, "key is null");
+        return write(() -> new Write.Fact(factKey(key), null), StateWriter::nothing);
+    }
+
+    private static Bytes factKey(String key) {
+        Bytes bytes = KeyText.bytes(key);
+        if (ReservedFacts.contains(bytes)) {
+            throw new IllegalArgumentException("the fact '" + key + "' is reserved for services: choose another key");
+        }
+        return bytes;
     }
 
     static @Nullable Void nothing(List<Entry> entries, SharedState state, long now) {
@@ -117,13 +175,19 @@ final class StateWriter {
         private final CompletableFuture<T> promise;
         private @Nullable T value;
 
-        /** Makes a leave wait for the remaining slices. */
+        /** Makes a leave wait for the remaining slices, and for confirmations. */
         private RunningWork.@Nullable Task work;
 
         /** What the last slice has written, and the backlog after it. */
         private long bytes;
 
         private long backlog;
+
+        /** What other members have to confirm of the last slice. */
+        private List<Entry> footprint = List.of();
+
+        /** Why a slice was not confirmed. The remaining slices are still written, so that the call is applied as a whole. */
+        private @Nullable String problem;
 
         Call(Iterator<List<Write>> slices, Result<T> result, CompletableFuture<T> promise) {
             this.slices = slices;
@@ -136,17 +200,29 @@ final class StateWriter {
             if (context.loop().stopped() || !context.promises().attempt(promise, this::applySlice)) {
                 return;
             }
-            if (work == null && slices.hasNext()) {
+            if (work == null && (slices.hasNext() || confirmer != null)) {
                 RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.JOB);
-                var unused = promise.whenComplete((done, failure) -> rest.close());
+                var unused = Promises.outcome(promise).whenComplete((done, failure) -> rest.close());
                 work = rest;
             }
-            CompletableFuture<Void> released = pace.onWritten(bytes, backlog);
+            CompletableFuture<Void> released = andConfirmed(pace.onWritten(bytes, backlog));
             if (store == null) {
                 onStored(null, released);
             } else {
                 store.whenKept(failure -> onStored(failure, released));
             }
+        }
+
+        private CompletableFuture<Void> andConfirmed(CompletableFuture<Void> paced) {
+            if (confirmer == null || problem != null) {
+                return paced;
+            }
+            CompletableFuture<Void> ended = new CompletableFuture<>();
+            confirmer.confirm(footprint, failure -> {
+                problem = failure;
+                ended.complete(null);
+            });
+            return CompletableFuture.allOf(paced, ended);
         }
 
         private void applySlice(Node node, long now, Outbox out) {
@@ -158,9 +234,13 @@ final class StateWriter {
                 store.admit();
             }
             bytes = 0;
+            footprint = confirmer == null ? List.of() : new ArrayList<>();
             for (Write write : slices.next()) {
                 List<Entry> written = state.write(write, now, out);
                 value = result.of(written, state, now);
+                if (confirmer != null) {
+                    footprint.addAll(WriteFootprint.of(write, written, context.name(), state.entries()));
+                }
                 for (Entry entry : written) {
                     bytes += entry.bytes();
                 }
@@ -178,7 +258,10 @@ final class StateWriter {
         }
 
         private void proceed() {
-            if (!slices.hasNext()) {
+            if (!slices.hasNext() && problem != null) {
+                unconfirmed.incrementAndGet();
+                context.promises().fail(promise, new UnconfirmedWriteException(problem));
+            } else if (!slices.hasNext()) {
                 context.promises().complete(promise, value);
             } else if (!promise.isDone()) {
                 // A scheduled task lets the loop read its sockets first.

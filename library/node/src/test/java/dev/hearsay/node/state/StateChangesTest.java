@@ -19,7 +19,7 @@ class StateChangesTest {
     private static final long ME = 1;
 
     private final TreeMap<EntryId, Entry> entries = new TreeMap<>();
-    private final StateChanges changes = new StateChanges(ME);
+    private final StateChanges changes = new StateChanges(ME, entry -> !entry.deleted());
     private final List<StateChange> told = new ArrayList<>();
 
     private static Bytes bytes(String text) {
@@ -69,7 +69,7 @@ class StateChangesTest {
     }
 
     @Test
-    void what_has_expired_is_told_when_it_is_dropped() {
+    void visibleValueIsReportedWhenItIsDropped() {
         Entry entry = Entry.of(new EntryId(StateKind.MAP, "c", bytes("k"), 0), 1, 2, 5, bytes("v"));
         put(entry);
         assertEquals(List.of("'k': 'v' -> none"), drop(entry));

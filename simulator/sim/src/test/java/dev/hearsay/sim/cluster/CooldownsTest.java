@@ -114,6 +114,17 @@ class CooldownsTest {
         assertFalse(await(at(3).isActive("mail")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, 0", "3, 60", "5, 0", "5, 60"})
+    void cooldownWithoutVotersWorksAcrossOneCutLink(int members, int secondsSinceCut) {
+        start(SimulatedClusters.of(members).seed(1));
+        int far = members - 1;
+        pool.cutLink(0, far).run(ofSeconds(secondsSinceCut));
+        assertFalse(pool.await(at(far).isActive("mail"), ofSeconds(1)));
+        pool.await(at(far).start("mail", ofHours(1)), ofMillis(50));
+        assertTrue(await(at(0).isActive("mail")));
+    }
+
     @Test
     void silentVoterDelaysNothing() {
         start(SimulatedClusters.of(4).seed(1).voters(0, 1, 2));

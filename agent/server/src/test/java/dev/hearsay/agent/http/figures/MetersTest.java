@@ -128,6 +128,7 @@ class MetersTest {
                 "tls_handshakes",
                 "coordinate_resets",
                 "listener_events_dropped",
+                "state_confirm_failures",
                 "state_listener_dropped",
                 "state_store_batches",
                 "state_store_damaged",

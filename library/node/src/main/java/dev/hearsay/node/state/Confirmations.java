@@ -1,0 +1,143 @@
+package dev.hearsay.node.state;
+
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.state.Quorum.Demand;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs rounds that bring entries to a {@link Quorum}, for confirmed writes and for cooldowns. A {@link Tally} decides whom a
+ * round asks, and the {@link EntryExchange} carries the requests. On the loop.
+ */
+final class Confirmations {
+    /** How often waiting rounds look at the time and the member list. */
+    private static final long TICK_NANOS = Tally.PATIENCE_NANOS / 5;
+
+    final EntryExchange exchange;
+
+    private final FeatureContext context;
+    private final Set<Round> rounds = new LinkedHashSet<>();
+
+    /** The live members that were late, and have not confirmed over a direct link since. */
+    private final Set<String> late = new LinkedHashSet<>();
+
+    private boolean ticking;
+
+    /** Hears how a round has ended. */
+    interface Outcome {
+        /** @param problem why the quorum was not reached; null if it was */
+        void accept(@Nullable String problem);
+    }
+
+    Confirmations(FeatureContext context, EntryExchange exchange) {
+        this.context = context;
+        this.exchange = exchange;
+    }
+
+    /**
+     * Starts a round, which may end before this returns.
+     *
+     * @param wanted a key whose latest version in the quorum this node gets in return; null for none
+     * @param deadline on the loop's clock
+     */
+    void start(Quorum quorum, List<Entry> entries, @Nullable EntryId wanted, long deadline, Outcome outcome) {
+        Round round = new Round(quorum, entries, wanted, deadline, outcome);
+        rounds.add(round);
+        round.advance();
+        scheduleTick();
+    }
+
+    private void scheduleTick() {
+        if (!ticking && !rounds.isEmpty() && !context.loop().stopped()) {
+            ticking = true;
+            context.loop().schedule(this::onTick, TICK_NANOS);
+        }
+    }
+
+    private void onTick() {
+        ticking = false;
+        late.retainAll(exchange.roster().live);
+        List.copyOf(rounds).forEach(Round::advance);
+        scheduleTick();
+    }
+
+    private final class Round implements Tally.Peers {
+        private final Quorum quorum;
+        private final List<Entry> entries;
+        private final @Nullable EntryId wanted;
+        private final long deadline;
+        private final Outcome outcome;
+        private final Tally tally = new Tally(context.name(), this);
+
+        Round(Quorum quorum, List<Entry> entries, @Nullable EntryId wanted, long deadline, Outcome outcome) {
+            this.quorum = quorum;
+            this.entries = entries;
+            this.wanted = wanted;
+            this.deadline = deadline;
+            this.outcome = outcome;
+        }
+
+        void advance() {
+            if (context.loop().stopped()) {
+                return;
+            }
+            long now = context.loop().nanoTime();
+            Demand demand = quorum.demand(exchange.roster(), tally);
+            if (demand.members().isEmpty() && context.lifecycle().phase().arriving()) {
+                if (now - deadline >= 0) {
+                    end("this member has not joined its cluster yet");
+                }
+            } else if (tally.isReached(demand)) {
+                end(null);
+            } else {
+                tally.ask(demand, now);
+                if (tally.isLost(demand) || now - deadline >= 0) {
+                    end(quorum.describe(demand) + tally.obstacles(demand));
+                }
+            }
+        }
+
+        private void end(@Nullable String problem) {
+            rounds.remove(this);
+            outcome.accept(problem);
+        }
+
+        @Override
+        public void ask(String member, String receiver) {
+            long roster = quorum.comparesRosters() ? exchange.roster().digest : 0;
+            exchange.ask(
+                    receiver,
+                    new ConfirmRequest(member, roster, wanted, entries),
+                    reply -> onReply(member, member.equals(receiver), reply));
+        }
+
+        private void onReply(String member, boolean direct, ConfirmReply reply) {
+            if (direct && reply.standing() == Standing.CONFIRMED) {
+                late.remove(member);
+            }
+            Standing standing = exchange.merge(reply) ? quorum.judge(reply, exchange.roster()) : Standing.NO_ROOM_HERE;
+            if (rounds.contains(this) && tally.onAnswer(member, direct, standing)) {
+                advance();
+            }
+        }
+
+        @Override
+        public boolean isLive(String member) {
+            return exchange.roster().live.contains(member);
+        }
+
+        @Override
+        public boolean wasLate(String member) {
+            return late.contains(member);
+        }
+
+        @Override
+        public void onLate(String member) {
+            late.add(member);
+        }
+    }
+}

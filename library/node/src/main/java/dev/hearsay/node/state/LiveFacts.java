@@ -1,0 +1,123 @@
+package dev.hearsay.node.state;
+
+import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.MemberFact;
+import dev.hearsay.api.StateChange;
+import dev.hearsay.api.StateListener;
+import dev.hearsay.api.StateType;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Views;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.wire.Trailer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Joins the facts in shared state with the member list. Any thread, unless said otherwise. */
+final class LiveFacts {
+    private final FeatureContext context;
+    private final NodeSharedState state;
+    private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
+
+    /** The member list at the last events. On the loop. */
+    private List<ClusterMember> members = List.of();
+
+    LiveFacts(FeatureContext context, NodeSharedState state) {
+        this.context = context;
+        this.state = state;
+    }
+
+    List<MemberFact> read(String prefix) {
+        NavigableMap<EntryId, Entry> entries = state.published();
+        long now = state.factMillis();
+        List<MemberFact> found = new ArrayList<>();
+        for (ClusterMember member : context.members().all()) {
+            if (member.status().live() && !member.restarting() && hasWrittenItsFacts(member, entries)) {
+                Views.facts(entries, member.name(), now).forEach((key, value) -> {
+                    String text = KeyText.text(key);
+                    if (text.startsWith(prefix) && !ReservedFacts.contains(key)) {
+                        found.add(new MemberFact(member.name(), text, value));
+                    }
+                });
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    /** Returns false for the facts of an earlier process. The upper half of a writer's id names its process. */
+    private static boolean hasWrittenItsFacts(ClusterMember member, NavigableMap<EntryId, Entry> entries) {
+        Entry boot = entries.get(EntryId.first(StateKind.FACT, member.name()));
+        long process = Trailer.process(member.meta());
+        return boot != null && (process == 0 || (int) process == (int) (boot.writer() >>> Integer.SIZE));
+    }
+
+    Subscription watch(String prefix, Consumer<List<MemberFact>> listener) {
+        Watcher watcher = new Watcher(prefix, listener);
+        Subscription facts = state.watchers()
+                .add(
+                        change -> change.type() == StateType.FACT
+                                && KeyText.text(change.key()).startsWith(prefix),
+                        watcher);
+        watchers.add(watcher);
+        watcher.wake();
+        return () -> {
+            facts.close();
+            watcher.queue.close();
+        };
+    }
+
+    /** On the loop: wakes the watchers if the member list has changed. */
+    @SuppressWarnings("ReferenceEquality") // Each version of the member list is one object.
+    void onEvents() {
+        if (!watchers.isEmpty() && members != context.members().all()) {
+            members = context.members().all();
+            watchers.forEach(Watcher::wake);
+        }
+    }
+
+    /** Reads the list on the application's executor. At most one wake-up waits. */
+    private final class Watcher implements StateListener {
+        private final String prefix;
+        private final Consumer<List<MemberFact>> listener;
+        private final ListenerQueue<String> queue;
+        private @Nullable List<MemberFact> delivered;
+
+        Watcher(String prefix, Consumer<List<MemberFact>> listener) {
+            this.prefix = prefix;
+            this.listener = listener;
+            this.queue = new ListenerQueue<>(
+                    any -> deliver(), any -> 1, 1, context.callbacks(), new AtomicLong(), () -> watchers.remove(this));
+        }
+
+        void wake() {
+            queue.offer("live facts");
+        }
+
+        private void deliver() {
+            List<MemberFact> facts = read(prefix);
+            if (!facts.equals(delivered)) {
+                delivered = facts;
+                listener.accept(facts);
+            }
+        }
+
+        @Override
+        public void onChange(StateChange change) {
+            wake();
+        }
+
+        @Override
+        public void onGap(long dropped) {
+            wake();
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.hearsay.node.state;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.core.Fnv;
+import dev.hearsay.node.runtime.Locality;
+import dev.hearsay.wire.Capability;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The members that can be asked to confirm entries, derived from one version of the member list. Immutable. */
+final class Roster {
+    private final List<ClusterMember> source;
+
+    /** The live members that share state, this one included, by name. */
+    final Set<String> live = new LinkedHashSet<>();
+
+    /** The same without those that have stopped for a restart. */
+    final Set<String> running = new LinkedHashSet<>();
+
+    /** The running members other than this one. The best place for a copy comes first. */
+    final Set<String> others = new LinkedHashSet<>();
+
+    /** A hash of the running members' names; never 0. */
+    final long digest;
+
+    private final Set<String> damped = new HashSet<>();
+
+    /** @param members ordered by name */
+    Roster(ClusterMember self, List<ClusterMember> members) {
+        source = members;
+        long hash = Fnv.START;
+        for (ClusterMember member : members) {
+            if (member.damped()) {
+                damped.add(member.name());
+            } else if (member.status().live() && sharesState(member)) {
+                live.add(member.name());
+                if (!member.restarting()) {
+                    running.add(member.name());
+                    hash = Fnv.octet(Fnv.text(hash, member.name()), 0);
+                }
+            }
+        }
+        digest = hash | 1;
+        Locality here = Locality.of(self.tags());
+        members.stream()
+                .filter(member ->
+                        running.contains(member.name()) && !member.name().equals(self.name()))
+                .sorted(Comparator.comparing((ClusterMember member) -> member.status() != ClusterMember.Status.ALIVE)
+                        .thenComparingInt(member -> rank(here, Locality.of(member.tags())))
+                        // Each writer begins with its successor, which spreads the load.
+                        .thenComparing(member -> member.name().compareTo(self.name()) < 0))
+                .forEach(member -> others.add(member.name()));
+    }
+
+    /** Another zone of the region comes first, then another region, and then the same or an unknown zone. */
+    private static int rank(Locality here, Locality there) {
+        int distance = there.isKnown() ? here.distance(there) : 0;
+        return distance == 0 ? Integer.MAX_VALUE : distance;
+    }
+
+    static boolean sharesState(ClusterMember member) {
+        return member.capabilities().contains(Capability.STATE);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each version of the member list is one object.
+    boolean isFrom(List<ClusterMember> members) {
+        return source == members;
+    }
+
+    /** Returns whether all these members are running, or are treated as failed on purpose. */
+    boolean accountsFor(List<String> names) {
+        return names.stream().allMatch(name -> running.contains(name) || damped.contains(name));
+    }
+}
