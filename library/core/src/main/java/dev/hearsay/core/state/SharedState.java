@@ -31,6 +31,7 @@ import dev.hearsay.core.state.time.TombstoneCollector;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -486,6 +487,11 @@ public final class SharedState {
     /** Returns how many tombstones are dated in the future, and cannot be dropped before then. */
     public int futureTombstones() {
         return tombstones.futureTombstones();
+    }
+
+    /** Returns this node's writes that no other member is known to have, the oldest first. The caller must not change the set. */
+    public NavigableSet<Entry> unreplicated() {
+        return unreplicated.entries();
     }
 
     /** Returns whether this node shares state with any live member. */

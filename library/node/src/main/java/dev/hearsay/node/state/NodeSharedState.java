@@ -87,6 +87,8 @@ public final class NodeSharedState implements State, Feature {
 
     private final @Nullable StateStore store;
     private final StateLog stateLog;
+    private final StateOrigin origin = new StateOrigin();
+    private final ReplicationWatch replication;
 
     /** Saves entries that are dropped, and says where. */
     private Function<List<Entry>, String> setAside = dropped -> "They are not saved";
@@ -132,6 +134,7 @@ public final class NodeSharedState implements State, Feature {
         this.writer = new StateWriter(context, store, pace);
         this.backup = new NodeBackup(context, this);
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
+        this.replication = new ReplicationWatch(context.loop(), config);
     }
 
     /** Sets what saves entries before they are dropped, and returns a sentence that says where. Call it before {@link #begin}. */
@@ -176,6 +179,9 @@ public final class NodeSharedState implements State, Feature {
         replica = state.replica();
         beganAt = now;
         state.onClock(context.loop().wallMillis(), now);
+        if (store == null || store.writtenBy().isEmpty()) {
+            origin.onEmptyStart(context.loop().wallMillis());
+        }
         if (store != null) {
             List<Entry> kept = store.takeEntries();
             Set<Long> writers = store.writtenBy();
@@ -211,6 +217,7 @@ public final class NodeSharedState implements State, Feature {
         if (event instanceof Event.StateChanged change) {
             watchers.onChanged(change);
             entries.apply(change, entries());
+            origin.onChanged(change.after());
             if (!changed) {
                 changed = true;
                 turnMillis = poolMillis();
@@ -380,6 +387,7 @@ public final class NodeSharedState implements State, Feature {
         watchers.onTurnEnd();
         if (begun) {
             pace.release(core.backlog());
+            replication.onTurnEnd(core);
         }
     }
 
@@ -572,6 +580,7 @@ public final class NodeSharedState implements State, Feature {
         figures.put("state_max_entries", (long) config.maxEntries());
         figures.put("state_max_bytes", config.maxBytes());
         clock.addFigures(figures);
+        origin.addFigures(figures, context.lifecycle().founded());
         Propagation delay = delays.snapshot();
         figures.put("state_delay_p50_ms", delay.quantile(0.5).toMillis());
         figures.put("state_delay_p99_ms", delay.quantile(0.99).toMillis());
