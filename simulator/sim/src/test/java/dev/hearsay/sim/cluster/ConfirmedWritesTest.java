@@ -164,10 +164,12 @@ class ConfirmedWritesTest {
     void allIncludesANewcomerOfWhichTheWriterHasNotHeard() {
         start(SimulatedClusters.of(3).seed(1).state(NO_PUSH));
         await(pool.cluster(0).join(List.of(pool.address(1))));
-        pool.run(ofSeconds(5)).cutLink(0, 2);
+        pool.run(ofSeconds(5));
         await(map(at(0).confirmedByAll()).put("k", "old"));
+        pool.isolate(0);
         var unused = pool.cluster(2).join(List.of(pool.address(1)));
         await(at(2).caughtUp());
+        pool.heal();
         assertEquals("old", map(at(2)).get("k"));
         assertTrue(pool.cluster(0).member("n2").isEmpty());
         assertAllRead(
