@@ -30,12 +30,13 @@ public interface Topic<T> {
     String name();
 
     /**
-     * Publishes a copy of the payload. The future completes when another member has the message, or when no other is
-     * known to subscribe. It never waits for a listener, and cancelling it does not recall the message.
+     * Publishes a copy of the payload. The future completes when another member has the message, or when this member is
+     * ready and knows no other subscriber. It never waits for a listener, and cancelling it does not recall the message.
      *
      * <p>It fails with {@link dev.hearsay.api.message.OverloadedException} if too many bytes are unconfirmed: nothing
      * was published. It fails with {@link java.util.concurrent.TimeoutException} after
-     * {@link dev.hearsay.api.message.MessageConfig#timeout()}: the message may still arrive.
+     * {@link dev.hearsay.api.message.MessageConfig#timeout()}: the message may still arrive. A message that is published
+     * before the member is ready gets 30 s more.
      *
      * @throws IllegalArgumentException if the payload has more than {@value #MAX_BYTES} bytes
      */

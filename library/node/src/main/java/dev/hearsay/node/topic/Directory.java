@@ -72,6 +72,20 @@ public final class Directory {
                 .toList();
     }
 
+    /** Returns whether this member has its cluster's state. Until then, an empty list of subscribers proves nothing. */
+    boolean isComplete() {
+        return context.lifecycle().hasArrived();
+    }
+
+    void whenComplete(Runnable action) {
+        context.lifecycle().when(this::isComplete, action);
+    }
+
+    /** Says why the directory is not complete. */
+    String obstacle() {
+        return context.lifecycle().reason();
+    }
+
     String self() {
         return self;
     }

@@ -65,7 +65,7 @@ final class LocalTopic {
         this.context = context;
         this.name = name;
         this.overlay = new ZoneOverlay(name, context.directory().self());
-        this.confirmations = new Confirmations(context.loop(), name, timeout);
+        this.confirmations = new Confirmations(context, name, timeout);
     }
 
     String name() {
@@ -134,8 +134,9 @@ final class LocalTopic {
         MessageLog log = own.log();
         long sequence = log.next();
         own.append(publication.batch(), context.now());
+        boolean unwanted = nobodyElseSubscribes();
         for (Topics.Outcome outcome : publication.outcomes()) {
-            if (subscribers.isEmpty()) {
+            if (unwanted) {
                 outcome.accept(null);
             } else {
                 log.countUnconfirmed(1);
@@ -145,6 +146,10 @@ final class LocalTopic {
                 });
             }
         }
+    }
+
+    private boolean nobodyElseSubscribes() {
+        return subscribers.isEmpty() && context.directory().isComplete();
     }
 
     void subscribe(Inbox inbox, int history, long time) {
@@ -273,7 +278,7 @@ final class LocalTopic {
             }
         }
         trees().forEach(BroadcastTree::announceNews);
-        if (subscribers.isEmpty()) {
+        if (nobodyElseSubscribes()) {
             confirmations.confirmBefore(Long.MAX_VALUE);
         }
     }

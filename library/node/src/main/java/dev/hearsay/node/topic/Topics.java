@@ -52,6 +52,7 @@ public final class Topics implements Links.Receiver {
     private final Map<String, Publication> gathered = new LinkedHashMap<>();
 
     private boolean refreshDue;
+    private boolean awaitsDirectory;
     private boolean sweeping;
 
     /** Starts nothing. Any thread. */
@@ -120,6 +121,16 @@ public final class Topics implements Links.Receiver {
         context.counters().add(TopicCount.PUBLISHED, publication.outcomes().size());
         use(name).publish(publication);
         evict();
+        if (!awaitsDirectory && !context.directory().isComplete()) {
+            awaitsDirectory = true;
+            context.directory().whenComplete(this::onDirectoryComplete);
+        }
+    }
+
+    /** Completes the early publishes of topics that turn out to have no other subscriber. */
+    private void onDirectoryComplete() {
+        awaitsDirectory = false;
+        topics.forEach((name, topic) -> topic.refresh(context.directory().subscribers(name)));
     }
 
     /** Adds a listener that subscribed at the given time of the loop's clock. The caller bounds their number. */
