@@ -42,6 +42,7 @@ record RawValue(
             case NAME -> Setting.NODE;
             case ADVERTISE -> Setting.ADVERTISE;
             case SEEDS -> Setting.RETRY_JOIN;
+            case BOOTSTRAP -> Setting.BOOTSTRAP;
             case VOTERS -> Setting.VOTERS;
             case LABEL -> Setting.LABEL;
             case ENCRYPT -> Setting.ENCRYPT;

@@ -63,8 +63,8 @@ public enum Setting {
     ENVIRONMENT(onOff("", false)
             .flag(
                     "-environment",
-                    "Reads HEARSAY_NAME, HEARSAY_ADVERTISE, HEARSAY_SEEDS, HEARSAY_VOTERS, HEARSAY_LABEL, "
-                            + "HEARSAY_ENCRYPT and HEARSAY_TAGS_KEY. Files and flags override them.")),
+                    "Reads HEARSAY_NAME, HEARSAY_ADVERTISE, HEARSAY_SEEDS, HEARSAY_BOOTSTRAP, HEARSAY_VOTERS, "
+                            + "HEARSAY_LABEL, HEARSAY_ENCRYPT and HEARSAY_TAGS_KEY. Files and flags override them.")),
     CONFIG(list("", RawValue::texts)
             .alias("-config-dir")
             .flag(
