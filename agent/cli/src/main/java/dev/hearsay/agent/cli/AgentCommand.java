@@ -8,10 +8,12 @@ import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
 import dev.hearsay.agent.config.Kind;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.node.text.NearestWord;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
@@ -109,8 +111,21 @@ final class AgentCommand extends CliCommand {
         if (!unmatched.isEmpty()) {
             String first = unmatched.get(0);
             throw new UsageException(
-                    first.startsWith("-") ? "unknown flag: " + first : "unexpected argument: '" + first + "'");
+                    first.startsWith("-")
+                            ? "unknown flag: " + first + suggestion(first)
+                            : "unexpected argument: '" + first + "'");
         }
+    }
+
+    /** Suggests the flag for a mistyped one, or for the word that Java and Spring use. */
+    private String suggestion(String argument) {
+        String name = argument.replaceAll("^-+|=.*", "").toLowerCase(Locale.ROOT);
+        String meant = switch (name) {
+            case "name" -> "-node";
+            case "seed", "seeds" -> "-retry-join";
+            default -> NearestWord.word("-" + name, spec.optionsMap().keySet());
+        };
+        return meant.isEmpty() ? "" : ". Did you mean " + meant + "?";
     }
 
     /** Adds the flags of all settings to the command. */

@@ -39,12 +39,17 @@ public record Verb(String name, List<String> words, String doing) {
         String first = written.isEmpty() ? "" : written.get(0);
         Verb named = find(verbs, first);
         Verb meant = named == null ? find(verbs, implied) : named;
-        if (meant == null || (written.isEmpty() && meant.optional() < meant.words.size())) {
+        if (meant == null || (named == null && !meant.canBeImplied(written.size()))) {
             String what = first.isEmpty() ? "what to do must be given" : "there is no '" + command + " " + first + "'";
             throw new UsageException(
                     what + ": " + verbs.stream().map(Verb::name).collect(Collectors.joining(", ")));
         }
         return meant;
+    }
+
+    /** If there are too many words for the implied verb, the first one is more likely a wrong verb. */
+    private boolean canBeImplied(int written) {
+        return written == 0 ? optional() == words.size() : written <= words.size() || repeats() || name.isEmpty();
     }
 
     private static @Nullable Verb find(List<Verb> verbs, @Nullable String name) {
