@@ -121,10 +121,20 @@ class OperatorMistakesTest {
         Path config = Files.writeString(folder.resolve("b.yaml"), "state_max_entries: 500");
         AgentProcess a = start("a", A, "-state-max-entries=900", "-voters=a");
         AgentProcess b = start("b", B, "-config-file=" + config, "-join=" + A, "-voters=b");
+        Files.writeString(config, "state_max_entrys: 900");
+        b.signal("HUP");
+        Await.until(
+                "the doctor names the failed reload",
+                BOUND,
+                () -> a.type("doctor").contains("b: reload_failed"));
         Files.writeString(config, "state_max_entries: 900");
         b.signal("HUP");
-        b.awaitLog("a reload does not change state_max_entries: restart");
+        b.awaitLog("a reload does not change state_max_entries. Remedy: restart");
         a.awaitLog("[voters_differ]");
+        Await.until(
+                "a good reload ends the condition",
+                BOUND,
+                () -> !a.type("doctor").contains("reload_failed"));
         assertHas(
                 a.type("doctor"),
                 "a: voters_differ",

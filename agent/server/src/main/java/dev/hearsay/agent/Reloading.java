@@ -39,6 +39,21 @@ final class Reloading {
 
     /** Reloads, logs the changes, and returns the mistakes and refusals. */
     synchronized List<String> run() {
+        List<String> mistakes = reload();
+        if (mistakes.isEmpty()) {
+            cluster.conditionList().clear(ConditionKind.RELOAD_FAILED);
+        } else {
+            // A mistake may quote a file, and conditions are shown to every member.
+            cluster.conditionList()
+                    .raiseQuietly(
+                            ConditionKind.RELOAD_FAILED,
+                            "the last reload failed, and a restart may fail too",
+                            "correct the mistakes that the agent's log and 'hearsay validate' name, and reload again");
+        }
+        return mistakes;
+    }
+
+    private List<String> reload() {
         LOG.info("Reloading configuration...");
         AgentSettings read;
         try {

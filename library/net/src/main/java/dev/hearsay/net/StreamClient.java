@@ -13,6 +13,7 @@ import dev.hearsay.wire.StreamDecoder;
 import dev.hearsay.wire.WireException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -179,6 +180,9 @@ final class StreamClient {
                 // close.
                 loop.execute(() -> {
                     channel = null;
+                    if (connecting.cause() instanceof ChannelException) {
+                        SocketFaults.onNoSocket(driver.conditions(), "open", connecting.cause());
+                    }
                     fail(connecting.cause());
                 });
             } else if (!connecting.isSuccess()) {
@@ -290,6 +294,10 @@ final class StreamClient {
             } else if (cause instanceof ConnectException failure && HearsayRuntime.TRANSPORT.refused(failure)) {
                 fail(StreamFailure.REFUSED, "");
             } else if (cause instanceof SocketException && (channel == null || !channel.isActive())) {
+                SocketFaults.onUnreachable(
+                        driver.conditions(),
+                        channels.resources().sockets().local().getAddress(),
+                        to);
                 fail(StreamFailure.UNREACHABLE, detail);
             } else {
                 fail(StreamFailure.CLOSED, detail);

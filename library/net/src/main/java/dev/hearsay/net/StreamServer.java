@@ -6,7 +6,6 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Endpoints;
-import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.StreamCodec;
@@ -81,7 +80,6 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     private long lastStream = Node.ACCEPTED_STREAMS;
     private long heldBytes;
     private boolean makingRoom;
-    private final LogLimit acceptFailures = new LogLimit();
 
     /**
      * Accepts nothing yet.
@@ -172,12 +170,10 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         admit();
     }
 
-    /** Logs a failure to accept, mostly a lack of file descriptors, and tries again in a moment. */
+    /** Reports a failure to accept, mostly a lack of file descriptors, and tries again in a moment. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (acceptFailures.pass(System.nanoTime())) {
-            log.warn("cannot accept a stream: {} (logged at most once a minute)", cause.toString());
-        }
+        SocketFaults.onNoSocket(driver.conditions(), "accept", cause);
         listening.config().setAutoRead(false);
         listening.eventLoop().schedule(this::admit, 1, TimeUnit.SECONDS);
     }

@@ -14,6 +14,7 @@ import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.DropReason;
 import dev.hearsay.wire.ShortFrame;
+import dev.hearsay.wire.StreamDecoder;
 import dev.hearsay.wire.TcpFrame;
 import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireException;
@@ -206,6 +207,12 @@ final class TcpTransport {
                 if (tls != null) {
                     context.pipeline().addAfter(context.name(), null, tls.gate(context.channel(), null));
                 }
+            } else if (!framed && !secure && !StreamDecoder.canBeginWith(in.getUnsignedByte(in.readerIndex()))) {
+                node.drops().count(DropReason.UNKNOWN_KIND);
+                node.traffic().count(Traffic.Kind.STREAMS_IN_MALFORMED);
+                in.skipBytes(in.readableBytes());
+                context.close();
+                return;
             } else if (!mixed || framed || secure) {
                 node.driver()
                         .conditions()

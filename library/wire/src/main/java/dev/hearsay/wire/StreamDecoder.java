@@ -105,6 +105,11 @@ public final class StreamDecoder {
         }
     }
 
+    /** Returns whether a member can begin a stream with this byte, whatever its key and label. An HTTP probe cannot. */
+    public static boolean canBeginWith(int first) {
+        return first <= Kind.REFUSAL || first == Kind.LABEL || first == Kind.LINK;
+    }
+
     /** Lets the stream turn out to be a link, instead of refusing that. */
     public void allowLinks() {
         linksAllowed = true;
@@ -156,10 +161,19 @@ public final class StreamDecoder {
         return message;
     }
 
+    /** Comes before the checks of label and key, so that another program is not mistaken for a misconfigured member. */
+    private void refuseOtherProtocols() throws WireException {
+        if (!canBeginWith(buffer.peek())) {
+            throw new WireException(
+                    DropReason.UNKNOWN_KIND, "this is not the gossip protocol (first byte " + buffer.peek() + ")");
+        }
+    }
+
     private void unlabel() throws WireException {
         if (buffer.available() == 0) {
             return;
         }
+        refuseOtherProtocols();
         int start = buffer.start();
         int header = LabelHeader.check(config, buffer.array(), start, start + buffer.available());
         if (header >= 0) {
@@ -172,6 +186,7 @@ public final class StreamDecoder {
         if (buffer.available() == 0) {
             return;
         }
+        refuseOtherProtocols();
         Keyring keyring = config.keyring();
         if (buffer.peek() != Kind.ENCRYPT) {
             if (keyring != null && config.verifyIncoming()) {

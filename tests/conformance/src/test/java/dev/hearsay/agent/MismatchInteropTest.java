@@ -31,9 +31,10 @@ class MismatchInteropTest {
             String notEncrypted = "Encryption is configured but remote state is not encrypted";
             String noKey = "No installed keys could decrypt the message";
 
-            weAreTold(plain, 2, notConfigured + "; the other side encrypts and this one has no key: give it the key");
-            weAreTold(keyA, 1, notEncrypted + "; this side encrypts and the other does not: give the other the key");
-            weAreTold(keyA, 2, noKey + "; the keys differ: compare the keys of both sides");
+            weAreTold(
+                    plain, 2, notConfigured + "; the other side encrypts and this one has no key, so give it the key");
+            weAreTold(keyA, 1, notEncrypted + "; this side encrypts and the other does not, so give the other the key");
+            weAreTold(keyA, 2, noKey + "; the keys or the labels differ");
 
             serfIsTold(serfKeyB, 3, notEncrypted);
             serfIsTold(serfPlain, 4, notConfigured);

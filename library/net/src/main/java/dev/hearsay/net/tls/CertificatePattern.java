@@ -27,8 +27,18 @@ sealed interface CertificatePattern {
     /** Returns whether a chain matches. Names count only in its first certificate. */
     boolean matches(List<X509Certificate> chain);
 
+    /** Returns a text that does not depend on how the entry was spelled. Members compare digests of these texts. */
+    String canonical();
+
     /** A name, in which a star stays within one label or segment. */
     record Name(Set<Integer> types, Pattern regex) implements CertificatePattern {
+        @Override
+        public String canonical() {
+            return (regex.flags() & Pattern.CASE_INSENSITIVE) == 0
+                    ? regex.pattern()
+                    : regex.pattern().toLowerCase(Locale.ROOT);
+        }
+
         @Override
         public boolean matches(List<X509Certificate> chain) {
             return NamePatterns.names(chain.get(0), types).stream().anyMatch(regex.asMatchPredicate());
@@ -37,6 +47,11 @@ sealed interface CertificatePattern {
 
     /** The addresses that share their first bits with this one. */
     record Subnet(Bytes address, int bits) implements CertificatePattern {
+        @Override
+        public String canonical() {
+            return address.length() + ":" + prefix(address.toArray()) + "/" + bits;
+        }
+
         @Override
         public boolean matches(List<X509Certificate> chain) {
             return NamePatterns.names(chain.get(0), Set.of(IP_NAME)).stream()
@@ -53,6 +68,11 @@ sealed interface CertificatePattern {
 
     /** The SHA-256 of a certificate or of its public key. */
     record Fingerprint(Bytes digest) implements CertificatePattern {
+        @Override
+        public String canonical() {
+            return HexFormat.of().formatHex(digest.toArray());
+        }
+
         @Override
         public boolean matches(List<X509Certificate> chain) {
             try {

@@ -1,9 +1,12 @@
 package dev.hearsay.net.tls;
 
 import dev.hearsay.core.detector.TcpPeers;
+import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
+import dev.hearsay.wire.Sha256;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -11,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -145,6 +149,35 @@ public final class Credentials {
         return Stream.concat(chain.stream(), authority.stream())
                 .min(Comparator.comparing(Trust::end))
                 .orElseThrow();
+    }
+
+    /** Tells the doctor whom this member trusts and denies. */
+    public void examine(Checkup checkup) {
+        Trust trust = current.trust();
+        checkup.setting("tls_deny_file", digest(trust.denied().canonical()));
+        // The CAs differ on purpose while one is replaced, and a harmful difference raises tls_refused.
+        checkup.tolerantSetting(
+                "tls_ca",
+                digest(trust.authorities().stream()
+                        .map(each ->
+                                HexFormat.of().formatHex(each.getPublicKey().getEncoded()))));
+        trust.denied()
+                .firstAddress()
+                .ifPresent(
+                        place -> checkup.note(
+                                "deny_by_address",
+                                place
+                                        + " has an IP address, which denies only certificates that contain that address, and not connections from it",
+                                "if the certificate lacks the address, deny its name or fingerprint. To refuse an address, use allow_cidr or a firewall"));
+    }
+
+    /** Returns a text that is equal for equal sets of entries. */
+    private static String digest(Stream<String> entries) {
+        List<String> sorted = entries.distinct().sorted().toList();
+        byte[] hash = Sha256.of(String.join("\n", sorted).getBytes(StandardCharsets.UTF_8));
+        return sorted.isEmpty()
+                ? "empty"
+                : sorted.size() + " listed, digest " + HexFormat.of().formatHex(hash, 0, Long.BYTES);
     }
 
     /** Returns the wrong entries of the TLS peers and the deny file, each with its place. */

@@ -73,6 +73,18 @@ public final class NamePatterns {
         return List.copyOf(mistakes);
     }
 
+    Stream<String> canonical() {
+        return patterns.keySet().stream().map(CertificatePattern::canonical);
+    }
+
+    /** Returns the place of the first entry that is an IP address or a network. */
+    Optional<String> firstAddress() {
+        return patterns.entrySet().stream()
+                .filter(each -> each.getKey() instanceof CertificatePattern.Subnet)
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
     /** Returns the place of the first entry that matches. */
     Optional<String> find(List<X509Certificate> chain) {
         return patterns.entrySet().stream()

@@ -125,7 +125,7 @@ public final class ConditionList {
     private void warn(Slot slot, String suffix) {
         Condition condition = Objects.requireNonNull(slot.condition);
         log.warn(
-                "node '{}': {}: {} [{}]{}",
+                "node '{}': {}. Remedy: {} [{}]{}",
                 node,
                 condition.detail().replaceAll("\\p{Cc}+", " "),
                 condition.remedy(),

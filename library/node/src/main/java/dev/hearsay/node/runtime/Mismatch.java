@@ -13,12 +13,13 @@ import org.slf4j.LoggerFactory;
  * at all. Its words stay in front, because people search for them. One for each node; belongs to its loop.
  */
 public final class Mismatch {
-    private static final String KEYS_DIFFER = "the keys differ: compare the keys of both sides";
+    private static final String KEYS_DIFFER = "the keys differ, so compare the keys of both sides";
     private static final String SEPARATE_POOLS = ", or give separate applications each its own label (hearsay.label)";
-    private static final String ONLY_THEY_ENCRYPT = "the other side encrypts and this one has no key: give it the key";
+    private static final String ONLY_THEY_ENCRYPT =
+            "the other side encrypts and this one has no key, so give it the key";
     private static final String ONLY_WE_ENCRYPT =
-            "this side encrypts and the other does not: give the other the key, or turn verification off while keys are rolled out";
-    private static final String LABELS_DIFFER = "the labels differ: compare the labels of both sides";
+            "this side encrypts and the other does not, so give the other the key, or turn verification off while keys are rolled out";
+    private static final String LABELS_DIFFER = "the labels differ, so compare the labels of both sides";
 
     private static final Logger log = LoggerFactory.getLogger(Mismatch.class);
 
@@ -38,7 +39,14 @@ public final class Mismatch {
 
     /** Returns what is wrong with a reply, and what to do about it. */
     public static String explain(WireException e) {
-        return with(String.valueOf(e.getMessage()), hint(e.reason()));
+        return with(
+                String.valueOf(e.getMessage()),
+                switch (e.reason()) {
+                    case UNKNOWN_KIND -> "use the member's gossip port (7946 by default), not its RPC or HTTP port";
+                    // A reply does not state its label, which only takes part in the encryption.
+                    case NOT_DECRYPTED -> "the keys or the labels differ, so compare both settings on both sides";
+                    default -> hint(e.reason());
+                });
     }
 
     /** Adds advice to the other side's refusal. It ignores letter case, in which memberlist's releases differ. */

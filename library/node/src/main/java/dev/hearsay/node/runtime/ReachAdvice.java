@@ -18,7 +18,7 @@ public final class ReachAdvice {
     /** Returns what is wrong and what to do; empty if nothing is. */
     static String advice(Reach reach, Address announced) {
         Advice advice = find(reach, announced);
-        return advice == null ? "" : advice.detail + ": " + advice.remedy;
+        return advice == null ? "" : advice.detail + ". Remedy: " + advice.remedy;
     }
 
     private static @Nullable Advice find(Reach reach, Address announced) {

@@ -172,6 +172,7 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public void examine(Checkup checkup) {
+        LoopbackChecks.examine(context.members(), this, checkup);
         if (preference.current() != null) {
             ZoneChecks.examine(context.members().self(), this, checkup);
         }
@@ -315,7 +316,8 @@ public final class NodeServices implements Services, HandsOver {
     }
 
     private <T> CompletableFuture<T> call(Supplier<@Nullable T> change) {
-        CompletableFuture<T> promise = context.promises().make();
+        CompletableFuture<T> promise = context.promises()
+                .reported("a change of a service or check", context.promises().make());
         context.loop().command(() -> {
             try {
                 context.promises().complete(promise, change.get());
