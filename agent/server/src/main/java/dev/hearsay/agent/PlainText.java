@@ -1,6 +1,6 @@
 package dev.hearsay.agent;
 
-import java.util.HexFormat;
+import dev.hearsay.node.text.ControlCharacters;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,16 +12,7 @@ public final class PlainText {
 
     /** Returns the text on one line, with control characters escaped as in Java. Ordinary text is returned as it is. */
     public static String line(String text) {
-        StringBuilder out = null;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (isControl(c)) {
-                out = (out == null ? new StringBuilder().append(text, 0, i) : out).append(escape(c));
-            } else if (out != null) {
-                out.append(c);
-            }
-        }
-        return out == null ? text : out.toString();
+        return ControlCharacters.escape(text);
     }
 
     /** Escapes text that may have several lines. It keeps tabs, and the line feeds before indented or empty lines: those cannot pass for a message. */
@@ -31,15 +22,6 @@ public final class PlainText {
 
     /** Returns whether a character moves the cursor, ends a line, or reorders the text behind it. */
     public static boolean isControl(char c) {
-        return Character.isISOControl(c) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
-    }
-
-    private static String escape(char c) {
-        return switch (c) {
-            case '\n' -> "\\n";
-            case '\r' -> "\\r";
-            case '\t' -> "\\t";
-            default -> "\\u" + HexFormat.of().toHexDigits(c);
-        };
+        return ControlCharacters.isControl(c);
     }
 }

@@ -22,7 +22,8 @@ record OwnMetadata(FeatureContext context) {
     CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove) {
         Map<String, String> added = new TreeMap<>(checkTags(requireNonNull(set, "set is null")));
         List<String> removed = List.copyOf(requireNonNull(remove, "remove is null"));
-        CompletableFuture<Void> result = context.promises().make();
+        CompletableFuture<Void> result = context.promises()
+                .reported("a change of tags", context.promises().make());
         context.loop().command(() -> {
             boolean changed = context.promises().attempt(result, (node, now, out) -> {
                 Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));

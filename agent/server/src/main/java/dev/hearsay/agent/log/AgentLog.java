@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import dev.hearsay.agent.PlainText;
+import dev.hearsay.node.log.MemberLog;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -57,6 +58,13 @@ public final class AgentLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
                 .setLevel(console == LogLevel.TRACE ? Level.TRACE : Level.DEBUG);
     }
 
+    /** Omits the warnings about suspected members and failed calls, for a command that reports its own errors. */
+    public static void omitActivity() {
+        ((LoggerContext) LoggerFactory.getILoggerFactory())
+                .getLogger(MemberLog.class.getPackageName())
+                .setLevel(Level.OFF);
+    }
+
     @Override
     protected void append(ILoggingEvent event) {
         LogLevel level = level(event.getLevel());
@@ -97,7 +105,7 @@ public final class AgentLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
         if (logger.startsWith("dev.hearsay.agent.rpc")) {
             return "agent.ipc";
         }
-        if (logger.startsWith("dev.hearsay.agent")) {
+        if (logger.startsWith("dev.hearsay.agent") || logger.equals(MemberLog.class.getName())) {
             return "agent";
         }
         return logger.startsWith("dev.hearsay") ? "hearsay" : logger;
