@@ -122,6 +122,10 @@ final class Engine {
         return address;
     }
 
+    boolean isBalancer(Address address) {
+        return balancers.containsKey(address);
+    }
+
     /** Returns the machine that a new stream to the address reaches, or null. */
     @Nullable SimNode connect(Address address) {
         Supplier<SimNode> balancer = balancers.get(address);

@@ -28,6 +28,9 @@ final class SimProcess implements Outbox {
     /** Null over UDP. */
     @Nullable TcpPeers<TcpNetwork.Pipe> tcpPeers;
 
+    /** The reply that the core is taking; null at other times. */
+    Timeline.@Nullable Reply reply;
+
     SimProcess(Engine engine, SimNode node, Node core) {
         this.engine = engine;
         this.node = node;

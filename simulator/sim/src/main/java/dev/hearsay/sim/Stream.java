@@ -40,6 +40,10 @@ final class Stream {
     private final long id;
     private final @Nullable SimNode target;
     private final Address address;
+
+    /** The target's address at the opening. Behind a load balancer it is not the one that was dialed. */
+    private final Address targetAddress;
+
     private final StreamMessage request;
     private final int kind;
     private final long digest;
@@ -71,6 +75,7 @@ final class Stream {
         this.id = id;
         this.target = engine.connect(address);
         this.address = address;
+        this.targetAddress = engine.isBalancer(address) && target != null ? target.address() : address;
         this.request = request;
         this.kind = engine.look(request).kind();
         this.digest = engine.look(request).hash();
@@ -226,7 +231,7 @@ final class Stream {
                 }
                 return;
             }
-            if (!destination.address().equals(address) || destination.isOff()) {
+            if (!destination.address().equals(targetAddress) || destination.isOff()) {
                 return;
             }
             acceptor = destination.process();
@@ -362,7 +367,9 @@ final class Stream {
             SimProcess other = acceptor;
             if (reply != null) {
                 engine.took(node, reply);
+                to.reply = new Timeline.Reply(reply, other == to);
                 to.core().onStreamReply(id, reply, localNow, to);
+                to.reply = null;
                 return;
             }
             if (other != null) {

@@ -1,6 +1,7 @@
 package dev.hearsay.sim;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.core.StreamMessage;
 import dev.hearsay.sim.time.Occurrence;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -108,6 +109,15 @@ public final class Timeline {
     /** Gives a machine a wrong gossip key, or the right one again. */
     public void wrongKey(SimNode node, boolean wrong) {
         engine().links().wrongKey(node.index(), wrong);
+    }
+
+    /** The reply on a stream, and whether the process that opened the stream has sent it itself. */
+    public record Reply(StreamMessage message, boolean own) {}
+
+    /** Returns the reply that the machine's node is taking in this turn, or null. */
+    public @Nullable Reply reply(SimNode node) {
+        SimProcess process = node.process();
+        return process == null ? null : process.reply;
     }
 
     /** Adds a TCP load balancer that passes each stream to the chosen machine, and returns its address. */

@@ -58,9 +58,19 @@ final class VirtualLoop implements NodeLoop {
     void emitted(Event event) {
         if (event instanceof Event.SeedFailed failed && failed.detail().equals(Timeline.UNANSWERED)) {
             joins.failsAs(failed.join(), SeedOutcome.Kind.STALLED);
+        } else if (event instanceof Event.SeedJoined joined) {
+            inspect(joined.join(), process.timeline().reply(process.node()));
         }
         if (!host.onState(event)) {
             publisher.add(event);
+        }
+    }
+
+    private void inspect(long join, Timeline.@Nullable Reply reply) {
+        if (reply != null && reply.own()) {
+            joins.reachedSelf(join);
+        } else if (reply != null) {
+            joins.inspect(join, process.node().core().self(), reply.message());
         }
     }
 
