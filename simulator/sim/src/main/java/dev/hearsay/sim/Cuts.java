@@ -74,7 +74,6 @@ public final class Cuts {
         return engine.links().cuts();
     }
 
-    /** Blocks a part of what the senders send. */
     /** Blocks the TCP connections that the senders open to the receivers, as a firewall that admits only UDP does. */
     public Cut connections(Collection<SimNode> senders, Collection<SimNode> receivers) {
         String text = text(senders, receivers) + ": connections";
@@ -83,6 +82,7 @@ public final class Cuts {
         return add(new Cut(faults, text, senders, receivers, false, Cut.Stops.WHAT_COMES_UNASKED, Integer.MAX_VALUE));
     }
 
+    /** Blocks a part of what the senders send. */
     private Cut stopPart(Cut.Stops what, Collection<SimNode> senders, Collection<SimNode> receivers) {
         return stop(what, text(senders, receivers) + ": " + what, senders, receivers);
     }
