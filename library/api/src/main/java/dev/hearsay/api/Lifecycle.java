@@ -80,7 +80,7 @@ public interface Lifecycle {
         throw new UnsupportedOperationException("this life cycle has no bootstrap setting");
     }
 
-    /** Returns whether the member may start a new cluster. */
+    /** Returns the setting in force. A member that has been ready may replace {@code AUTO} with {@code ALWAYS}. */
     default Bootstrap bootstrap() {
         return Bootstrap.AUTO;
     }

@@ -216,7 +216,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     @Override
     public synchronized void bootstrap(Bootstrap next) {
         mode = requireNonNull(next, "mode is null");
-        if (next == Bootstrap.NEVER && !hasSearched() && !context.setup().bare()) {
+        if (next == Bootstrap.NEVER && founded() && !context.setup().bare()) {
             hold().close();
         } else if (isSearching()) {
             loop.command(advance);
