@@ -41,6 +41,16 @@ public final class HearsayReplica implements Replica {
     }
 
     @Override
+    public void putWithCopy(String key, String value) {
+        cluster.state().confirmedBy(1).map("m", Codec.TEXT).put(key, value).join();
+    }
+
+    /** Writes a value, and waits until all members have it. */
+    void putAtAll(String key, String value) {
+        cluster.state().confirmedByAll().map("m", Codec.TEXT).put(key, value).join();
+    }
+
+    @Override
     public void putAll(Map<String, String> values) {
         map.putAll(values).join();
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Runs each measurement of {@code bench/run map} in a JVM of its own, whose only network is loopback. */
 public final class MapBench {
-    private static final List<String> PARTS = List.of("reads", "heap", "writes", "growth");
+    private static final List<String> PARTS = List.of("reads", "heap", "writes", "growth", "confirm");
     private static final List<String> SYSTEMS = List.of("Hearsay", "Hazelcast", "Pekko");
 
     /** Keys, and the bytes of a value. Most come to 24 MB. */
@@ -46,6 +46,7 @@ public final class MapBench {
                         trials("putAll", systems, load[0], load[1]);
                     }
                 }
+                case "confirm" -> confirmedWrites(systems);
                 default -> growth();
             }
         }
@@ -63,6 +64,19 @@ public final class MapBench {
         for (String kind : List.of("put", "putAll", "restart")) {
             for (int keys = 10_000; keys <= 1_000_000; keys *= 10) {
                 trials(kind, List.of("Hearsay"), keys, 100);
+            }
+        }
+    }
+
+    private static void confirmedWrites(List<String> systems) throws IOException, InterruptedException {
+        for (String system : systems) {
+            if (!system.equals("Pekko")) {
+                java("-Xms512m", "-Xmx512m", ConfirmTrial.class.getName(), "copy", system);
+            }
+        }
+        if (systems.contains("Hearsay")) {
+            for (String members : List.of("10", "100")) {
+                java("-Xms2g", "-Xmx2g", ConfirmTrial.class.getName(), "all", members);
             }
         }
     }

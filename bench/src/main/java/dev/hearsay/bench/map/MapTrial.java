@@ -54,17 +54,21 @@ public final class MapTrial {
 
     /** Starts members, and waits until they know each other and have written once, which sets up Hazelcast's partitions. */
     static List<Replica> start(String system, int members) throws ReflectiveOperationException, InterruptedException {
-        Class<? extends Replica> type = system.equals("Hearsay")
-                ? HearsayReplica.class
-                : Class.forName("dev.hearsay.peers." + system + "Replica").asSubclass(Replica.class);
         List<Replica> all = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            all.add(type.getConstructor(int.class).newInstance(i));
+            all.add(startMember(system, i));
         }
         await(all, each -> each.members() == members);
         all.get(0).put("customer/0", "");
         Thread.sleep(2_000);
         return all;
+    }
+
+    static Replica startMember(String system, int number) throws ReflectiveOperationException {
+        Class<? extends Replica> type = system.equals("Hearsay")
+                ? HearsayReplica.class
+                : Class.forName("dev.hearsay.peers." + system + "Replica").asSubclass(Replica.class);
+        return type.getConstructor(int.class).newInstance(number);
     }
 
     /** Returns values of random letters, each an object of its own. */
@@ -124,7 +128,7 @@ public final class MapTrial {
         }
     }
 
-    private static void await(List<Replica> all, Predicate<Replica> condition) throws InterruptedException {
+    static void await(List<Replica> all, Predicate<Replica> condition) throws InterruptedException {
         for (long asked = System.nanoTime(); !all.stream().allMatch(condition); asked = System.nanoTime()) {
             // Counting Pekko's keys is work for it, and must not crowd out replication.
             Thread.sleep(10 + 4 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked));

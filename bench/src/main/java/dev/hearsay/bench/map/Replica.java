@@ -8,6 +8,11 @@ public interface Replica {
     /** Writes a value, and waits as the system's plain call does. A refusal throws. */
     void put(String key, String value);
 
+    /** Writes a value, and waits until a second member has it. */
+    default void putWithCopy(String key, String value) {
+        throw new UnsupportedOperationException("this system is not measured with a copy");
+    }
+
     /** Writes many values with one call, and waits. */
     void putAll(Map<String, String> values);
 
