@@ -8,6 +8,7 @@ import dev.hearsay.agent.consul.ConsulServer;
 import dev.hearsay.agent.http.HttpServer;
 import dev.hearsay.agent.http.ProbeServer;
 import dev.hearsay.agent.http.server.Dispatcher;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.api.Cluster;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ record HttpServers(
                 host.security(),
                 host.gate()::isOpen,
                 host.settings().on(Setting.CONSUL_ALLOW_CONSISTENT),
+                Confirm.NONE,
                 reloading::run);
     }
 

@@ -1,6 +1,5 @@
 package dev.hearsay.api;
 
-
 /** What became of a member's data and work at its shutdown. Immutable; {@code toString()} gives one line for people. */
 public interface ShutdownReport {
     /**

@@ -1,6 +1,7 @@
 package dev.hearsay.agent.consul;
 
 import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.service.AgentServices;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  * @param token what clients must present at that moment; empty for nothing
  * @param ready whether the node has the cluster's data. Until then, whatever depends on that data gets 503
  * @param allowConsistent whether to answer {@code ?consistent} from memory instead of refusing it
+ * @param confirm what writes of keys wait for
  * @param reload reads the configuration again, and returns its mistakes. It may block
  */
 public record ConsulHost(
@@ -22,4 +24,5 @@ public record ConsulHost(
         HttpSecurity security,
         BooleanSupplier ready,
         boolean allowConsistent,
+        Confirm confirm,
         Supplier<List<String>> reload) {}

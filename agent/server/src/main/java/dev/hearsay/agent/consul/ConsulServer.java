@@ -50,7 +50,7 @@ public final class ConsulServer implements AutoCloseable {
         EventLoop loop = listener.loop();
         IndexClock clock = new IndexClock();
         BlockingQueries queries = new BlockingQueries(loop, clock);
-        KvStore kv = new KvStore(cluster.state(), clock);
+        KvStore kv = new KvStore(cluster.state(), host.confirm(), clock);
         Routes routes =
                 new Routes(loop, queries, new Unsupported(datacenter, host.allowConsistent())::refuse, host.ready());
         new AgentReadRoutes(cluster, datacenter).addTo(routes);

@@ -24,9 +24,20 @@ public final class StateService {
     private static final int PAGE_ITEMS = 256;
 
     private final Cluster cluster;
+    private final Confirm confirm;
 
     public StateService(Cluster cluster) {
+        this(cluster, Confirm.NONE);
+    }
+
+    private StateService(Cluster cluster, Confirm confirm) {
         this.cluster = cluster;
+        this.confirm = confirm;
+    }
+
+    /** Returns a service whose writes wait for other members. */
+    public StateService with(Confirm wanted) {
+        return new StateService(cluster, wanted);
     }
 
     /**
@@ -52,7 +63,7 @@ public final class StateService {
 
     /** Returns the state itself, for anything that this class does not offer. */
     public State state() {
-        return cluster.state();
+        return confirm.applyTo(cluster.state());
     }
 
     /** Returns the place of a fact of this agent's own member, the only facts that it can write. */

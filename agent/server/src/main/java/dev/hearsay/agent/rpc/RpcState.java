@@ -4,6 +4,7 @@ import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.agent.BulkOutput;
 import dev.hearsay.agent.Causes;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.api.Cluster;
@@ -49,7 +50,9 @@ import org.jspecify.annotations.Nullable;
  * {@code map-delete}, {@code set-add}, {@code set-remove}, {@code counter-add}, {@code register-set},
  * {@code map-clear}, {@code set-clear}, {@code counter-clear} or
  * {@code register-clear}. {@code Collection}, {@code Key}, {@code Value}, {@code Amount}, {@code TimeToLive} in
- * nanoseconds, as far as it needs them</td> <td>{@code Changed}, false if what was to be removed was not there;
+ * nanoseconds, as far as it needs them. {@code Confirm}, a number as text or {@code all}, and {@code ConfirmTimeout} in
+ * nanoseconds make it wait for other members</td> <td>{@code Confirmed}, if it has waited;
+ * {@code Changed}, false if what was to be removed was not there;
  * {@code Number}, the value of a counter after that</td></tr>
  * <tr><td>{@code state-watch}</td> <td>{@code Type}, {@code Collection}; empty for all</td> <td>nothing; then for each
  * change a header and {@code Type}, {@code Collection}, {@code Key}, {@code Before} and {@code After} as far as there
@@ -116,28 +119,37 @@ final class RpcState {
     /** Changes one thing: {@code Changed}, and of a counter {@code Number}, its value after that. */
     Map<String, @Nullable Object> write(StateRequest request) throws RpcException {
         return refusing(() -> {
-            State state = state();
-            StateRequest.Operation operation = request.operation();
-            StateType type = operation.type();
-            if (operation.clears()) {
-                return map("Changed", await(states.clear(type, request.neededText("Collection"))));
+            requireState();
+            Confirm confirm = request.confirm();
+            Map<String, @Nullable Object> reply = write(request, states.with(confirm));
+            if (confirm.waits()) {
+                reply.put("Confirmed", true);
             }
-            if (type == StateType.COUNTER) {
-                String name = request.neededText("Collection");
-                return map(
-                        "Changed",
-                        true,
-                        "Number",
-                        await(state.counter(name).add(request.number("Amount"), request.timeToLive())));
-            }
-            Place at = place(type, "", request);
-            if (operation.removes()) {
-                return map("Changed", await(states.remove(at)));
-            }
-            byte[] value = type == StateType.SET ? new byte[0] : request.bytes("Value");
-            await(states.put(at, value, type == StateType.FACT ? Duration.ZERO : request.timeToLive()));
-            return map("Changed", true);
+            return reply;
         });
+    }
+
+    private Map<String, @Nullable Object> write(StateRequest request, StateService target) throws RpcException {
+        StateRequest.Operation operation = request.operation();
+        StateType type = operation.type();
+        if (operation.clears()) {
+            return map("Changed", await(target.clear(type, request.neededText("Collection"))));
+        }
+        if (type == StateType.COUNTER) {
+            String name = request.neededText("Collection");
+            return map(
+                    "Changed",
+                    true,
+                    "Number",
+                    await(target.state().counter(name).add(request.number("Amount"), request.timeToLive())));
+        }
+        Place at = place(type, "", request);
+        if (operation.removes()) {
+            return map("Changed", await(target.remove(at)));
+        }
+        byte[] value = type == StateType.SET ? new byte[0] : request.bytes("Value");
+        await(target.put(at, value, type == StateType.FACT ? Duration.ZERO : request.timeToLive()));
+        return map("Changed", true);
     }
 
     /** Returns the place that the request names. A fact without a member is one of this agent's own. */
@@ -279,10 +291,14 @@ final class RpcState {
     }
 
     private State state() {
+        requireState();
+        return states.state();
+    }
+
+    private void requireState() {
         if (!states.takesPart()) {
             throw new IllegalStateException("this agent takes no part in shared state: it runs with -state=false");
         }
-        return states.state();
     }
 
     /** The work for one request. */

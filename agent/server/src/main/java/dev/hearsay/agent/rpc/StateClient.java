@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
@@ -21,9 +22,20 @@ import org.jspecify.annotations.Nullable;
 /** Asks a running agent about shared state, over its {@link RpcClient}, whose rules hold. */
 public final class StateClient {
     private final RpcClient agent;
+    private final Confirm confirm;
 
     StateClient(RpcClient agent) {
+        this(agent, Confirm.NONE);
+    }
+
+    private StateClient(RpcClient agent, Confirm confirm) {
         this.agent = agent;
+        this.confirm = confirm;
+    }
+
+    /** Returns a client whose writes wait for other members. */
+    public StateClient with(Confirm wanted) {
+        return new StateClient(agent, wanted);
     }
 
     /**
@@ -186,8 +198,16 @@ public final class StateClient {
 
     private Written write(String operation, Map<String, @Nullable Object> fields) throws IOException, RpcException {
         fields.put("Operation", operation);
+        if (confirm.waits()) {
+            fields.put("Confirm", confirm.toString());
+            fields.put("ConfirmTimeout", confirm.timeout().toNanos());
+        }
         try {
             RpcMap reply = agent.call(RpcCommand.STATE_WRITE, fields);
+            if (confirm.waits() && !reply.flag("Confirmed")) {
+                throw new RpcException(
+                        "applied here, not confirmed: the agent runs a release without confirmed writes");
+            }
             return new Written(reply.flag("Changed"), reply.number("Number"));
         } catch (IOException e) {
             throw new IOException(e.getMessage() + StateService.MAY_BE_APPLIED, e);

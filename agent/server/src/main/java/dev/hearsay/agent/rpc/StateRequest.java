@@ -1,11 +1,13 @@
 package dev.hearsay.agent.rpc;
 
 import dev.hearsay.agent.http.json.JsonBytes;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -155,6 +157,22 @@ final class StateRequest {
             throw invalid("TimeToLive", nanos + " ns must be 0, for ever, or more");
         }
         return nanos == 0 ? Duration.ZERO : Duration.ofMillis(Math.max(1, nanos / 1_000_000));
+    }
+
+    /** Reads the fields {@code Confirm}, a text, and {@code ConfirmTimeout}, in nanoseconds. Both may be missing. */
+    Confirm confirm() {
+        String members = text("Confirm");
+        long nanos = number("ConfirmTimeout");
+        Confirm confirm = members.isEmpty() ? Confirm.NONE : parsed("Confirm", () -> Confirm.parse(members));
+        return nanos == 0 ? confirm : parsed("ConfirmTimeout", () -> confirm.within(Duration.ofNanos(nanos)));
+    }
+
+    private static <T> T parsed(String field, Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException e) {
+            throw invalid(field, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Shortens a text for an error message. */

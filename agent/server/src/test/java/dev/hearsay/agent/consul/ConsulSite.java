@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.consul.http.ConsulJson;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.service.AgentServices;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.api.Cluster;
@@ -45,6 +46,10 @@ final class ConsulSite implements AutoCloseable {
     }
 
     ConsulSite(String name, boolean allowConsistent, HttpSecurity security) throws IOException {
+        this(name, allowConsistent, security, Confirm.NONE);
+    }
+
+    ConsulSite(String name, boolean allowConsistent, HttpSecurity security, Confirm confirm) throws IOException {
         cluster = Hearsay.builder()
                 .name(name)
                 .bind("127.0.0.1", 0)
@@ -54,7 +59,8 @@ final class ConsulSite implements AutoCloseable {
         server = ConsulServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 cluster,
-                new ConsulHost("dc1", services, token::get, security, ready::get, allowConsistent, mistakes::get));
+                new ConsulHost(
+                        "dc1", services, token::get, security, ready::get, allowConsistent, confirm, mistakes::get));
     }
 
     record Answer(int status, String head, String body) {

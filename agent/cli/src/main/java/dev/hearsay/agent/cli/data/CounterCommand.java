@@ -6,6 +6,7 @@ import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.cli.command.SharedCommand;
 import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.StateClient;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hearsay counter}. */
@@ -44,6 +47,12 @@ public final class CounterCommand extends SharedCommand {
             Verb.of("add", "NAME [AMOUNT]", "writing counter"),
             Verb.of("clear", "NAME", "writing counter"));
 
+    @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)
+    private @Nullable String confirmFlag;
+
+    @Option(names = "-confirm-timeout", paramLabel = "TIME", description = ConfirmFlags.TIMEOUT_HELP)
+    private @Nullable String confirmTimeoutFlag;
+
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
@@ -51,6 +60,7 @@ public final class CounterCommand extends SharedCommand {
             description = "What to do. AMOUNT is a whole number, 1 by default. A negative one subtracts.")
     private final List<String> words = new ArrayList<>();
 
+    private Confirm confirm = Confirm.NONE;
     private long amount = 1;
 
     public CounterCommand(PrintStream out, PrintStream err) {
@@ -60,6 +70,8 @@ public final class CounterCommand extends SharedCommand {
     @Override
     protected void check() throws UsageException {
         choose(words);
+        only("-confirm", confirmFlag != null, "add", "clear");
+        confirm = ConfirmFlags.read(confirmFlag, confirmTimeoutFlag);
         String text = arg(1);
         if (!text.isEmpty()) {
             try {
@@ -73,7 +85,7 @@ public final class CounterCommand extends SharedCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
-        StateClient state = agent.state();
+        StateClient state = agent.state().with(confirm);
         if (verb().equals("clear")) {
             return clear(state, StateType.COUNTER);
         }

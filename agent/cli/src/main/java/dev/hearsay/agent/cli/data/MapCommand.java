@@ -4,6 +4,7 @@ import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.cli.command.ValueCommand;
 import dev.hearsay.agent.cli.output.ValueText;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.StateClient;
@@ -13,6 +14,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -57,6 +59,12 @@ public final class MapCommand extends ValueCommand {
             description = "With put: the key expires after this time, such as 10m. Default: never.")
     private String ttlFlag = "";
 
+    @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)
+    private @Nullable String confirmFlag;
+
+    @Option(names = "-confirm-timeout", paramLabel = "TIME", description = ConfirmFlags.TIMEOUT_HELP)
+    private @Nullable String confirmTimeoutFlag;
+
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
@@ -64,6 +72,7 @@ public final class MapCommand extends ValueCommand {
             description = "What to do. Default: list.")
     private final List<String> words = new ArrayList<>();
 
+    private Confirm confirm = Confirm.NONE;
     private Duration timeToLive = Duration.ZERO;
     private byte[] value = new byte[0];
 
@@ -75,6 +84,8 @@ public final class MapCommand extends ValueCommand {
     protected void check() throws UsageException {
         // Alone, the word is the name of a map.
         choose(words.equals(List.of("clear")) ? List.of("list", "clear") : words, "list");
+        only("-confirm", confirmFlag != null, "put", "delete", "clear");
+        confirm = ConfirmFlags.read(confirmFlag, confirmTimeoutFlag);
         only("-ttl", !ttlFlag.isEmpty(), "put");
         fileOnly("put");
         timeToLive = timeToLive(ttlFlag);
@@ -83,7 +94,7 @@ public final class MapCommand extends ValueCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
-        StateClient state = agent.state();
+        StateClient state = agent.state().with(confirm);
         String map = arg(0);
         String key = arg(1);
         return switch (verb()) {

@@ -6,6 +6,7 @@ import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.cli.command.ValueCommand;
 import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.StateClient;
@@ -15,6 +16,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -53,9 +55,16 @@ public final class RegisterCommand extends ValueCommand {
             description = "With set: the value expires after this time, such as 10m. Default: never.")
     private String ttlFlag = "";
 
+    @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)
+    private @Nullable String confirmFlag;
+
+    @Option(names = "-confirm-timeout", paramLabel = "TIME", description = ConfirmFlags.TIMEOUT_HELP)
+    private @Nullable String confirmTimeoutFlag;
+
     @Parameters(arity = "0..*", hideParamSyntax = true, paramLabel = "get|set|clear", description = "What to do.")
     private final List<String> words = new ArrayList<>();
 
+    private Confirm confirm = Confirm.NONE;
     private Duration timeToLive = Duration.ZERO;
     private byte[] value = new byte[0];
 
@@ -66,6 +75,8 @@ public final class RegisterCommand extends ValueCommand {
     @Override
     protected void check() throws UsageException {
         choose(words);
+        only("-confirm", confirmFlag != null, "set", "clear");
+        confirm = ConfirmFlags.read(confirmFlag, confirmTimeoutFlag);
         only("-ttl", !ttlFlag.isEmpty(), "set");
         fileOnly("set");
         timeToLive = timeToLive(ttlFlag);
@@ -74,7 +85,7 @@ public final class RegisterCommand extends ValueCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
-        StateClient state = agent.state();
+        StateClient state = agent.state().with(confirm);
         String name = arg(0);
         return switch (verb()) {
             case "get" -> get(name, state.get(StateType.REGISTER, name).values());

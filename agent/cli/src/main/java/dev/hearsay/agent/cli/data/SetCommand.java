@@ -7,6 +7,7 @@ import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.cli.command.ValueCommand;
 import dev.hearsay.agent.cli.output.ListPrinter;
 import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.StateClient;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,6 +62,12 @@ public final class SetCommand extends ValueCommand {
             description = "With add: the element expires after this time, such as 10m. Default: never.")
     private String ttlFlag = "";
 
+    @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)
+    private @Nullable String confirmFlag;
+
+    @Option(names = "-confirm-timeout", paramLabel = "TIME", description = ConfirmFlags.TIMEOUT_HELP)
+    private @Nullable String confirmTimeoutFlag;
+
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
@@ -67,6 +75,7 @@ public final class SetCommand extends ValueCommand {
             description = "What to do.")
     private final List<String> words = new ArrayList<>();
 
+    private Confirm confirm = Confirm.NONE;
     private Duration timeToLive = Duration.ZERO;
     private byte[] element = new byte[0];
 
@@ -77,6 +86,8 @@ public final class SetCommand extends ValueCommand {
     @Override
     protected void check() throws UsageException {
         choose(words);
+        only("-confirm", confirmFlag != null, "add", "remove", "clear");
+        confirm = ConfirmFlags.read(confirmFlag, confirmTimeoutFlag);
         only("-ttl", !ttlFlag.isEmpty(), "add");
         fileOnly("contains", "add", "remove");
         timeToLive = timeToLive(ttlFlag);
@@ -85,7 +96,7 @@ public final class SetCommand extends ValueCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
-        StateClient state = agent.state();
+        StateClient state = agent.state().with(confirm);
         String set = arg(0);
         String shown = "'" + cell(element) + "'";
         return switch (verb()) {

@@ -5,6 +5,7 @@ import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.cli.command.ValueCommand;
 import dev.hearsay.agent.cli.output.ListPrinter;
 import dev.hearsay.agent.cli.output.ValueText;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMap;
@@ -97,6 +98,12 @@ public final class StateCommand extends ValueCommand {
             description = "With export: saves the state even if the agent is cut off from its cluster.")
     private boolean forceFlag;
 
+    @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)
+    private @Nullable String confirmFlag;
+
+    @Option(names = "-confirm-timeout", paramLabel = "TIME", description = ConfirmFlags.TIMEOUT_HELP)
+    private @Nullable String confirmTimeoutFlag;
+
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
@@ -104,6 +111,7 @@ public final class StateCommand extends ValueCommand {
             description = "What to do.")
     private final List<String> words = new ArrayList<>();
 
+    private Confirm confirm = Confirm.NONE;
     private @Nullable StateType type;
     private byte[] value = new byte[0];
 
@@ -114,6 +122,8 @@ public final class StateCommand extends ValueCommand {
     @Override
     protected void check() throws UsageException {
         choose(words);
+        only("-confirm", confirmFlag != null, "put", "delete");
+        confirm = ConfirmFlags.read(confirmFlag, confirmTimeoutFlag);
         only("-member", !memberFlag.isEmpty(), "list", "get");
         only("-type", !typeFlag.isEmpty(), "list", "watch");
         only("-name", !nameFlag.isEmpty(), "watch");
@@ -137,7 +147,7 @@ public final class StateCommand extends ValueCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
-        StateClient state = agent.state();
+        StateClient state = agent.state().with(confirm);
         String key = arg(0);
         return switch (verb()) {
             case "list" ->

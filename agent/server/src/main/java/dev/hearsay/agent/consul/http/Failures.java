@@ -5,6 +5,7 @@ import dev.hearsay.agent.access.Forbidden;
 import dev.hearsay.agent.service.ServicesUnavailable;
 import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.StoreOverrun;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateOverrun;
 import java.io.IOException;
 import java.util.NoSuchElementException;
@@ -26,6 +27,9 @@ final class Failures {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         if (failure instanceof StateOverrun || failure instanceof StoreOverrun) {
             return Reply.text(429, message).withHeader("Retry-After", "1");
+        }
+        if (failure instanceof UnconfirmedWriteException) {
+            return Reply.text(504, message);
         }
         if (failure instanceof Forbidden) {
             return Reply.text(403, "Permission denied: " + message);

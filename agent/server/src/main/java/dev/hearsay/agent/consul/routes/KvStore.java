@@ -1,7 +1,9 @@
 package dev.hearsay.agent.consul.routes;
 
+import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.consul.http.IndexClock;
 import dev.hearsay.agent.consul.http.Refusal;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
@@ -9,6 +11,7 @@ import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView.Item;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.state.KeyText;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Consul's keys and values in the shared map {@value #MAP}, and the indexes of the keys that have been read. */
 public final class KvStore {
@@ -33,9 +37,9 @@ public final class KvStore {
     /** The revisions of the keys that have been read. Deleting a key removes its revision. */
     private final Map<Bytes, Revision> revisions = new ConcurrentHashMap<>();
 
-    public KvStore(State state, IndexClock clock) {
+    public KvStore(State state, Confirm confirm, IndexClock clock) {
         this.state = state;
-        this.map = state.map(MAP, Codec.BYTES);
+        this.map = confirm.applyTo(state).map(MAP, Codec.BYTES);
         this.clock = clock;
     }
 
@@ -128,21 +132,24 @@ public final class KvStore {
 
     CompletableFuture<?> deleteBelow(Bytes prefix) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        deleteNext(KvTree.of(state.snapshot(), List.of(prefix)).items().iterator(), done);
+        deleteNext(KvTree.of(state.snapshot(), List.of(prefix)).items().iterator(), null, done);
         return done;
     }
 
-    private void deleteNext(Iterator<Item> items, CompletableFuture<Void> done) {
+    /** @param unconfirmed an earlier batch's failure. The rest is still deleted, without waiting, as that error says "applied" */
+    private void deleteNext(Iterator<Item> items, @Nullable Throwable unconfirmed, CompletableFuture<Void> done) {
+        State.SharedMap<byte[]> target = unconfirmed == null ? map : state.map(MAP, Codec.BYTES);
         List<CompletableFuture<?>> batch = new ArrayList<>();
         while (batch.size() < DELETE_BATCH && items.hasNext()) {
-            batch.add(delete(KeyText.text(items.next().key())));
+            batch.add(target.remove(KeyText.text(items.next().key())));
         }
         var unused = CompletableFuture.allOf(batch.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((deleted, failure) -> {
-                    if (failure != null) {
-                        done.completeExceptionally(failure);
-                    } else if (items.hasNext()) {
-                        deleteNext(items, done);
+                    Throwable problem = failure == null ? unconfirmed : Causes.unwrap(failure);
+                    if (items.hasNext() && (problem == null || problem instanceof UnconfirmedWriteException)) {
+                        deleteNext(items, problem, done);
+                    } else if (problem != null) {
+                        done.completeExceptionally(problem);
                     } else {
                         done.complete(null);
                     }

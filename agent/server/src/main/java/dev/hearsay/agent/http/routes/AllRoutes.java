@@ -22,11 +22,11 @@ public final class AllRoutes {
         routes.addAll(new QueryRoutes(context).routes());
         routes.addAll(new CoordinateRoutes(context.cluster()).routes());
         routes.addAll(new KeyRoutes(context.cluster()).routes());
-        routes.addAll(new StateRoutes(context.cluster()).routes());
+        routes.addAll(StateCall.confirmable(new StateRoutes(context.cluster()).routes()));
         routes.addAll(new BackupRoutes(context.cluster()).routes());
-        routes.addAll(new MapRoutes(context.cluster()).routes());
-        routes.addAll(new SetRoutes(context.cluster()).routes());
-        routes.addAll(new CounterRoutes(context.cluster()).routes());
+        routes.addAll(StateCall.confirmable(new MapRoutes(context.cluster()).routes()));
+        routes.addAll(StateCall.confirmable(new SetRoutes(context.cluster()).routes()));
+        routes.addAll(StateCall.confirmable(new CounterRoutes(context.cluster()).routes()));
         routes.addAll(new PartitionRoutes(context.cluster()).routes());
         routes.addAll(new LeaseRoutes(context.cluster()).routes());
         routes.addAll(new ServiceRoutes(context.cluster(), context.agent()).routes());

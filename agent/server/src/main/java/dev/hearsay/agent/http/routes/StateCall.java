@@ -6,6 +6,7 @@ import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
 import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.agent.service.ServicesUnavailable;
@@ -14,11 +15,13 @@ import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StoreOverrun;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.node.text.Durations;
+import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +49,7 @@ final class StateCall {
      */
     StateCall(Cluster cluster, Call call) throws Problem {
         this.cluster = cluster;
-        this.states = new StateService(cluster);
+        this.states = new StateService(cluster).with(confirm(call));
         this.call = call;
         try {
             if (!states.takesPart()) {
@@ -58,13 +61,36 @@ final class StateCall {
         }
     }
 
+    /** Declares the parameters of confirmed writes on the routes that write, and returns all routes. */
+    static List<Route> confirmable(List<Route> routes) {
+        for (Route route : routes) {
+            if (!route.method().equals(HttpMethod.GET)) {
+                route.parameter("confirm", "how many other members must have the write, or all; 0 by default")
+                        .parameter("confirm_timeout", "how long to wait for them, at most 1m; 30s by default");
+            }
+        }
+        return routes;
+    }
+
+    private static Confirm confirm(Call call) throws Problem {
+        String members = call.parameter("confirm");
+        String timeout = call.parameter("confirm_timeout");
+        Confirm confirm = members == null ? Confirm.NONE : Problem.parse("confirm", () -> Confirm.parse(members));
+        return timeout == null
+                ? confirm
+                : Problem.parse("confirm_timeout", () -> confirm.within(Durations.parse(timeout)));
+    }
+
     /** A value, or an element of a set. */
     record ValueBody(
-            @Field(value = "The value as text", optional = true) @Nullable String value,
+            @Field(value = "The value as text", optional = true) @Nullable
+            String value,
 
-            @Field(value = "The value in Base64, instead", optional = true) @Nullable String valueBase64,
+            @Field(value = "The value in Base64, instead", optional = true) @Nullable
+            String valueBase64,
 
-            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable String ttl) {}
+            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable
+            String ttl) {}
 
     /** A write took place. */
     record WrittenBody(
@@ -281,6 +307,8 @@ final class StateCall {
             return new Problem(429, "state_overrun", message).retryAfter(seconds);
         } else if (cause instanceof StoreOverrun) {
             return new Problem(429, "store_overrun", message).retryAfter(STORE_RETRY_SECONDS);
+        } else if (cause instanceof UnconfirmedWriteException) {
+            return new Problem(504, "not_confirmed", message);
         } else if (cause instanceof NodeLeavingException) {
             return new Problem(503, "shutting_down", message);
         } else if (cause instanceof ServicesUnavailable) {

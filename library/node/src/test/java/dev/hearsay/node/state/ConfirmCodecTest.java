@@ -1,0 +1,43 @@
+package dev.hearsay.node.state;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConfirmCodecTest {
+    private static final EntryId ID = EntryId.first(StateKind.MAP, "m", Bytes.of("k"));
+    private static final Entry ENTRY = Entry.of(ID, 1, 2, 3, Bytes.of("v"));
+
+    @Test
+    void requestSurvivesFurtherBytesButNoTruncation() {
+        ConfirmRequest request = new ConfirmRequest("né", 7, ID, List.of(ENTRY, ENTRY.deletedAt(4, 5)));
+        byte[] bytes = ConfirmCodec.encode(request);
+        for (int length = 0; length < bytes.length + 3; length++) {
+            assertEquals(
+                    length < bytes.length ? null : request, ConfirmCodec.decodeRequest(Arrays.copyOf(bytes, length)));
+        }
+    }
+
+    @Test
+    void replyHasTheDocumentedBytes() {
+        ConfirmReply reply = new ConfirmReply(Standing.UNREACHABLE, List.of("a"), List.of());
+        byte[] bytes = HexFormat.of().parseHex("0000000000000005" + "00000001" + "0000000161" + "00000000");
+        assertArrayEquals(bytes, ConfirmCodec.encode(reply));
+        assertEquals(reply, ConfirmCodec.decodeReply(bytes));
+    }
+
+    @Test
+    void unknownOrMalformedReplyConfirmsNothing() {
+        byte[] unknown = ConfirmCodec.encode(ConfirmReply.of(Standing.ASKED));
+        assertEquals(Standing.REFUSED, ConfirmCodec.decodeReply(unknown).standing());
+        assertEquals(Standing.REFUSED, ConfirmCodec.decodeReply(new byte[9]).standing());
+    }
+}
