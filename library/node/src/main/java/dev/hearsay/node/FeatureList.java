@@ -46,7 +46,8 @@ final class FeatureList {
         Features all = new Features(node);
         all.add(ActivityLog.class, context -> new ActivityLog(context));
         all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
-        all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
+        all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats))
+                .answers(NodeSharedState::answer);
         all.add(Interception.class, Interception::new);
         all.add(Requests.class, context -> all.withHandlers(new Requests(context)))
                 .receives(requests -> requests, Kind.CALL, Kind.BULK_CALL, Kind.MESSAGE);
@@ -56,8 +57,7 @@ final class FeatureList {
         all.add(NodePartitions.class, context -> new NodePartitions(context))
                 .answers((context, requests) -> NodePartitions.assist(context, requests));
         all.add(NodeLeases.class, context -> new NodeLeases(context)).receives(leases -> leases.receiver(), Kind.LEASE);
-        all.add(NodeCooldowns.class, context -> new NodeCooldowns(context, store))
-                .answers((context, requests) -> NodeCooldowns.answer(context, requests));
+        all.add(NodeCooldowns.class, context -> new NodeCooldowns(context));
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);
         all.add(NodeArrival.class, context -> new NodeArrival(context, joins)).answers(NodeArrival::answer);
         all.add(NodePool.class, context -> new NodePool(context, joins));

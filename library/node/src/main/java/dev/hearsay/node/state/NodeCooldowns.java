@@ -10,14 +10,12 @@ import dev.hearsay.core.state.Write;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.request.Requests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's cooldowns: entries of shared state, whose reads and writes wait for a {@link CooldownQuorum}. Both are the same
@@ -32,16 +30,11 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     private final String map;
 
     /** Starts nothing. Any thread. */
-    public NodeCooldowns(FeatureContext context, @Nullable StateStore store) {
+    public NodeCooldowns(FeatureContext context) {
         String group = context.setup().voters().group();
         this.context = context;
         this.state = context.feature(NodeSharedState.class);
         this.map = group.isEmpty() ? Cooldowns.MAP : Cooldowns.MAP + "." + group;
-    }
-
-    /** Lets the node answer for the cooldowns of others. */
-    public static void answer(FeatureContext context, Requests requests) {
-        NodeSharedState.answer(context, requests);
     }
 
     @Override
