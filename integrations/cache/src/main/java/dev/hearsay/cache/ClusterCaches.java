@@ -19,7 +19,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -39,12 +39,12 @@ import org.slf4j.LoggerFactory;
  * {@linkplain Builder#giveUpAfter given up}, until the sender begins to leave.
  */
 public final class ClusterCaches implements AutoCloseable {
-    /** The open groups of each node. Two instances of one would overwrite each other's heartbeats. */
-    private static final Cache<Cluster, Set<String>> OPEN =
+    /** The groups that each node has opened, and whether they still are. Two instances of one would overwrite each other's heartbeats. */
+    private static final Cache<Cluster, Map<String, Boolean>> OPEN =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
     private final Map<String, ClusterCache<?, ?>> caches = new ConcurrentHashMap<>();
-    private final LocalCaches local = new LocalCaches();
+    private final LocalCaches local;
     private final Deque<Runnable> onClose = new ArrayDeque<>();
     private final Group group;
     private final CaffeineSpec defaultSpec;
@@ -54,6 +54,7 @@ public final class ClusterCaches implements AutoCloseable {
     private final Freshness freshness;
     private final Publisher publisher;
     private final HeartbeatBudget budget;
+    private final Confirmer confirmer;
 
     /** Null on a wrapper of a cluster that lacks what it needs. The instance then works like one before 0.5. */
     private volatile @Nullable Reporter reporter;
@@ -70,8 +71,18 @@ public final class ClusterCaches implements AutoCloseable {
         digest = new KeyDigest(builder.identities);
         scheduler = builder.scheduler == null ? ownScheduler() : builder.scheduler;
         budget = new HeartbeatBudget(group);
+        local = new LocalCaches(group);
         freshness = new Freshness(group, local);
-        publisher = new Publisher(group, scheduler, builder.random.nextLong());
+        publisher = new Publisher(
+                group,
+                scheduler,
+                builder.random.nextLong(),
+                groupsOf(builder.cluster).containsKey(builder.group));
+        confirmer = new Confirmer(group, publisher, freshness);
+    }
+
+    private static Map<String, Boolean> groupsOf(Cluster cluster) {
+        return requireNonNull(OPEN.get(cluster, node -> new ConcurrentHashMap<>()));
     }
 
     /** Returns a builder for caches on this node, which must take part in shared state. */
@@ -91,17 +102,17 @@ public final class ClusterCaches implements AutoCloseable {
 
     private synchronized void start() {
         Cluster cluster = group.cluster();
-        Set<String> open = requireNonNull(OPEN.get(cluster, node -> ConcurrentHashMap.newKeySet()));
-        if (!open.add(group.name())) {
+        Map<String, Boolean> open = groupsOf(cluster);
+        if (Boolean.TRUE.equals(open.put(group.name(), true))) {
             throw new IllegalStateException(
                     "cache group " + group.name() + " is already open on this node: share it, or choose another group");
         }
-        onClose.push(() -> open.remove(group.name()));
+        onClose.push(() -> open.put(group.name(), false));
         startReporter();
         onClose.push(cluster.state().watch(this::onChange)::close);
         onClose.push(cluster.listen(this::onMember)::close);
         onClose.push(cluster.beforeLeave(publisher::retire)::close);
-        onClose.push(local::clear);
+        onClose.push(local::close);
         onClose.push(publisher::close);
         specs.keySet().forEach(this::cache);
         tick();
@@ -114,9 +125,9 @@ public final class ClusterCaches implements AutoCloseable {
     private void startReporter() {
         try {
             var unused = Pool.of(group.cluster());
-            Reporter started = new Reporter(group, publisher, freshness);
+            Reporter started = new Reporter(group, publisher, freshness, scheduler);
             onClose.push(started.collect()::close);
-
+            onClose.push(confirmer.serve(scheduler)::close);
             reporter = started;
         } catch (UnsupportedOperationException notForwarded) {
             LoggerFactory.getLogger(ClusterCaches.class)
@@ -150,9 +161,20 @@ public final class ClusterCaches implements AutoCloseable {
     }
 
     private void onChange(StateChange change) {
-        if (change.type() == StateType.FACT
-                && group.factKey().equals(change.key().text())) {
+        if (change.type() != StateType.FACT) {
+            return;
+        }
+        String key = change.key().text();
+        if (key.equals(group.factKey()) || key.startsWith(Pages.keyPrefix(group))) {
             freshness.refresh(change.collection());
+            checkCollector(change.collection());
+        }
+    }
+
+    private void checkCollector(String member) {
+        Reporter current = reporter;
+        if (current != null) {
+            current.onChange(member);
         }
     }
 
@@ -162,6 +184,8 @@ public final class ClusterCaches implements AutoCloseable {
             publisher.publish();
         } else if (event.member().status().live()) {
             freshness.onLive(event.member());
+        } else {
+            checkCollector(event.member().name());
         }
     }
 
@@ -178,6 +202,29 @@ public final class ClusterCaches implements AutoCloseable {
         Entries<Object, Object> entries = new Entries<>((int) digest.of(name), policy);
         local.add(entries);
         return new ClusterCache<>(entries, digest, freshness, publisher);
+    }
+
+    /** Like {@link #confirm(Duration)}, with a timeout of one second. */
+    public CompletableFuture<Void> confirm() {
+        return confirm(Duration.ofSeconds(1));
+    }
+
+    /**
+     * Completes when all live instances that this one has heard from have applied its invalidations so far. It costs
+     * one request to each instance, and does not block. Dependent actions run on the node's executor.
+     *
+     * @param timeout positive, and at most a day
+     * @return fails with {@link UnconfirmedInvalidationException} if an instance does not answer in time, or runs a
+     *     release before 0.6
+     * @throws IllegalArgumentException if the timeout is out of range
+     */
+    public CompletableFuture<Void> confirm(Duration timeout) {
+        return confirmer.confirm(timeout);
+    }
+
+    /** Returns how often this instance has dropped cached values for that cause. */
+    public long clears(ClearCause cause) {
+        return local.clears(requireNonNull(cause, "cause is null"));
     }
 
     /** Returns the sorted names of the caches that are configured or have been used here. Immutable. */

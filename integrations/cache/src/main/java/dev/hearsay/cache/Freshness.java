@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,6 +67,36 @@ final class Freshness {
                 .toList();
     }
 
+    /** Returns the live peers that take part in the group. */
+    synchronized Set<String> live() {
+        Set<String> live = new LinkedHashSet<>();
+        peers.forEach((name, peer) -> {
+            if (peer.awaited() && status(name).live()) {
+                live.add(name);
+            }
+        });
+        return live;
+    }
+
+    /** Returns whether the member has closed its caches, has left, or was given up. */
+    synchronized boolean hasStopped(String member) {
+        refresh(member);
+        Peer peer = peers.get(member);
+        return peer == null || !peer.awaited();
+    }
+
+    /** Applies all of a member's invalidations up to the end of the batch. Those up to {@code confirmed} came in earlier batches. */
+    synchronized void apply(String member, Batch batch, long confirmed) {
+        refresh(member);
+        Peer peer = peers.get(member);
+        long applied = Math.max(
+                confirmed, peer == null ? 0 : peer.applied(batch.start().session()));
+        if (applied < batch.start().sequence()) {
+            caches.clear(ClearCause.MISSED_KEYS, member);
+        }
+        batch.between(applied, batch.end()).forEach(caches::apply);
+    }
+
     /** Returns the peers that can collect reports. */
     synchronized List<String> collectors() {
         return peers.entrySet().stream()
@@ -109,7 +138,7 @@ final class Freshness {
         Peer peer = peers.get(member);
         long now = group.ticker().read();
         if (peer != null && !status(member).live() && peer.silentNanos(now) >= now - checkedNanos) {
-            peer.onGone(now, caches);
+            peer.onGone(ClearCause.FAILURE, now);
             judge();
         }
     }
@@ -153,8 +182,9 @@ final class Freshness {
         names.addAll(group.cluster().state().snapshot().names(StateType.FACT));
         names.forEach(this::read);
         caughtUp = arrived;
-        if (newcomers.crashedUnheard(peers, group.ticker().read())) {
-            caches.clear();
+        String crashed = newcomers.crashedUnheard(peers, group.ticker().read());
+        if (crashed != null) {
+            caches.clear(ClearCause.FAILURE, crashed);
         }
         judge();
     }
@@ -163,6 +193,10 @@ final class Freshness {
     synchronized void onLive(ClusterMember member) {
         newcomers.onLive(member, peers.get(member.name()), group.ticker().read());
         refresh(member.name());
+        Peer peer = peers.get(member.name());
+        if (peer != null) {
+            peer.onEvent(member);
+        }
     }
 
     synchronized void refresh(String member) {
@@ -179,40 +213,28 @@ final class Freshness {
         if (member.equals(group.cluster().self().name())) {
             return;
         }
-        byte[] fact = group.cluster().state().snapshot().facts(member).get(group.factKey());
+        byte[] fact = group.fact(member, group.factKey());
         long now = group.ticker().read();
-        Optional<ClusterMember> listed = group.cluster().member(member);
-        ClusterMember.Status status = listed.map(ClusterMember::status).orElse(ClusterMember.Status.FAILED);
+        ClusterMember listed = group.cluster().member(member).orElse(null);
         Peer peer = fact == null
                 ? peers.get(member)
-                : peers.computeIfAbsent(member, name -> new Peer(group, now, status.live()));
+                : peers.computeIfAbsent(member, name -> new Peer(group, name, listed, caches, now));
         if (peer == null) {
             return;
         }
         // An unreadable heartbeat counts as silence.
         Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
         if (heartbeat != null) {
-            peer.receive(heartbeat, listed.orElse(null), status.live(), now, caches);
+            peer.receive(heartbeat, listed, now);
         }
-        // A heartbeat also vanishes when it expires, as it does after a leap of the clock.
-        boolean restarted = status.live() && fact == null && !peer.awaits(listed.orElseThrow());
-        // A peer that was never heard alive is not waited for. Its next heartbeat only gets the time to arrive.
-        long patience = peer.awaited() ? group.giveUpNanos() : group.stalenessNanos();
-        boolean overdue = (!status.live() || fact == null) && peer.silentNanos(now) >= patience;
+        peer.review(listed, fact != null, now);
         // The store and the first fetch bring old heartbeats, which are no sign of life.
-        boolean leftBehind = !caughtUp && listed.isEmpty();
-        if (status == ClusterMember.Status.LEFT) {
-            peer.onLeft(listed.orElseThrow(), caches);
-        } else if (restarted) {
-            peer.onRestart(caches);
-        } else if (overdue || leftBehind) {
-            peer.giveUp(caches);
-        } else if (status.live()) {
-            peer.onLive(now);
+        if (!caughtUp && listed == null) {
+            peer.giveUp(ClearCause.FAILURE);
         }
-        listed.ifPresent(each -> peer.onListed(each, caches));
         // An expired heartbeat reappears when the clock is set back, and must not look new then.
-        if (fact == null && (restarted || (overdue && listed.isEmpty()) || status == ClusterMember.Status.LEFT)) {
+        boolean gone = listed == null || listed.status() == ClusterMember.Status.LEFT;
+        if (fact == null && gone && peer.isObsolete(now)) {
             peers.remove(member);
         }
     }
@@ -233,6 +255,7 @@ final class Freshness {
         String self = group.cluster().self().name();
         List<String> silent = new ArrayList<>();
         for (Map.Entry<String, Peer> each : peers.entrySet()) {
+            oldest = Math.max(oldest, each.getValue().inTransitNanos(now));
             if (!each.getValue().awaited()) {
                 continue;
             }
@@ -255,7 +278,7 @@ final class Freshness {
         boolean bypass = connected - accusing < cutOff + accusing + silent.size();
         if (!silent.isEmpty()) {
             if (now - clearedNanos >= group.stalenessNanos() || (bypass && !verdict.bypass())) {
-                caches.clear();
+                caches.clear(ClearCause.SILENCE, silent.get(0));
                 clearedNanos = now;
             }
             oldest = Math.max(oldest, now - clearedNanos);

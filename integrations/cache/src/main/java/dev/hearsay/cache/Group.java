@@ -3,6 +3,11 @@ package dev.hearsay.cache;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.StateType;
+import dev.hearsay.api.StateView;
+import dev.hearsay.core.Bytes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The instances that invalidate each other's caches, and the times that this one goes by. */
 record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos, Ticker ticker) {
@@ -22,6 +27,15 @@ record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos
     /** Returns the key of the fact that holds an instance's {@link Heartbeat}, and the name of its reports. */
     String factKey() {
         return "hearsay.cache/" + name;
+    }
+
+    /** Returns one fact of a member, without copying the others. */
+    byte @Nullable [] fact(String member, String key) {
+        Bytes wanted = Bytes.of(key);
+        List<StateView.Item> first = cluster.state().snapshot().page(StateType.FACT, member, wanted, null, 1);
+        return first.isEmpty() || !first.get(0).key().equals(wanted)
+                ? null
+                : first.get(0).value().toArray();
     }
 
     /** Returns whether this member has caught up with the pool; true if a wrapper of its cluster hides the life cycle. */

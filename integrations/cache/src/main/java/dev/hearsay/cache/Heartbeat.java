@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param recent the last invalidations, oldest first
  * @param failed the hash codes of the names of instances that the sender lists as failed, and so does not gossip to
  * @param mode absent in releases before 0.5
+ * @param sender absent in releases before 0.6
+ * @param expired the number of the last invalidation whose key is not in the sender's {@link Pages} either. Absent in
+ *     releases before 0.6, which have no pages
  */
 record Heartbeat(
         long session,
@@ -35,24 +38,52 @@ record Heartbeat(
         Map<Integer, Long> truncated,
         List<Invalidation> recent,
         List<Integer> failed,
-        Mode mode) {
+        Mode mode,
+        Sender sender,
+        long expired) {
+    /**
+     * The process that runs the session.
+     *
+     * @param process its id in the member list; 0 if unknown
+     * @param reopened whether the process has had an earlier session in this group
+     */
+    record Sender(int process, boolean reopened) {
+        static final Sender UNKNOWN = new Sender(0, false);
+
+        boolean isKnown() {
+            return process != 0;
+        }
+    }
+
     static final int MAX_FAILED = 16;
 
     private static final byte VERSION = 1;
-    private static final int FIXED_BYTES = 6 + 4 * Long.BYTES;
+    private static final int FIXED_BYTES = 7 + Integer.BYTES + 5 * Long.BYTES;
     private static final int ITEM_BYTES = Integer.BYTES + Long.BYTES;
 
-    /** Returns invalidations that cover all after this number, which must be at least {@link #forgotten}. */
-    List<Invalidation> after(long applied) {
-        List<Invalidation> missed = new ArrayList<>();
-        truncated.forEach((cache, last) -> {
-            if (last > applied) {
-                missed.add(new Invalidation(cache, Invalidation.ALL_KEYS));
-            }
-        });
-        int count = (int) Math.max(0, Math.min(recent.size(), sequence - applied));
-        missed.addAll(recent.subList(recent.size() - count, recent.size()));
-        return missed;
+    /** Returns the number of the last invalidation that is not listed in {@link #recent}. */
+    long omitted() {
+        return sequence - recent.size();
+    }
+
+    /** Returns the listed invalidations after this number. */
+    List<Invalidation> listedAfter(long applied) {
+        return new Batch(new Position(session, omitted()), recent).between(applied, sequence);
+    }
+
+    /** Returns whether an invalidation after this number is not listed, and may concern that cache. */
+    boolean omitsKeysOf(int cache, long applied) {
+        return applied < forgotten || applied < truncated.getOrDefault(cache, 0L);
+    }
+
+    /**
+     * Returns whether the previous session, if any, was heard to its end, and this one is the first of a new process.
+     * {@link Processes} notices a process in between.
+     */
+    boolean leavesNothingOutAfter(@Nullable Heartbeat previous) {
+        return !sender.reopened()
+                && (previous == null
+                        || (previous.retired && sender.isKnown() && sender.process() != previous.sender.process()));
     }
 
     byte[] encode() {
@@ -65,7 +96,8 @@ record Heartbeat(
         recent.forEach(each -> out.putInt(each.cache()).putLong(each.key()));
         out.put((byte) failed.size());
         failed.forEach(out::putInt);
-        return out.put((byte) mode.ordinal()).array();
+        out.put((byte) mode.ordinal()).putInt(sender.process()).put((byte) (sender.reopened() ? 1 : 0));
+        return out.putLong(expired).array();
     }
 
     /** Returns null if the bytes are cut short or have another version. */
@@ -84,7 +116,9 @@ record Heartbeat(
                     readTruncated(in),
                     readList(in, () -> new Invalidation(in.getInt(), in.getLong())),
                     readList(in, in::getInt),
-                    in.hasRemaining() ? Mode.of(in.get()) : Mode.LEGACY);
+                    in.hasRemaining() ? Mode.of(in.get()) : Mode.LEGACY,
+                    in.hasRemaining() ? new Sender(in.getInt(), in.get() != 0) : Sender.UNKNOWN,
+                    in.hasRemaining() ? in.getLong() : Long.MAX_VALUE);
         } catch (BufferUnderflowException cutShort) {
             return null;
         }

@@ -17,7 +17,7 @@ final class HeartbeatClock {
     }
 
     /** Returns the time of the next heartbeat, which was sent so long after the previous one. */
-    long date(long elapsed, long now, LocalCaches caches) {
+    long date(long elapsed, long now, Runnable onStandstill) {
         // Time advances by the sender's clock, so a heartbeat that has waited in a queue does not look fresh.
         sentNanos += Math.min(now - sentNanos, elapsed + Group.drift(elapsed));
         if (now - sentNanos < group.stalenessNanos() / 2) {
@@ -26,7 +26,7 @@ final class HeartbeatClock {
             lateSince = now;
         } else if (now - lateSince >= group.giveUpNanos()) {
             // A lasting delay means that the sender's clock has stood still, as in a suspended machine.
-            caches.clear();
+            onStandstill.run();
             sentNanos = now;
             lateSince = null;
         }

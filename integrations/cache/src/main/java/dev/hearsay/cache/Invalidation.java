@@ -8,4 +8,5 @@ package dev.hearsay.cache;
  */
 record Invalidation(int cache, long key) {
     static final long ALL_KEYS = 0;
+    static final int BYTES = Integer.BYTES + Long.BYTES;
 }

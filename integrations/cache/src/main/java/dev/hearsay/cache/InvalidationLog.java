@@ -1,20 +1,29 @@
 package dev.hearsay.cache;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** This instance's invalidations, bounded so that a {@link Heartbeat} fits into one packet. Not thread-safe. */
+/**
+ * This instance's invalidations within the staleness bound. The most recent ones go into the {@link Heartbeat}, which has to fit
+ * into one packet, and the others into {@link Pages}. Not thread-safe.
+ */
 final class InvalidationLog {
     static final int MAX_RECENT = 64;
     static final int MAX_TRUNCATED = 16;
 
+    /** One page less than the ring holds, because the log may begin and end in the middle of a page. */
+    static final int MAX_KEPT = (Pages.SLOTS - 1) * Pages.SIZE;
+
     private record Logged(Invalidation invalidation, long number, long nanos) {}
 
     private final long session;
+    private final Deque<Logged> kept = new ArrayDeque<>();
     private final Deque<Logged> recent = new ArrayDeque<>();
     /** In ascending order of the numbers. */
     private final Map<Integer, Long> truncated = new LinkedHashMap<>();
@@ -29,7 +38,12 @@ final class InvalidationLog {
     }
 
     void add(Invalidation invalidation, long now) {
-        recent.add(new Logged(invalidation, ++sequence, now));
+        Logged logged = new Logged(invalidation, ++sequence, now);
+        kept.add(logged);
+        if (kept.size() > MAX_KEPT) {
+            kept.removeFirst();
+        }
+        recent.add(logged);
         if (recent.size() > MAX_RECENT) {
             truncate();
         }
@@ -39,10 +53,33 @@ final class InvalidationLog {
         return new Position(session, sequence);
     }
 
-    Heartbeat heartbeat(long now, boolean retired, List<Integer> failed, Mode mode) {
-        while (!recent.isEmpty() && now - recent.getFirst().nanos() > keepNanos) {
+    /** Returns the number of the last invalidation whose key is no longer kept. */
+    long expired() {
+        return sequence - kept.size();
+    }
+
+    void expire(long now) {
+        while (!kept.isEmpty() && now - kept.getFirst().nanos() > keepNanos) {
+            kept.removeFirst();
+        }
+        while (recent.size() > kept.size()) {
             truncate();
         }
+    }
+
+    /** Returns the invalidations after this number, as far as they are kept. */
+    Batch after(long number) {
+        long start = Math.max(number, expired());
+        List<Invalidation> invalidations = new ArrayList<>();
+        Iterator<Logged> newestFirst = kept.descendingIterator();
+        for (long left = sequence - start; left > 0; left--) {
+            invalidations.add(newestFirst.next().invalidation());
+        }
+        Collections.reverse(invalidations);
+        return new Batch(new Position(session, start), invalidations);
+    }
+
+    Heartbeat heartbeat(long now, boolean retired, List<Integer> failed, Mode mode, Heartbeat.Sender sender) {
         return new Heartbeat(
                 session,
                 now,
@@ -52,7 +89,9 @@ final class InvalidationLog {
                 new LinkedHashMap<>(truncated),
                 recent.stream().map(Logged::invalidation).toList(),
                 failed,
-                mode);
+                mode,
+                sender,
+                expired());
     }
 
     private void truncate() {

@@ -20,15 +20,15 @@ final class Newcomers {
     private final Group group;
     private final String self;
     private final Map<String, Seen> seen = new TreeMap<>();
-    private boolean unreported;
+    private @Nullable String unreported;
 
     Newcomers(Group group) {
         this.group = group;
         this.self = group.cluster().self().name();
     }
 
-    /** Returns whether a process has crashed unheard since the previous call. */
-    boolean crashedUnheard(Map<String, Peer> peers, long now) {
+    /** Returns a member whose process has crashed unheard since the previous call, or null. */
+    @Nullable String crashedUnheard(Map<String, Peer> peers, long now) {
         StateView state = group.cluster().state().snapshot();
         Set<String> listed = new HashSet<>();
         for (ClusterMember member : group.cluster().members()) {
@@ -36,8 +36,8 @@ final class Newcomers {
             observe(member, peers.get(member.name()), state, now);
         }
         seen.keySet().retainAll(listed);
-        boolean crashed = unreported;
-        unreported = false;
+        String crashed = unreported;
+        unreported = null;
         return crashed;
     }
 
@@ -61,7 +61,9 @@ final class Newcomers {
                 ? now - since < group.giveUpNanos()
                         && state.facts(member.name()).isEmpty()
                 : !peer.awaited();
-        unreported |= (unheard && failedSince(before, member)) || replacedUnheard(before, member);
+        if ((unheard && failedSince(before, member)) || replacedUnheard(before, member, peer)) {
+            unreported = member.name();
+        }
         seen.put(member.name(), new Seen(member, since, unheard && peer == null));
     }
 
@@ -73,9 +75,10 @@ final class Newcomers {
     }
 
     /** A process that restarts quickly never fails. */
-    private static boolean replacedUnheard(@Nullable Seen before, ClusterMember member) {
+    private static boolean replacedUnheard(@Nullable Seen before, ClusterMember member, @Nullable Peer peer) {
         return before != null
                 && before.unheard()
+                && (peer == null || !peer.hasHeard(before.member()))
                 && before.member().status().live()
                 && member.status().live()
                 && !member.isSameProcess(before.member());

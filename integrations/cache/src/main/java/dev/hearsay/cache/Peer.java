@@ -4,41 +4,68 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.cache.CollectorView.Confirmation;
 import org.jspecify.annotations.Nullable;
 
-/** What this instance knows of another one in its group. Not thread-safe. */
+/**
+ * What this instance knows of another one in its group. Not thread-safe.
+ *
+ * <p>Each process of the peer either ends with a last heartbeat, or costs a clear. Heartbeats and the member list arrive
+ * independently, so either may be about an earlier process than the other.
+ */
 final class Peer {
+    /** What this instance expects of the peer. */
+    private enum Wait {
+        /** The peer has retired, has no caches, or is not live and was given up or never awaited. */
+        NOTHING,
+        /** The peer takes part, so its silence may hide invalidations. */
+        REPORTS,
+        /** The peer has left. Its last heartbeat may arrive until the staleness bound is reached. */
+        LAST_HEARTBEAT
+    }
+
     private final Group group;
+    private final String name;
+    private final LocalCaches caches;
+    private final Processes processes;
+    private final Gaps gaps;
     private HeartbeatClock clock;
+    private Wait wait;
     private @Nullable Heartbeat last;
     private long confirmedNanos;
     private long heardNanos;
-    private boolean awaited;
     /** Whether invalidations after the last heartbeat may be missing, and the caches were not cleared for them. */
     private boolean open;
-    /** Whether the process that sent the last heartbeat has left. */
-    private boolean left;
-    /** The member at its last heartbeat or leave; null if this node did not list it. */
-    private @Nullable ClusterMember known;
-    /** The process that was listed as live at the first heartbeat, until a clear or its leave has covered its end. */
-    private @Nullable ClusterMember presumedSender;
     /** A position that was confirmed before its heartbeat has arrived. */
     private @Nullable Confirmation pending;
 
-    Peer(Group group, long now, boolean awaited) {
+    Peer(Group group, String name, @Nullable ClusterMember member, LocalCaches caches, long now) {
         this.group = group;
+        this.name = name;
+        this.caches = caches;
+        this.processes = new Processes(member);
+        this.gaps = new Gaps(group, name, caches);
         this.clock = new HeartbeatClock(group, now);
+        this.wait = isLive(member) ? Wait.REPORTS : Wait.NOTHING;
         this.confirmedNanos = now;
         this.heardNanos = now;
-        this.awaited = awaited;
     }
 
-    /** Returns the local time up to which all of the peer's invalidations have been applied. */
+    /** Returns the local time up to which heartbeats have covered all of the peer's invalidations. */
     long confirmedNanos() {
         return confirmedNanos;
+    }
+
+    /** Returns how old an invalidation may be whose page or last heartbeat is still on its way; 0 if there is none. */
+    long inTransitNanos(long now) {
+        return Math.max(gaps.ageNanos(now), wait == Wait.LAST_HEARTBEAT ? now - confirmedNanos : 0);
     }
 
     /** Returns the time since its last sign of life. */
     long silentNanos(long now) {
         return Math.min(now - confirmedNanos, now - heardNanos);
+    }
+
+    /** Returns up to which number all invalidations of the session have been applied. */
+    long applied(long session) {
+        return last != null && last.session() == session ? gaps.applied(last) : 0;
     }
 
     Mode mode() {
@@ -47,17 +74,21 @@ final class Peer {
 
     /** Returns whether it takes part in that mode. A stranded peer that falls silent no longer does. */
     boolean isIn(Mode wanted, long now) {
-        return awaited && mode() == wanted && (wanted != Mode.STRANDED || silentNanos(now) < group.stalenessNanos());
+        return awaited() && mode() == wanted && (wanted != Mode.STRANDED || silentNanos(now) < group.stalenessNanos());
     }
 
     /** Returns whether the peer's silence may hide invalidations. */
     boolean awaited() {
-        return awaited;
+        return wait == Wait.REPORTS;
     }
 
-    /** Returns whether that very process was heard, and owes its next heartbeat. */
-    boolean awaits(ClusterMember member) {
-        return awaited && known != null && member.isSameProcess(known);
+    /** Returns whether nothing is outstanding, and the peer has long been silent. */
+    boolean isObsolete(long now) {
+        return wait == Wait.NOTHING && !open && gaps.ageNanos(now) == 0 && silentNanos(now) >= group.giveUpNanos();
+    }
+
+    boolean hasHeard(ClusterMember process) {
+        return processes.hasHeard(process.processId());
     }
 
     boolean considersFailed(String member) {
@@ -65,66 +96,92 @@ final class Peer {
     }
 
     /** Stops waiting for the peer until it is live or reports again. What it did last is unknown. */
-    void giveUp(LocalCaches caches) {
-        if (awaited || open) {
-            awaited = false;
+    void giveUp(ClearCause cause) {
+        if (wait != Wait.NOTHING || open) {
+            wait = Wait.NOTHING;
             open = false;
-            presumedSender = null;
-            caches.clear();
+            processes.settle();
+            caches.clear(cause, name);
         }
     }
 
-    /**
-     * Notes which process is listed. A heartbeat does not name its process, and can arrive before the news of a restart.
-     * The first one may therefore have come from the successor of a process that was never heard.
-     */
-    void onListed(ClusterMember member, LocalCaches caches) {
-        if (presumedSender != null && !member.isSameProcess(presumedSender)) {
-            presumedSender = null;
-            caches.clear();
-        } else if (left) {
-            presumedSender = null;
-        }
-    }
-
-    /** Notes that the peer's process is dead. One clear covers all that it did. */
-    void onGone(long now, LocalCaches caches) {
-        giveUp(caches);
+    /** Notes that the peer's process has ended. One clear covers all that it did, and its old reports no longer count. */
+    void onGone(ClearCause cause, long now) {
+        giveUp(cause);
         confirmedNanos = now;
     }
 
-    /**
-     * Notes that the peer's process has left, and sends nothing more. One that was never heard may have
-     * come and gone between two looks while the old heartbeat outranked its own.
-     */
-    void onLeft(ClusterMember member, LocalCaches caches) {
-        open |= known == null || !member.isSameProcess(known);
-        known = member;
-        left = true;
-        giveUp(caches);
-    }
-
-    /** Notes that a new process has removed the heartbeat. If the old one had said everything, nothing is missing. */
-    void onRestart(LocalCaches caches) {
-        if (open || last == null || known == null) {
-            giveUp(caches);
+    /** Takes the member of an event, whose process may have come and gone between two looks at the list. */
+    void onEvent(ClusterMember member) {
+        if (processes.wasMissed(member)) {
+            caches.clear(ClearCause.RESTART, name);
         }
     }
 
     /**
-     * Waits again for a peer that has come back. A new process replaces or removes the old heartbeat. Until that shows
-     * here, it may be invalidating unheard: an old heartbeat from a clock that was ahead outranks its own.
+     * Compares the last heartbeat with the member list, and ends the waits that are overdue.
+     *
+     * @param published whether the state has a heartbeat of the peer
      */
-    void onLive(long now) {
-        if (!awaited && (left || (last != null && !last.retired()))) {
-            awaited = true;
+    void review(@Nullable ClusterMember member, boolean published, long now) {
+        gaps.fill(now);
+        if (member != null && processes.replacesUnheard(member)) {
+            caches.clear(ClearCause.RESTART, name);
+        }
+        if (isLive(member)) {
+            reviewLive(published, now);
+        } else if (member != null && member.status() == ClusterMember.Status.LEFT) {
+            reviewLeft(published, now);
+        } else if (wait == Wait.LAST_HEARTBEAT
+                || silentNanos(now) >= (awaited() ? group.giveUpNanos() : group.stalenessNanos())) {
+            giveUp(ClearCause.FAILURE);
+        }
+    }
+
+    private void reviewLive(boolean published, long now) {
+        if (!published && !processes.listsSender()) {
+            // A new process has removed the heartbeat, and has no caches so far.
+            if (open) {
+                caches.clear(ClearCause.RESTART, name);
+            }
+            open = false;
+            wait = Wait.NOTHING;
+        } else if (last != null
+                && last.retired()
+                && (processes.listsSender() || !last.sender().isKnown())) {
+            open = false;
+            wait = Wait.NOTHING;
+        } else if (!published && silentNanos(now) >= group.giveUpNanos()) {
+            // The heartbeat has expired, as it does after a leap of the clock.
+            giveUp(ClearCause.SILENCE);
+        } else {
+            // This includes a new process whose heartbeat is outranked by one from a clock that was ahead.
+            open |= last == null || !last.retired();
+            await(Wait.REPORTS, now);
+        }
+    }
+
+    private void reviewLeft(boolean published, long now) {
+        if (open || (published && processes.listsUnheard())) {
+            await(Wait.LAST_HEARTBEAT, now);
+            if (now - confirmedNanos >= group.stalenessNanos()) {
+                onGone(ClearCause.LEAVE, now);
+            }
+        } else {
+            wait = Wait.NOTHING;
+            processes.settle();
+        }
+    }
+
+    private void await(Wait next, long now) {
+        if (wait == Wait.NOTHING) {
             confirmedNanos = now;
         }
-        left = false;
+        wait = next;
     }
 
     /** Applies what is new in a heartbeat. */
-    void receive(Heartbeat next, @Nullable ClusterMember member, boolean live, long now, LocalCaches caches) {
+    void receive(Heartbeat next, @Nullable ClusterMember member, long now) {
         Heartbeat previous = last;
         if (next.equals(previous) || (previous != null && next.precedes(previous))) {
             return;
@@ -134,35 +191,27 @@ final class Peer {
         long applied = 0;
         if (previous != null && continues) {
             applied = previous.sequence();
-            sent = clock.date(next.sentNanos() - previous.sentNanos(), now, caches);
+            sent = clock.date(next.sentNanos() - previous.sentNanos(), now, () -> caches.clear(ClearCause.CLOCK, name));
         } else {
-            if (previous != null) {
-                // The end of the earlier session, or a whole session in between, may be missing.
-                caches.clear();
+            if (!next.leavesNothingOutAfter(previous)) {
+                caches.clear(ClearCause.RESTART, name);
             }
-            presumedSender = previous == null && live ? member : null;
             clock = new HeartbeatClock(group, now);
         }
+        next.listedAfter(applied).forEach(caches::apply);
+        gaps.add(next, applied, wait == Wait.NOTHING ? now : confirmedNanos);
         // Stores and healed splits bring the heartbeats of dead members, so only a live member's begins a wait.
-        boolean signOfLife = awaited || live;
-        if (signOfLife) {
+        if (awaited() || isLive(member)) {
             heardNanos = sent;
             // Rare heartbeats cannot be dated well, so they do not prolong a wait.
-            if ((next.mode().periodic() || !awaited || !continues) && sent - confirmedNanos > 0) {
+            if ((next.mode().periodic() || !awaited() || !continues) && sent - confirmedNanos > 0) {
                 confirmedNanos = sent;
             }
+            // Sessions have no order, so the end of another one does not show that the peer has stopped.
+            wait = next.retired() && continues ? Wait.NOTHING : Wait.REPORTS;
         }
-        if (applied < next.forgotten()) {
-            caches.clear();
-        } else {
-            next.after(applied).forEach(caches::apply);
-        }
-        // Sessions have no order, so the end of another one does not show that a failed peer has stopped.
-        boolean ended = next.retired() && (live || !awaited || previous == null || continues);
-        awaited = !ended && signOfLife;
-        open = !ended;
-        left = false;
-        known = member;
+        open = !next.retired();
+        processes.onHeartbeat(next.sender(), member);
         last = next;
         Confirmation early = pending;
         pending = null;
@@ -171,18 +220,19 @@ final class Peer {
         }
     }
 
-    /** Takes a collector's word. It counts once all invalidations up to that position have been applied. */
+    /** Takes a collector's word. It counts once a heartbeat with that position has arrived. */
     void confirm(Confirmation confirmation, long now) {
         Position position = confirmation.position();
         if (last == null
                 || last.retired()
-                || left
                 || position.session() != last.session()
                 || confirmation.nanos() - confirmedNanos <= 0
                 || now - confirmation.nanos() >= group.stalenessNanos()) {
             return;
         }
-        awaited = true;
+        if (wait == Wait.NOTHING) {
+            wait = Wait.REPORTS;
+        }
         open = true;
         heardNanos = now - Math.min(now - heardNanos, now - confirmation.nanos());
         if (position.sequence() <= last.sequence()) {
@@ -191,5 +241,9 @@ final class Peer {
             // A later position does not replace it: a busy sender would always be ahead.
             pending = confirmation;
         }
+    }
+
+    private static boolean isLive(@Nullable ClusterMember member) {
+        return member != null && member.status().live();
     }
 }

@@ -24,8 +24,11 @@ final class Publisher {
     private final Group group;
     private final ScheduledExecutorService scheduler;
     private final InvalidationLog log;
+    private final Pages pages;
+    private final boolean reopened;
     private List<Integer> failed = List.of();
     private byte[] written = {};
+    private Heartbeat.Sender writtenBy = Heartbeat.Sender.UNKNOWN;
     private Mode mode = Mode.LEGACY;
     private long sentNanos;
     private boolean scheduled;
@@ -33,10 +36,12 @@ final class Publisher {
     private volatile boolean retired;
     private volatile boolean refused;
 
-    Publisher(Group group, ScheduledExecutorService scheduler, long session) {
+    Publisher(Group group, ScheduledExecutorService scheduler, long session, boolean reopened) {
         this.group = group;
         this.scheduler = scheduler;
         this.log = new InvalidationLog(session, group.stalenessNanos());
+        this.pages = new Pages(group, log);
+        this.reopened = reopened;
     }
 
     /** Returns whether this instance takes part in the group. */
@@ -63,17 +68,22 @@ final class Publisher {
         return log.position();
     }
 
+    /** See {@link InvalidationLog#after}. */
+    synchronized Batch after(long number) {
+        return log.after(number);
+    }
+
     /** Returns whether the last heartbeat is in the state. It may have been refused, outranked, or ended by a leap of the clock. */
     private boolean isPublished() {
         String self = group.cluster().self().name();
-        return !refused
-                && Arrays.equals(
-                        written, group.cluster().state().snapshot().facts(self).get(group.factKey()));
+        return !refused && Arrays.equals(written, group.fact(self, group.factKey()));
     }
 
     /** Sets these parts of the following heartbeats, and writes one if this interval needs it. */
     synchronized void tick(Mode next, List<Integer> failedInstances) {
-        boolean due = next.periodic() || next != mode || !isPublished();
+        log.expire(group.ticker().read());
+        boolean due =
+                next.periodic() || next != mode || pages.hasExpired() || !sender().equals(writtenBy) || !isPublished();
         mode = next;
         failed = failedInstances;
         if (due) {
@@ -102,10 +112,18 @@ final class Publisher {
         retire();
     }
 
+    /** The id disappears while the member's tags leave no room for it. */
+    private Heartbeat.Sender sender() {
+        return new Heartbeat.Sender(group.cluster().self().processId(), reopened);
+    }
+
     private void write() {
         scheduled = false;
         sentNanos = group.ticker().read();
-        written = log.heartbeat(sentNanos, retired, failed, mode).encode();
+        log.expire(sentNanos);
+        pages.update();
+        writtenBy = sender();
+        written = log.heartbeat(sentNanos, retired, failed, mode, writtenBy).encode();
         var unused = group.cluster()
                 .state()
                 .fact(group.factKey(), written)

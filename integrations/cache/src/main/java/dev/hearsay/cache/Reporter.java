@@ -1,6 +1,7 @@
 package dev.hearsay.cache;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.ProtocolHandler;
 import dev.hearsay.api.message.RequestType;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,15 +21,23 @@ import org.jspecify.annotations.Nullable;
 final class Reporter {
     private static final int COLLECTORS = 2;
 
-    /** The next in rank stands in for one that does not answer, up to this many. Verdicts take out the rest. */
+    /** The next in rank stands in for one that does not answer, up to this many. Further ones are replaced when they are declared failed. */
     private static final int MAX_CHOSEN = 6;
 
     /** An outranked collector is asked this many times more, until its successor has heard everybody. */
     private static final int OVERLAP = 3;
 
+    /**
+     * A new collector can confirm nothing until all instances have reported to it twice. So it gets this many extra
+     * reports in its first interval. Otherwise, replacing both collectors could take the whole staleness bound.
+     */
+    private static final int EXTRA_REPORTS = 3;
+
     private static final class Contact {
         final CollectorView view = new CollectorView();
         int intervalsLeft;
+        int extraReports = EXTRA_REPORTS;
+        long askedNanos;
         boolean waiting;
         boolean failing;
         /** See {@link Summary#accusers}. It counts until the next answer is overdue. */
@@ -36,29 +47,54 @@ final class Reporter {
     private final Group group;
     private final Publisher publisher;
     private final Freshness freshness;
+    private final ScheduledExecutorService scheduler;
     private final Collector own;
     private final RequestType<byte[], byte[]> type;
     private final Map<String, Contact> contacts = new LinkedHashMap<>();
+    private List<Integer> failed = List.of();
 
-    Reporter(Group group, Publisher publisher, Freshness freshness) {
+    Reporter(Group group, Publisher publisher, Freshness freshness, ScheduledExecutorService scheduler) {
         this.group = group;
         this.publisher = publisher;
         this.freshness = freshness;
+        this.scheduler = scheduler;
         this.own = new Collector(group, publisher.position().session());
         this.type = RequestType.of(group.factKey());
     }
 
     /** Answers the reports of other instances until the subscription is closed. */
     Cluster.Subscription collect() {
-        return group.cluster()
-                .onRequest(
-                        type,
-                        request -> own.onReport(request.from(), Report.decode(request.payload()))
-                                .encode());
+        ProtocolHandler<byte[], byte[]> handler = request -> CompletableFuture.completedFuture(
+                own.onReport(request.from(), Report.decode(request.payload())).encode());
+        return group.cluster().onRequestAsync(type, handler);
     }
 
     /** Returns false if the first two collectors beside this instance both owe an answer. */
-    synchronized boolean tick(List<Integer> failed) {
+    synchronized boolean tick(List<Integer> failedInstances) {
+        failed = failedInstances;
+        boolean answered = choose();
+        contacts.values().removeIf(contact -> contact.intervalsLeft-- == 0);
+        contacts.forEach(this::report);
+        return answered;
+    }
+
+    /** Replaces the member at once if it is a collector that has stopped. */
+    synchronized void onChange(String member) {
+        if (contacts.containsKey(member)
+                && !member.equals(group.cluster().self().name())
+                && freshness.hasStopped(member)) {
+            choose();
+            contacts.forEach(this::report);
+        }
+    }
+
+    private boolean isOverdue(Contact contact) {
+        // A report that was sent at the previous tick is a little less than an interval old.
+        return contact.failing
+                || (contact.waiting && group.ticker().read() - contact.askedNanos >= group.heartbeatNanos() * 9 / 10);
+    }
+
+    private boolean choose() {
         String self = group.cluster().self().name();
         List<String> candidates = new ArrayList<>(freshness.collectors());
         candidates.add(self);
@@ -73,28 +109,26 @@ final class Reporter {
             Contact contact = contacts.computeIfAbsent(member, name -> new Contact());
             contact.intervalsLeft = 1 + OVERLAP;
             if (!member.equals(self)) {
-                answering.add(!contact.waiting && !contact.failing);
+                answering.add(!isOverdue(contact));
             }
         }
-        contacts.values().removeIf(contact -> contact.intervalsLeft-- == 0);
-        contacts.forEach((member, contact) -> {
-            if (contact.waiting || contact.failing) {
-                contact.accusers = 0;
-            }
-            if (!contact.waiting) {
-                report(member, contact, failed);
-            }
-        });
         return answering.isEmpty() || answering.stream().limit(COLLECTORS).anyMatch(answers -> answers);
     }
 
-    private void report(String member, Contact contact, List<Integer> failed) {
+    private synchronized void report(String member, Contact contact) {
+        if (isOverdue(contact)) {
+            contact.accusers = 0;
+        }
+        if (contact.waiting || !publisher.active()) {
+            return;
+        }
         long asked = group.ticker().read();
         Report report = contact.view.report(asked, publisher.position(), failed);
         CompletableFuture<Summary> answer = member.equals(group.cluster().self().name())
                 ? CompletableFuture.completedFuture(own.onReport(member, report))
                 : group.cluster().request(member, type, report.encode()).thenApply(Summary::decode);
         contact.waiting = true;
+        contact.askedNanos = asked;
         var unused = answer.whenComplete((summary, failure) -> onAnswer(member, contact, report, asked, summary));
     }
 
@@ -111,7 +145,11 @@ final class Reporter {
         freshness.confirm(contact.view.onSummary(summary, asked, group.ticker().read()), accusers);
         if (report.epoch() == 0 && summary.epoch() != 0) {
             // The first answer has only told the collector's time.
-            report(member, contact, report.failed());
+            report(member, contact);
+        } else if (contact.extraReports > 0 && publisher.active()) {
+            contact.extraReports--;
+            var unused = scheduler.schedule(
+                    () -> report(member, contact), group.heartbeatNanos() / (1 + EXTRA_REPORTS), TimeUnit.NANOSECONDS);
         }
     }
 }

@@ -155,16 +155,32 @@ class FaultsTest {
     }
 
     @Test
-    void a_burst_clears_only_its_cache() {
+    void burstBeyondTheLogClearsOnlyItsCache() {
         ClusterCache<Integer, Integer> other = app.caches.get(1).cache("other");
         other.get(1, key -> 7);
-        IntStream.range(0, 2000).forEach(key -> {
+        IntStream.range(0, InvalidationLog.MAX_KEPT + 100).forEach(key -> {
             app.read(1, key);
             app.change(0, key);
         });
-        sim.run(ofMillis(50));
+        sim.run(ofMillis(200));
         assertEquals(0, app.rows(1).estimatedSize());
         assertEquals(7, other.getIfPresent(1));
+    }
+
+    @Test
+    void lostPageClearsOnlyItsCacheWithinTheBound() {
+        app.read(1, 10);
+        app.caches.get(1).cache("other").get(1, key -> 7);
+        sim.isolate(0);
+        IntStream.range(0, 100).forEach(key -> app.change(0, key));
+        sim.run(ofMillis(10)).await(sim.cluster(0).state().removeFact("hearsay.cache-page/default/0"), ofSeconds(1));
+        try (LogLines log = new LogLines()) {
+            sim.run(ofMillis(10)).heal().run(ofMillis(4980));
+            assertEquals(1, app.read(1, 10));
+            assertTrue(log.contains("member 'n0' has invalidated keys that did not arrive"), log::toString);
+        }
+        assertEquals(1, app.caches.get(1).clears(ClearCause.MISSED_KEYS));
+        assertEquals(7, app.caches.get(1).cache("other").getIfPresent(1));
     }
 
     @Test

@@ -1,0 +1,116 @@
+package dev.hearsay.cache;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.ProtocolHandler;
+import dev.hearsay.api.message.NoHandlerException;
+import dev.hearsay.api.message.RequestType;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+
+/**
+ * Sends invalidations straight to the live instances, which reply when they have applied them. A confirmed write of the
+ * heartbeat would not do: it involves members outside the group, and an instance applies a heartbeat only after its
+ * state has it. Thread-safe.
+ */
+final class Confirmer {
+    private final Group group;
+    private final Publisher publisher;
+    private final Freshness freshness;
+    private final RequestType<byte[], byte[]> type;
+
+    /** For each live instance, the number of the last invalidation that it has confirmed. */
+    private final Map<String, Long> confirmed = new ConcurrentHashMap<>();
+
+    Confirmer(Group group, Publisher publisher, Freshness freshness) {
+        this.group = group;
+        this.publisher = publisher;
+        this.freshness = freshness;
+        this.type = RequestType.of("hearsay.cache-confirm/" + group.name());
+    }
+
+    /** Answers other instances until the subscription is closed. Clearing a large cache takes too long for the node's thread. */
+    Cluster.Subscription serve(Executor executor) {
+        ProtocolHandler<byte[], byte[]> handler = request -> CompletableFuture.supplyAsync(
+                () -> {
+                    Delivery delivery = Delivery.decode(request.payload());
+                    freshness.apply(request.from(), delivery.batch(), delivery.confirmed());
+                    return new byte[0];
+                },
+                executor);
+        return group.cluster().onRequestAsync(type, handler);
+    }
+
+    CompletableFuture<Void> confirm(Duration timeout) {
+        RequestType<byte[], byte[]> timed = type.withTimeout(timeout);
+        Set<String> instances = freshness.live();
+        confirmed.keySet().retainAll(instances);
+        Map<Long, Delivery> deliveries = new HashMap<>();
+        NavigableMap<String, Throwable> failures = new ConcurrentSkipListMap<>();
+        List<CompletableFuture<?>> replies = new ArrayList<>();
+        for (String member : instances) {
+            Delivery delivery = deliveries.computeIfAbsent(
+                    confirmed.getOrDefault(member, 0L), number -> new Delivery(number, publisher.after(number)));
+            if (delivery.batch().end() > delivery.confirmed()) {
+                replies.add(group.cluster()
+                        .request(member, timed, delivery.encode())
+                        .thenRun(() -> confirmed.merge(member, delivery.batch().end(), Math::max))
+                        .exceptionally(failure -> {
+                            failures.put(member, requireNonNullElse(failure.getCause(), failure));
+                            return null;
+                        }));
+            }
+        }
+        return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> check(failures));
+    }
+
+    private void check(NavigableMap<String, Throwable> failures) {
+        failures.keySet().removeIf(freshness::hasStopped);
+        if (!failures.isEmpty()) {
+            Throwable first = failures.firstEntry().getValue();
+            throw new UnconfirmedInvalidationException(
+                    List.copyOf(failures.keySet()),
+                    first instanceof NoHandlerException
+                            ? "'" + failures.firstKey() + "' runs a release before 0.6, or its caches are not open"
+                            : String.valueOf(first.getMessage()));
+        }
+    }
+
+    /**
+     * The request. docs/wire.md has the format.
+     *
+     * @param confirmed the number up to which the receiver has confirmed. The batch starts later if keys have expired
+     */
+    private record Delivery(long confirmed, Batch batch) {
+        byte[] encode() {
+            byte[] keys = batch.encode();
+            return ByteBuffer.allocate(Long.BYTES + keys.length)
+                    .putLong(confirmed)
+                    .put(keys)
+                    .array();
+        }
+
+        /** Throws if the bytes are cut short, which fails the request. */
+        static Delivery decode(byte[] bytes) {
+            return new Delivery(
+                    ByteBuffer.wrap(bytes).getLong(),
+                    requireNonNull(
+                            Batch.decode(Arrays.copyOfRange(bytes, Long.BYTES, bytes.length)),
+                            "the batch is cut short"));
+        }
+    }
+}

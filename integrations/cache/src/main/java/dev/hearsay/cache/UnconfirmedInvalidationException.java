@@ -1,0 +1,20 @@
+package dev.hearsay.cache;
+
+import java.util.List;
+
+/** Some live instances have not confirmed invalidations. These are applied here, and the staleness bound still holds. */
+public final class UnconfirmedInvalidationException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String[] members;
+
+    UnconfirmedInvalidationException(List<String> members, String reason) {
+        super("invalidations were applied here, but not confirmed by " + members + ": " + reason);
+        this.members = members.toArray(String[]::new);
+    }
+
+    /** Returns the sorted names of the members that have not confirmed. Immutable. */
+    public List<String> members() {
+        return List.of(members);
+    }
+}

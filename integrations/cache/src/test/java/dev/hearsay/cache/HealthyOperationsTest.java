@@ -1,0 +1,96 @@
+package dev.hearsay.cache;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Without a fault, a row that nobody changes stays cached. Above 32 members, shared state spreads by gossip. */
+@Tag("slow")
+class HealthyOperationsTest {
+    private static final int UNCHANGED = -1;
+
+    @ParameterizedTest(name = "{0} instances, {1} evictions in a millisecond, the writer leaves: {2}")
+    @CsvSource({"3,10000,false", "3,20,false", "3,10000,true", "36,10000,true"})
+    void tenThousandEvictionsRemoveOnlyTheirKeys(int size, int pace, boolean leaves) {
+        Instances app = new Instances(size, 1);
+        IntStream.range(0, size).forEach(node -> app.read(node, UNCHANGED));
+        IntStream.range(0, 9_999).forEach(key -> app.read(1, key));
+        for (int key = 0; key < 10_000; key++) {
+            app.change(0, key);
+            if ((key + 1) % pace == 0) {
+                app.sim.run(ofMillis(1));
+            }
+        }
+        if (leaves) {
+            leave(app, 0);
+        }
+        app.sim.await(() -> app.rows(1).estimatedSize() <= 1, ofSeconds(2));
+        app.sim.run(ofSeconds(7));
+        IntStream.range(1, size).forEach(node -> assertKept(app, node));
+        if (!leaves) {
+            assertEquals(
+                    Set.of("hearsay.cache/default"),
+                    app.sim.cluster(1).state().snapshot().facts("n0").keySet());
+        }
+    }
+
+    @ParameterizedTest(name = "{0} instances, the caches open after {1} s")
+    @CsvSource({"4,0", "4,8", "36,0"})
+    void gracefulRestartsUnderTheSameNameClearNothing(int size, int seconds) {
+        Instances app = new Instances(size, 1);
+        IntStream.range(0, size).forEach(node -> app.read(node, UNCHANGED));
+        for (int node = 0; node < 3; node++) {
+            app.read(3, node);
+            app.change(node, node);
+            leave(app, node);
+            app.sim.await(app.sim.run(ofSeconds(1)).restart(node).join("n3"), ofSeconds(5));
+            app.sim.run(ofSeconds(seconds));
+            app.caches.set(node, app.builder(node).start());
+            app.sim.run(ofSeconds(1));
+            assertEquals(1, app.read(3, node));
+        }
+        app.sim.run(ofSeconds(7));
+        IntStream.range(3, size).forEach(node -> assertKept(app, node));
+    }
+
+    @ParameterizedTest(name = "after {0} ms")
+    @ValueSource(ints = {0, 300, 650, 900})
+    void twoPairsOfCollectorsThatLeaveInARowClearNothing(int millis) {
+        Instances app = new Instances(7, 1);
+        Group group = new Group(null, "default", 0, 0, () -> 0);
+        List<Integer> ranked = IntStream.range(0, 7)
+                .boxed()
+                .sorted(Comparator.comparingLong(node -> group.rank("n" + node)))
+                .toList();
+        ranked.forEach(node -> app.read(node, UNCHANGED));
+        app.sim.run(ofMillis(millis));
+        for (int rank = 0; rank < 4; rank++) {
+            var unused = app.sim.cluster(ranked.get(rank)).leave();
+            app.sim.run(ofMillis(rank % 2 * 1900));
+        }
+        app.sim.run(ofSeconds(7));
+        ranked.subList(4, 7).forEach(node -> assertKept(app, node));
+    }
+
+    private static void leave(Instances app, int node) {
+        app.sim.await(app.sim.cluster(node).leave(), ofSeconds(30));
+        app.sim.crash(node);
+    }
+
+    private static void assertKept(Instances app, int node) {
+        for (ClearCause cause : ClearCause.values()) {
+            assertEquals(0, app.caches.get(node).clears(cause), cause + " at n" + node);
+        }
+        assertNotNull(app.rows(node).getIfPresent(UNCHANGED));
+    }
+}
