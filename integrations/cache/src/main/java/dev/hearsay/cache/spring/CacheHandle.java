@@ -18,13 +18,15 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     private final String name;
     private final ClusterCache<Object, Object> cache;
+private final @Nullable ConfirmationWait confirmation;
     private volatile boolean used;
     private volatile @Nullable Miss miss;
 
-    CacheHandle(String name, ClusterCache<Object, Object> cache) {
+    CacheHandle(String name, ClusterCache<Object, Object> cache, @Nullable ConfirmationWait confirmation) {
         super(true);
         this.name = name;
         this.cache = cache;
+this.confirmation = confirmation;
     }
 
     @Override
@@ -83,6 +85,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
             Runnable put = () -> cache.put(key, toStoreValue(value));
             put.run();
             Transactions.afterEnd(put, () -> cache.invalidate(key));
+confirm();
         }
     }
 
@@ -113,9 +116,16 @@ final class CacheHandle extends AbstractValueAdaptingCache {
      * Until the commit, others can load the old value again. The transaction itself must not see it, and what it loads
      * is wrong after a rollback.
      */
-    private static void nowAndAfterTransaction(Runnable eviction) {
+    private void nowAndAfterTransaction(Runnable eviction) {
         eviction.run();
         Transactions.afterEnd(eviction, eviction);
+confirm();
+}
+
+private void confirm() {
+if (confirmation != null) {
+Transactions.onceAfterCommit(confirmation);
+}
     }
 
     private void use() {

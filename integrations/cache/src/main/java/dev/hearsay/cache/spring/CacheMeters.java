@@ -1,5 +1,7 @@
 package dev.hearsay.cache.spring;
 
+import dev.hearsay.cache.ClearCause;
+import io.micrometer.core.instrument.FunctionCounter;
 import dev.hearsay.cache.ClusterCache;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -12,6 +14,20 @@ final class CacheMeters extends CacheMeterBinder<ClusterCache<?, ?>> {
     CacheMeters(String name, ClusterCache<?, ?> cache) {
         super(cache, name, Tags.of("cache.manager", "cacheManager", "name", name));
         this.cache = cache;
+    }
+
+    /** Binds the meters of the manager, and of its present and future caches. */
+    static void bindAll(HearsayCacheManager manager, MeterRegistry registry) {
+        manager.forEachCache(name -> new CacheMeters(name, manager.caches().cache(name)).bindTo(registry));
+        for (ClearCause cause : ClearCause.values()) {
+            FunctionCounter.builder("hearsay.cache.clears", manager.caches(), caches -> caches.clears(cause))
+                    .description("Times that cached values were dropped because invalidations may have been missed")
+                    .tag("cause", cause.text())
+                    .register(registry);
+        }
+        FunctionCounter.builder("hearsay.cache.unconfirmed", manager, HearsayCacheManager::unconfirmedWrites)
+                .description("Writes and transactions that ended without the confirmation of all live instances")
+                .register(registry);
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.convert.DurationUnit;
 import org.springframework.core.env.Environment;
 
-/** The properties {@code hearsay.cache.*}, and those of Boot's Caffeine caches. Null leaves the builder's default. */
+/** The properties {@code hearsay.cache.*}, and those of Boot's Caffeine and Redis caches. Null leaves the builder's default. */
 @ConfigurationProperties(prefix = "hearsay.cache", ignoreUnknownFields = false)
 record CacheProperties(
         @DefaultValue("true") boolean enabled,
@@ -27,10 +27,13 @@ record CacheProperties(
         @Nullable String spec,
         @DefaultValue Map<String, String> specs,
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration maxStaleness,
-        @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration giveUpAfter) {
+        @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration giveUpAfter,
+@DefaultValue("false") boolean confirm,
+@DefaultValue("1s") @DurationUnit(ChronoUnit.SECONDS) Duration confirmTimeout) {
     private static final Logger LOG = LoggerFactory.getLogger(CacheProperties.class);
     private static final String PREFIX = "hearsay.cache.";
     private static final String BOOT_SPEC = "spring.cache.caffeine.spec";
+    private static final String REDIS_EXPIRY = "spring.cache.redis.time-to-live";
     private static final Pattern UNRESOLVED = Pattern.compile("\\$\\{([^}]+)}");
 
     /** Returns the caches that exist from the start. */
@@ -42,7 +45,17 @@ record CacheProperties(
 
     /** Returns the spec of one cache. */
     String specOf(String cache, Environment environment) {
-        return specs.getOrDefault(cache, spec != null ? spec : environment.getProperty(BOOT_SPEC, "maximumSize=10000"));
+        return withRedisExpiry(specs.getOrDefault(cache, defaultSpec(environment)), environment);
+    }
+
+    private String defaultSpec(Environment environment) {
+        return spec != null ? spec : environment.getProperty(BOOT_SPEC, "maximumSize=10000");
+    }
+
+    /** Adds the time to live of Boot's Redis caches to a spec that has no expiry. For Redis, zero or less means none. */
+    private static String withRedisExpiry(String spec, Environment environment) {
+        Duration expiry = Binder.get(environment).bind(REDIS_EXPIRY, Duration.class).orElse(Duration.ZERO);
+        return spec.contains("expireAfter") || expiry.isZero() || expiry.isNegative() ? spec : spec + ",expireAfterWrite=" + expiry;
     }
 
     void applyTo(ClusterCaches.Builder builder, Environment environment) {
@@ -50,10 +63,9 @@ record CacheProperties(
                 PREFIX + "group",
                 group == null ? environment.getProperty("spring.application.name") : group,
                 builder::group);
-        // An application that moves here from Boot's Caffeine caches keeps its expiry.
-        set(BOOT_SPEC, spec == null ? environment.getProperty(BOOT_SPEC) : null, builder::spec);
-        set(PREFIX + "spec", spec, builder::spec);
-        specs.forEach((cache, own) -> set(PREFIX + "specs." + cache, own, text -> builder.spec(cache, text)));
+        set(spec == null ? BOOT_SPEC : PREFIX + "spec", defaultSpec(environment), text -> builder.spec(withRedisExpiry(text, environment)));
+        specs.forEach((cache, own) -> set(PREFIX + "specs." + cache, own, text -> builder.spec(cache, withRedisExpiry(text, environment))));
+        set(PREFIX + "confirm-timeout", confirmTimeout, ConfirmationWait::checkTimeout);
         setTime(PREFIX + "max-staleness", maxStaleness, environment, builder::maxStaleness);
         setTime(PREFIX + "give-up-after", giveUpAfter, environment, builder::giveUpAfter);
     }

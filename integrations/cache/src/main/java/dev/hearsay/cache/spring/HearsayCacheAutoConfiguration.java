@@ -43,7 +43,7 @@ public final class HearsayCacheAutoConfiguration {
         ClusterCaches.Builder builder = ClusterCaches.builder(cluster);
         properties.applyTo(builder, environment);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        HearsayCacheManager manager = HearsayCacheManager.start(builder);
+        HearsayCacheManager manager = properties.confirm() ? HearsayCacheManager.startConfirming(builder, properties.confirmTimeout()) : HearsayCacheManager.start(builder);
         CacheProperties.names(environment).forEach(manager::getCache);
         return manager;
     }
@@ -53,8 +53,7 @@ public final class HearsayCacheAutoConfiguration {
     static class WithMicrometer {
         @Bean
         MeterBinder hearsayCacheMeters(ObjectProvider<HearsayCacheManager> managers) {
-            return registry -> managers.ifUnique(manager -> manager.forEachCache(
-                    name -> new CacheMeters(name, manager.caches().cache(name)).bindTo(registry)));
+            return registry -> managers.ifUnique(manager -> CacheMeters.bindAll(manager, registry));
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.hearsay.cache.spring;
 
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.cache.ClusterCaches;
@@ -26,27 +28,50 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class HearsayCacheManager implements CacheManager, AutoCloseable {
     private final ClusterCaches caches;
+private final @Nullable ConfirmationWait confirmation;
     private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final List<Consumer<String>> watchers = new CopyOnWriteArrayList<>();
 
-    private HearsayCacheManager(ClusterCaches caches) {
+    private HearsayCacheManager(ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
         this.caches = caches;
+this.confirmation = confirmation;
     }
 
     /** Admits Spring's {@link SimpleKey} as a key and {@linkplain ClusterCaches.Builder#start starts} the caches. */
     public static HearsayCacheManager start(ClusterCaches.Builder builder) {
+        return new HearsayCacheManager(startCaches(builder), null);
+    }
+
+    /**
+     * Like {@link #start}, but each write waits until the live instances have {@linkplain ClusterCaches#confirm confirmed}
+     * it. A transaction waits once, after its commit, and reactive code never waits. A missing confirmation is logged,
+     * and does not fail the write.
+     *
+     * @param confirmTimeout 1 ms to 1 min
+     * @throws IllegalArgumentException if the timeout is out of range
+     */
+    public static HearsayCacheManager startConfirming(ClusterCaches.Builder builder, Duration confirmTimeout) {
+        ConfirmationWait.checkTimeout(requireNonNull(confirmTimeout, "confirmTimeout is null"));
+        ClusterCaches caches = startCaches(builder);
+        return new HearsayCacheManager(caches, new ConfirmationWait(caches, confirmTimeout));
+    }
+
+    private static ClusterCaches startCaches(ClusterCaches.Builder builder) {
         // SimpleKey has no accessor, and its hash code and text can differ between JVMs.
         Field params = requireNonNull(
                 ReflectionUtils.findField(SimpleKey.class, "params"), "this version of Spring has no SimpleKey.params");
         ReflectionUtils.makeAccessible(params);
-        return new HearsayCacheManager(
-                builder.keyType(SimpleKey.class, key -> requireNonNull(ReflectionUtils.getField(params, key)))
-                        .start());
+        return builder.keyType(SimpleKey.class, key -> requireNonNull(ReflectionUtils.getField(params, key)))
+                        .start();
     }
 
     /** Returns the underlying caches. */
     public ClusterCaches caches() {
         return caches;
+    }
+
+    long unconfirmedWrites() {
+        return confirmation == null ? 0 : confirmation.failures();
     }
 
     /** Passes the name of each cache, present or future, at least once. */
@@ -57,7 +82,7 @@ public final class HearsayCacheManager implements CacheManager, AutoCloseable {
 
     @Override
     public Cache getCache(String name) {
-        Cache handle = new CacheHandle(name, caches.cache(name));
+        Cache handle = new CacheHandle(name, caches.cache(name), confirmation);
         if (!used.contains(name) && used.add(name)) {
             watchers.forEach(watcher -> watcher.accept(name));
         }

@@ -1,5 +1,6 @@
 package dev.hearsay.cache.spring;
 
+import org.springframework.context.ApplicationContext;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hearsay.api.Cluster;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-/** Covers the applications whose caches are not Hearsay's. */
+/** Covers the applications whose caches are not Hearsay's, or not all of them. */
 @AutoConfiguration(
         after = HearsayCacheAutoConfiguration.class,
         afterName = {
@@ -28,19 +29,9 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(CacheAspectSupport.class)
 @Lazy(false)
 final class LocalCacheAutoConfiguration {
-    /** {@code spring.cache.type=caffeine} is what an application has left over when it moves here. */
-    LocalCacheAutoConfiguration(Environment environment, ListableBeanFactory beans) {
-        String type = environment.getProperty("spring.cache.type", "none");
-        if (!type.strip().equalsIgnoreCase("none")
-                && environment.getProperty("hearsay.cache.enabled", Boolean.class, true)
-                && beans.getBeanNamesForType(Cluster.class, true, false).length > 0
-                && beans.getBeanNamesForType(HearsayCacheManager.class, true, false).length == 0) {
-            LoggerFactory.getLogger(LocalCacheAutoConfiguration.class)
-                    .warn(
-                            "spring.cache.type={} turns Hearsay's caches off: it sends no eviction to other instances."
-                                    + " Remove the property, or set hearsay.cache.enabled=false",
-                            type);
-        }
+    @Bean
+    static Leftovers hearsayCacheLeftovers(ApplicationContext context) {
+        return new Leftovers(context);
     }
 
     /** Boot 4 makes no cache manager without its cache module, which an application with Hearsay's caches does not need. */

@@ -1,5 +1,6 @@
 package dev.hearsay.cache.spring;
 
+import org.springframework.core.Ordered;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -10,21 +11,37 @@ final class Transactions {
             "org.springframework.transaction.support.TransactionSynchronizationManager",
             Transactions.class.getClassLoader());
 
+    private static final Runnable NOTHING = () -> {};
+
     private Transactions() {}
 
     /** Runs one of the actions when the transaction has ended, and none without a transaction. */
     static void afterEnd(Runnable committed, Runnable otherwise) {
         if (PRESENT) {
-            AfterEnd.register(committed, otherwise);
+            AfterEnd.register(committed, otherwise, Ordered.LOWEST_PRECEDENCE - 1);
         }
     }
 
-    /** A class of its own, which is loaded only with spring-tx. */
-    private record AfterEnd(Runnable committed, Runnable otherwise) implements TransactionSynchronization {
-        static void register(Runnable committed, Runnable otherwise) {
-            if (TransactionSynchronizationManager.isSynchronizationActive()) {
-                TransactionSynchronizationManager.registerSynchronization(new AfterEnd(committed, otherwise));
+    /** Runs the action once after the commit and all actions of {@link #afterEnd}, or at once without a transaction. */
+    static void onceAfterCommit(Runnable action) {
+        if (!PRESENT || !AfterEnd.register(action, NOTHING, Ordered.LOWEST_PRECEDENCE)) {
+            action.run();
+        }
+    }
+
+    /** A class of its own, which is loaded only with spring-tx. A transaction keeps only one of several equal instances. */
+    private record AfterEnd(Runnable committed, Runnable otherwise, int order) implements TransactionSynchronization {
+        static boolean register(Runnable committed, Runnable otherwise, int order) {
+            boolean active = TransactionSynchronizationManager.isSynchronizationActive();
+            if (active) {
+                TransactionSynchronizationManager.registerSynchronization(new AfterEnd(committed, otherwise, order));
             }
+            return active;
+        }
+
+        @Override
+        public int getOrder() {
+            return order;
         }
 
         @Override
