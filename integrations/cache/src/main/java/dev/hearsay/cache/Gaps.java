@@ -19,6 +19,9 @@ final class Gaps {
     private final LocalCaches caches;
     private final Deque<Gap> gaps = new ArrayDeque<>();
 
+    /** The invalidations up to here were made before this instance could cache anything. */
+    private Position beforeOpening = new Position(0, 0);
+
     Gaps(Group group, String member, LocalCaches caches) {
         this.group = group;
         this.member = member;
@@ -27,25 +30,36 @@ final class Gaps {
 
     /** Notes what the heartbeat omits after that number. */
     void add(Heartbeat heartbeat, long applied, long sinceNanos) {
-        if (applied < heartbeat.omitted()) {
-            gaps.add(new Gap(heartbeat, applied, sinceNanos));
-            if (applied < heartbeat.expired() || gaps.size() > MAX_GAPS) {
+        if (caches.areYoungerThan(heartbeat.expiredAgeNanos())) {
+            beforeOpening = new Position(heartbeat.session(), heartbeat.expired());
+        }
+        Gap gap = new Gap(heartbeat, applied, sinceNanos);
+        if (start(gap) < heartbeat.omitted()) {
+            gaps.add(gap);
+            if (start(gap) < heartbeat.expired() || gaps.size() > MAX_GAPS) {
                 abandon();
             }
         }
     }
 
+    private long start(Gap gap) {
+        return Math.max(
+                gap.applied(), gap.heartbeat().session() == beforeOpening.session() ? beforeOpening.sequence() : 0);
+    }
+
     /** Applies the pages that have arrived, and clears the caches that can wait no longer. */
     void fill(long now) {
         while (!gaps.isEmpty()) {
-            Gap gap = gaps.getFirst();
-            Batch page = Pages.read(group, member, new Position(gap.heartbeat().session(), gap.applied()));
-            if (page == null) {
-                break;
-            }
-            page.between(gap.applied(), gap.heartbeat().omitted()).forEach(caches::apply);
-            gaps.removeFirst();
-            if (page.end() < gap.heartbeat().omitted()) {
+            Gap gap = gaps.removeFirst();
+            long end = gap.heartbeat().omitted();
+            if (start(gap) < end) {
+                Batch page =
+                        Pages.read(group, member, new Position(gap.heartbeat().session(), start(gap)));
+                if (page == null) {
+                    gaps.addFirst(gap);
+                    break;
+                }
+                page.between(start(gap), end).forEach(caches::apply);
                 gaps.addFirst(new Gap(gap.heartbeat(), page.end(), gap.sinceNanos()));
             }
         }
@@ -63,7 +77,7 @@ final class Gaps {
     long applied(Heartbeat latest) {
         return gaps.stream()
                 .filter(gap -> gap.heartbeat().session() == latest.session())
-                .mapToLong(Gap::applied)
+                .mapToLong(this::start)
                 .findFirst()
                 .orElse(latest.sequence());
     }
@@ -72,7 +86,7 @@ final class Gaps {
         caches.clear(
                 ClearCause.MISSED_KEYS,
                 member,
-                cache -> gaps.stream().anyMatch(gap -> gap.heartbeat().omitsKeysOf(cache, gap.applied())));
+                cache -> gaps.stream().anyMatch(gap -> gap.heartbeat().omitsKeysOf(cache, start(gap))));
         gaps.clear();
     }
 }

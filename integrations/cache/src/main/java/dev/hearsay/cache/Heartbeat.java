@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param sender absent in releases before 0.6
  * @param expired the number of the last invalidation whose key is not in the sender's {@link Pages} either. Absent in
  *     releases before 0.6, which have no pages
+ * @param expiredAgeNanos how long before this heartbeat that invalidation was made
  */
 record Heartbeat(
         long session,
@@ -40,7 +41,8 @@ record Heartbeat(
         List<Integer> failed,
         Mode mode,
         Sender sender,
-        long expired) {
+        long expired,
+        long expiredAgeNanos) {
     /**
      * The process that runs the session.
      *
@@ -58,7 +60,7 @@ record Heartbeat(
     static final int MAX_FAILED = 16;
 
     private static final byte VERSION = 1;
-    private static final int FIXED_BYTES = 7 + Integer.BYTES + 5 * Long.BYTES;
+    private static final int FIXED_BYTES = 7 + Integer.BYTES + 6 * Long.BYTES;
     private static final int ITEM_BYTES = Integer.BYTES + Long.BYTES;
 
     /** Returns the number of the last invalidation that is not listed in {@link #recent}. */
@@ -97,7 +99,7 @@ record Heartbeat(
         out.put((byte) failed.size());
         failed.forEach(out::putInt);
         out.put((byte) mode.ordinal()).putInt(sender.process()).put((byte) (sender.reopened() ? 1 : 0));
-        return out.putLong(expired).array();
+        return out.putLong(expired).putLong(expiredAgeNanos).array();
     }
 
     /** Returns null if the bytes are cut short or have another version. */
@@ -118,7 +120,8 @@ record Heartbeat(
                     readList(in, in::getInt),
                     in.hasRemaining() ? Mode.of(in.get()) : Mode.LEGACY,
                     in.hasRemaining() ? new Sender(in.getInt(), in.get() != 0) : Sender.UNKNOWN,
-                    in.hasRemaining() ? in.getLong() : Long.MAX_VALUE);
+                    in.hasRemaining() ? in.getLong() : Long.MAX_VALUE,
+                    in.hasRemaining() ? in.getLong() : 0);
         } catch (BufferUnderflowException cutShort) {
             return null;
         }

@@ -31,6 +31,7 @@ final class InvalidationLog {
     private final long keepNanos;
     private long sequence;
     private long forgotten;
+    private long expiredNanos;
 
     InvalidationLog(long session, long keepNanos) {
         this.session = session;
@@ -41,7 +42,7 @@ final class InvalidationLog {
         Logged logged = new Logged(invalidation, ++sequence, now);
         kept.add(logged);
         if (kept.size() > MAX_KEPT) {
-            kept.removeFirst();
+            expiredNanos = kept.removeFirst().nanos();
         }
         recent.add(logged);
         if (recent.size() > MAX_RECENT) {
@@ -60,7 +61,7 @@ final class InvalidationLog {
 
     void expire(long now) {
         while (!kept.isEmpty() && now - kept.getFirst().nanos() > keepNanos) {
-            kept.removeFirst();
+            expiredNanos = kept.removeFirst().nanos();
         }
         while (recent.size() > kept.size()) {
             truncate();
@@ -91,7 +92,8 @@ final class InvalidationLog {
                 failed,
                 mode,
                 sender,
-                expired());
+                expired(),
+                expired() == 0 ? 0 : now - expiredNanos);
     }
 
     private void truncate() {

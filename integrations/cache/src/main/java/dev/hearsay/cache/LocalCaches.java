@@ -16,12 +16,19 @@ final class LocalCaches {
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Group group;
+    private final long openedNanos;
     private final Map<Integer, List<Entries<?, ?>>> byDigest = new ConcurrentHashMap<>();
     private final Map<ClearCause, Long> clears = new EnumMap<>(ClearCause.class);
     private final Map<ClearCause, Long> loggedNanos = new EnumMap<>(ClearCause.class);
 
     LocalCaches(Group group) {
         this.group = group;
+        this.openedNanos = group.ticker().read();
+    }
+
+    /** Returns whether the caches were opened less than this time ago, by another instance's clock. */
+    boolean areYoungerThan(long nanos) {
+        return group.ticker().read() - openedNanos < nanos - Group.drift(nanos);
     }
 
     void add(Entries<?, ?> entries) {

@@ -82,6 +82,25 @@ class HealthyOperationsTest {
         ranked.subList(4, 7).forEach(node -> assertKept(app, node));
     }
 
+    @ParameterizedTest(name = "the caches open before the eviction: {0}")
+    @ValueSource(booleans = {true, false})
+    void lateJoinerClearsOnlyForEvictionsDuringItsLife(boolean opensFirst) {
+        Instances app = new Instances(2, 1);
+        leave(app, 1);
+        app.change(0, 1);
+        app.sim.run(ofSeconds(1)).isolate(1).restart(1);
+        app.caches.set(1, app.builder(1).start());
+        app.read(1, UNCHANGED);
+        if (opensFirst) {
+            app.change(0, 2);
+        }
+        app.sim.run(ofSeconds(6));
+        app.change(0, 3);
+        app.sim.await(app.sim.heal().cluster(1).join("n0"), ofSeconds(5));
+        app.sim.run(ofSeconds(7));
+        assertEquals(opensFirst, app.rows(1).getIfPresent(UNCHANGED) == null);
+    }
+
     private static void leave(Instances app, int node) {
         app.sim.await(app.sim.cluster(node).leave(), ofSeconds(30));
         app.sim.crash(node);

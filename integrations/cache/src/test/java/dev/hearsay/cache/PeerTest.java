@@ -45,7 +45,8 @@ class PeerTest {
     }
 
     private static Heartbeat heartbeat(long session, long sentNanos, boolean retired, Sender sender) {
-        return new Heartbeat(session, sentNanos, retired, 0, 0, Map.of(), List.of(), List.of(), Mode.LEGACY, sender, 0);
+        return new Heartbeat(
+                session, sentNanos, retired, 0, 0, Map.of(), List.of(), List.of(), Mode.LEGACY, sender, 0, 0);
     }
 
     private static ClusterMember left(ClusterMember member) {
@@ -147,7 +148,7 @@ class PeerTest {
     @Test
     void restartAsAnEarlierReleaseCostsAClear() {
         byte[] current = heartbeat(SESSION + 1, 0, false).encode();
-        Heartbeat earlier = Heartbeat.decode(Arrays.copyOf(current, current.length - 13));
+        Heartbeat earlier = Heartbeat.decode(Arrays.copyOf(current, current.length - 21));
         assertEquals(Sender.UNKNOWN, earlier.sender());
         retire();
         receive(earlier);

@@ -18,7 +18,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     private final String name;
     private final ClusterCache<Object, Object> cache;
-private final @Nullable ConfirmationWait confirmation;
+    private final @Nullable ConfirmationWait confirmation;
     private volatile boolean used;
     private volatile @Nullable Miss miss;
 
@@ -26,7 +26,7 @@ private final @Nullable ConfirmationWait confirmation;
         super(true);
         this.name = name;
         this.cache = cache;
-this.confirmation = confirmation;
+        this.confirmation = confirmation;
     }
 
     @Override
@@ -85,7 +85,7 @@ this.confirmation = confirmation;
             Runnable put = () -> cache.put(key, toStoreValue(value));
             put.run();
             Transactions.afterEnd(put, () -> cache.invalidate(key));
-confirm();
+            confirm();
         }
     }
 
@@ -119,13 +119,13 @@ confirm();
     private void nowAndAfterTransaction(Runnable eviction) {
         eviction.run();
         Transactions.afterEnd(eviction, eviction);
-confirm();
-}
+        confirm();
+    }
 
-private void confirm() {
-if (confirmation != null) {
-Transactions.onceAfterCommit(confirmation);
-}
+    private void confirm() {
+        if (confirmation != null) {
+            Transactions.onceAfterCommit(confirmation);
+        }
     }
 
     private void use() {

@@ -1,8 +1,8 @@
 package dev.hearsay.cache.spring;
 
 import dev.hearsay.cache.ClearCause;
-import io.micrometer.core.instrument.FunctionCounter;
 import dev.hearsay.cache.ClusterCache;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.cache.CacheMeterBinder;

@@ -28,8 +28,10 @@ record CacheProperties(
         @DefaultValue Map<String, String> specs,
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration maxStaleness,
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration giveUpAfter,
-@DefaultValue("false") boolean confirm,
-@DefaultValue("1s") @DurationUnit(ChronoUnit.SECONDS) Duration confirmTimeout) {
+        @DefaultValue("false") boolean confirm,
+
+        @DefaultValue("1s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration confirmTimeout) {
     private static final Logger LOG = LoggerFactory.getLogger(CacheProperties.class);
     private static final String PREFIX = "hearsay.cache.";
     private static final String BOOT_SPEC = "spring.cache.caffeine.spec";
@@ -54,8 +56,11 @@ record CacheProperties(
 
     /** Adds the time to live of Boot's Redis caches to a spec that has no expiry. For Redis, zero or less means none. */
     private static String withRedisExpiry(String spec, Environment environment) {
-        Duration expiry = Binder.get(environment).bind(REDIS_EXPIRY, Duration.class).orElse(Duration.ZERO);
-        return spec.contains("expireAfter") || expiry.isZero() || expiry.isNegative() ? spec : spec + ",expireAfterWrite=" + expiry;
+        Duration expiry =
+                Binder.get(environment).bind(REDIS_EXPIRY, Duration.class).orElse(Duration.ZERO);
+        return spec.contains("expireAfter") || expiry.isZero() || expiry.isNegative()
+                ? spec
+                : spec + ",expireAfterWrite=" + expiry;
     }
 
     void applyTo(ClusterCaches.Builder builder, Environment environment) {
@@ -63,8 +68,12 @@ record CacheProperties(
                 PREFIX + "group",
                 group == null ? environment.getProperty("spring.application.name") : group,
                 builder::group);
-        set(spec == null ? BOOT_SPEC : PREFIX + "spec", defaultSpec(environment), text -> builder.spec(withRedisExpiry(text, environment)));
-        specs.forEach((cache, own) -> set(PREFIX + "specs." + cache, own, text -> builder.spec(cache, withRedisExpiry(text, environment))));
+        set(
+                spec == null ? BOOT_SPEC : PREFIX + "spec",
+                defaultSpec(environment),
+                text -> builder.spec(withRedisExpiry(text, environment)));
+        specs.forEach((cache, own) ->
+                set(PREFIX + "specs." + cache, own, text -> builder.spec(cache, withRedisExpiry(text, environment))));
         set(PREFIX + "confirm-timeout", confirmTimeout, ConfirmationWait::checkTimeout);
         setTime(PREFIX + "max-staleness", maxStaleness, environment, builder::maxStaleness);
         setTime(PREFIX + "give-up-after", giveUpAfter, environment, builder::giveUpAfter);

@@ -1,6 +1,5 @@
 package dev.hearsay.cache.spring;
 
-import org.springframework.core.NestedExceptionUtils;
 import dev.hearsay.cache.ClusterCaches;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 
 /** Waits for {@link ClusterCaches#confirm}. It never throws, because the source has already changed. Thread-safe. */
 final class ConfirmationWait implements Runnable {
@@ -57,7 +57,8 @@ final class ConfirmationWait implements Runnable {
         } catch (TimeoutException e) {
             onFailure("no reply within " + timeout.toMillis() + " ms");
         } catch (ExecutionException | RuntimeException e) {
-            onFailure(String.valueOf(NestedExceptionUtils.getMostSpecificCause(e).getMessage()));
+            onFailure(
+                    String.valueOf(NestedExceptionUtils.getMostSpecificCause(e).getMessage()));
         }
     }
 
@@ -69,11 +70,16 @@ final class ConfirmationWait implements Runnable {
         long now = System.nanoTime();
         if (failures++ == 0 || now - loggedNanos >= LOG_INTERVAL_NANOS) {
             loggedNanos = now;
-            LOG.warn("An eviction is unconfirmed ({} so far), so old values may be read for up to max-staleness: {}", failures, reason);
+            LOG.warn(
+                    "An eviction is unconfirmed ({} so far), so old values may be read for up to max-staleness: {}",
+                    failures,
+                    reason);
         }
     }
 
     private static boolean hasReactiveCaller() {
-        return StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> REACTIVE_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith)));
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(
+                        frame -> REACTIVE_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith)));
     }
 }

@@ -43,7 +43,9 @@ public final class HearsayCacheAutoConfiguration {
         ClusterCaches.Builder builder = ClusterCaches.builder(cluster);
         properties.applyTo(builder, environment);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        HearsayCacheManager manager = properties.confirm() ? HearsayCacheManager.startConfirming(builder, properties.confirmTimeout()) : HearsayCacheManager.start(builder);
+        HearsayCacheManager manager = properties.confirm()
+                ? HearsayCacheManager.startConfirming(builder, properties.confirmTimeout())
+                : HearsayCacheManager.start(builder);
         CacheProperties.names(environment).forEach(manager::getCache);
         return manager;
     }

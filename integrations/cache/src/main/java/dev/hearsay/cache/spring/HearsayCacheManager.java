@@ -1,17 +1,17 @@
 package dev.hearsay.cache.spring;
 
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.cache.ClusterCaches;
 import java.lang.reflect.Field;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
@@ -28,13 +28,13 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class HearsayCacheManager implements CacheManager, AutoCloseable {
     private final ClusterCaches caches;
-private final @Nullable ConfirmationWait confirmation;
+    private final @Nullable ConfirmationWait confirmation;
     private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final List<Consumer<String>> watchers = new CopyOnWriteArrayList<>();
 
     private HearsayCacheManager(ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
         this.caches = caches;
-this.confirmation = confirmation;
+        this.confirmation = confirmation;
     }
 
     /** Admits Spring's {@link SimpleKey} as a key and {@linkplain ClusterCaches.Builder#start starts} the caches. */
@@ -62,7 +62,7 @@ this.confirmation = confirmation;
                 ReflectionUtils.findField(SimpleKey.class, "params"), "this version of Spring has no SimpleKey.params");
         ReflectionUtils.makeAccessible(params);
         return builder.keyType(SimpleKey.class, key -> requireNonNull(ReflectionUtils.getField(params, key)))
-                        .start();
+                .start();
     }
 
     /** Returns the underlying caches. */

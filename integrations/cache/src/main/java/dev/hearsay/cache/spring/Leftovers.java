@@ -41,7 +41,9 @@ final class Leftovers implements BeanFactoryPostProcessor, SmartInitializingSing
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         String type = binder.bind(CACHE_TYPE, String.class).orElse("none");
-        if (isEnabled() && !type.strip().equalsIgnoreCase("none") && beansOf(HearsayCacheManager.class).isEmpty()) {
+        if (isEnabled()
+                && !type.strip().equalsIgnoreCase("none")
+                && beansOf(HearsayCacheManager.class).isEmpty()) {
             LOG.warn(
                     "spring.cache.type={} turns Hearsay's caches off: it sends no eviction to other instances."
                             + " Remove the property, or set hearsay.cache.enabled=false",
@@ -68,7 +70,8 @@ final class Leftovers implements BeanFactoryPostProcessor, SmartInitializingSing
         if (!(manager instanceof NoOpCacheManager)) {
             LOG.warn(
                     "The CacheManager bean '{}' ({}) turns Hearsay's caches off. Remove the bean, or set hearsay.cache.enabled=false",
-                    bean, manager.getClass().getName());
+                    bean,
+                    manager.getClass().getName());
         }
     }
 
@@ -97,7 +100,8 @@ final class Leftovers implements BeanFactoryPostProcessor, SmartInitializingSing
     }
 
     private void checkHibernate() {
-        Map<String, String> jpa = binder.bind("spring.jpa.properties", Bindable.mapOf(String.class, String.class)).orElse(Map.of());
+        Map<String, String> jpa = binder.bind("spring.jpa.properties", Bindable.mapOf(String.class, String.class))
+                .orElse(Map.of());
         String factory = jpa.getOrDefault("hibernate.cache.region.factory_class", "");
         String provider = factory + jpa.getOrDefault("hibernate.javax.cache.provider", "");
         String setting = jpa.get("hibernate.cache.use_second_level_cache");
@@ -106,14 +110,16 @@ final class Leftovers implements BeanFactoryPostProcessor, SmartInitializingSing
                 ? Boolean.parseBoolean(setting.strip())
                 : !factory.isBlank() || isPresent("org.hibernate.cache.jcache.ConfigSettings");
         if (enabled && !provider.matches("(?i).*(hazelcast|redis|infinispan|ignite|NoCaching).*")) {
-            LOG.warn("Hibernate's second-level cache is on, and Hearsay does not invalidate it. With a local provider, other"
-                    + " instances keep serving changed and deleted rows."
-                    + " Set spring.jpa.properties.hibernate.cache.use_second_level_cache=false");
+            LOG.warn(
+                    "Hibernate's second-level cache is on, and Hearsay does not invalidate it. With a local provider, other"
+                            + " instances keep serving changed and deleted rows."
+                            + " Set spring.jpa.properties.hibernate.cache.use_second_level_cache=false");
         }
     }
 
     private boolean isEnabled() {
-        return binder.bind("hearsay.cache.enabled", Boolean.class).orElse(true) && !beansOf(Cluster.class).isEmpty();
+        return binder.bind("hearsay.cache.enabled", Boolean.class).orElse(true)
+                && !beansOf(Cluster.class).isEmpty();
     }
 
     private boolean isPresent(String type) {

@@ -5,6 +5,8 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
@@ -25,12 +27,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.cache.JCacheManagerCustomizer;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -44,8 +49,9 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.MimeType;
+import reactor.core.publisher.Mono;
 
-/** What an application that comes from Boot's Caffeine caches relies on, with simulated nodes. */
+/** What an application that comes from Boot's Caffeine or Redis caches relies on, with simulated nodes. */
 @Tag("slow")
 class DropInTest {
     private final SimulatedClusters sim =
@@ -88,7 +94,7 @@ class DropInTest {
         protected void doRollback(DefaultTransactionStatus status) {}
     }
 
-    private CacheManager start(Map<String, Object> properties) {
+    private CacheManager start(Map<String, Object> properties, Class<?>... beans) {
         int node = contexts.size();
         AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
         contexts.add(context);
@@ -98,6 +104,7 @@ class DropInTest {
                 HearsayCacheCustomizer.class,
                 () -> builder ->
                         builder.scheduler(sim.scheduler(node), () -> sim.now().toNanos()));
+        Stream.of(beans).forEach(context::register);
         context.register(App.class);
         context.refresh();
         sim.run(ofSeconds(3));
@@ -216,6 +223,118 @@ class DropInTest {
                     registry.get("cache.evictions").tags(tags).functionCounter().count());
             assertEquals(1, registry.get("cache.size").tags(tags).gauge().value());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10s, hearsay.cache.group, shop, false",
+        "9500, hearsay.cache.spec, maximumSize=5, false",
+        "10s, hearsay.cache.specs.prices, '', false",
+        "10s, hearsay.cache.spec, expireAfterWrite=1m, true",
+        "10s, hearsay.cache.specs.prices, expireAfterAccess=1m, true",
+        "0, hearsay.cache.group, shop, true",
+        "-1, hearsay.cache.group, shop, true"
+    })
+    void redisTimeToLiveAppliesUnlessTheSpecHasAnExpiry(String time, String property, String value, boolean kept) {
+        Cache prices = start(Map.of("spring.cache.redis.time-to-live", time, property, value))
+                .getCache("prices");
+        prices.put("tea", 3);
+        sim.run(ofMillis(9400));
+        assertEquals(3, prices.get("tea", Integer.class));
+        sim.run(ofSeconds(1));
+        assertEquals(kept, prices.get("tea") != null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spring.cache.redis.cache-null-values, false, cache-null-values has no effect",
+        "spring.cache.redis.keyPrefix, shop, key-prefix has no effect",
+        "spring.jpa.properties.hibernate.cache.use_second_level_cache, TRUE, second-level cache is on",
+        "spring.jpa.properties.hibernate.cache.region.factory_class, jcache, second-level cache is on",
+        "spring.jpa.properties.hibernate.cache.region.factory_class, org.redisson.hibernate.RedissonRegionFactory,",
+        "spring.jpa.properties.hibernate.cache.use_second_level_cache, false,"
+    })
+    void leftoverPropertyIsNamed(String property, String value, String warning) {
+        try (LogLines log = new LogLines()) {
+            start(Map.of(property, value));
+            assertTrue(warning == null ? log.toString().isEmpty() : log.contains(warning), log::toString);
+        }
+    }
+
+    static class Expiries implements JCacheManagerCustomizer {
+        @Override
+        public void customize(javax.cache.CacheManager manager) {}
+    }
+
+    @Test
+    void leftoverBeansAreNamed() {
+        try (LogLines log = new LogLines()) {
+            start(Map.of(), ConcurrentMapCacheManager.class);
+            start(Map.of(), Expiries.class);
+            assertTrue(log.contains("The CacheManager bean 'concurrentMapCacheManager'"), log::toString);
+            assertTrue(log.contains("Expiries' has no effect"), log::toString);
+        }
+    }
+
+    record SecondLevel(javax.cache.CacheManager manager) {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void missingJCacheManagerIsExplainedIfHearsayReplacesIt(boolean enabled) {
+        var failure = assertThrows(
+                RuntimeException.class, () -> start(Map.of("hearsay.cache.enabled", enabled), SecondLevel.class));
+        var analysis = new MissingJCacheAnalyzer(contexts.get(0).getBeanFactory()).analyze(failure);
+        assertEquals(enabled, analysis != null);
+    }
+
+    @Test
+    void valuesAreSharedByLocalCallersAndNeverSent() {
+        CacheManager here = start(Map.of());
+        CacheManager there = start(Map.of());
+        Object code = new Object();
+        there.getCache("codes").put("ann", "earlier");
+        sim.run(ofMillis(50));
+        here.getCache("codes").put("ann", code);
+        sim.run(ofMillis(50));
+        assertSame(code, here.getCache("codes").get("ann", Object.class));
+        assertNull(there.getCache("codes").get("ann"));
+    }
+
+    /** Virtual time stands still during a wait, so each wait times out and is counted. */
+    @Test
+    void confirmationIsAwaitedOncePerCommitAndNeverInReactiveCode() {
+        CacheManager manager = start(Map.of("hearsay.cache.confirm", "true", "hearsay.cache.confirm-timeout", "1ms"));
+        start(Map.of());
+        MeterRegistry registry = new SimpleMeterRegistry();
+        contexts.get(0).getBean(MeterBinder.class).bindTo(registry);
+        var waits = registry.get("hearsay.cache.unconfirmed").functionCounter();
+        Runnable writes = () -> {
+            manager.getCache("prices").evict("tea");
+            manager.getCache("prices").put("jam", 1);
+            manager.getCache("stock").clear();
+        };
+
+        Mono.fromRunnable(writes).subscribe();
+        transaction.executeWithoutResult(status -> {
+            writes.run();
+            status.setRollbackOnly();
+        });
+        transaction.executeWithoutResult(status -> {
+            writes.run();
+            assertEquals(0, waits.count());
+        });
+        assertEquals(1, waits.count());
+        writes.run();
+        assertEquals(4, waits.count());
+
+        manager.getCache("prices").put("tea", 3);
+        sim.crash(1).run(ofSeconds(10));
+        assertEquals(
+                1,
+                registry.get("hearsay.cache.clears")
+                        .tag("cause", "failure")
+                        .functionCounter()
+                        .count());
     }
 
     @Test

@@ -104,7 +104,7 @@ class SpringCacheTest {
 
     @BeforeAll
     static void join() {
-        contexts = List.of(start(), start());
+        contexts = List.of(start(), start("hearsay.cache.confirm=true", "hearsay.cache.confirm-timeout=30"));
         int port = contexts.get(0).getBean(Cluster.class).self().address().getPort();
         contexts.get(1).getBean(Cluster.class).join("127.0.0.1:" + port).join().orThrow();
         one = contexts.get(0).getBean(Prices.class);
@@ -124,6 +124,16 @@ class SpringCacheTest {
             contexts.get(1 - i).getBean(CacheManager.class).getCache("marks").evict("mark");
             Awaitility.await().pollInterval(ofMillis(2)).atMost(ofSeconds(30)).until(() -> reader.get("mark") == null);
         }
+    }
+
+    @Test
+    void confirmedWriteIsReadAtOnceOnTheOtherInstance() {
+        exchange();
+        for (int price = 0; price < 200; price++) {
+            two.save("rice", price);
+            assertEquals(price, one.find("rice"));
+        }
+        exchange();
     }
 
     @Test
@@ -179,6 +189,7 @@ class SpringCacheTest {
         "hearsay.cache.specs.prices,weakKeys",
         "hearsay.cache.max-staleness,5ms",
         "hearsay.cache.group,${UNSET_GROUP}",
+        "hearsay.cache.confirm-timeout,0",
         "hearsay.cache.grup,a"
     })
     void a_wrong_property_ends_the_start_with_its_name(String name, String value) {
