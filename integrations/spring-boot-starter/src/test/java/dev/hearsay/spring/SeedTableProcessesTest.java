@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Pool;
+import dev.hearsay.net.LocalPostgres;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

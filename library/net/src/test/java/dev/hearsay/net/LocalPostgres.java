@@ -1,4 +1,4 @@
-package dev.hearsay.spring;
+package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Debian's PostgreSQL server on loopback, with its data in a test's folder. */
-final class LocalPostgres {
+public final class LocalPostgres {
     private final Process server;
     private final int port;
 
-    LocalPostgres(Path folder) throws IOException {
+    public LocalPostgres(Path folder) throws IOException {
         File[] versions = new File("/usr/lib/postgresql").listFiles(each -> new File(each, "bin/initdb").exists());
         assumeTrue(versions != null && versions.length > 0, "the package postgresql is not installed");
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -43,12 +43,12 @@ final class LocalPostgres {
                 .start();
     }
 
-    String url() {
+    public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
     }
 
     /** Returns once all clients have disconnected, and the server has ended. */
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         server.destroy();
         server.waitFor();
     }
