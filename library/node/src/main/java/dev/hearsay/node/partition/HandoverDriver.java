@@ -2,8 +2,10 @@ package dev.hearsay.node.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.runtime.Counters;
 import java.nio.ByteBuffer;
@@ -274,6 +276,15 @@ final class HandoverDriver implements HandoverOutbox {
         host.loop().execute(() -> {
             if (!host.loop().stopped()) {
                 host.loop().turn((node, now, out) -> node.compareMembers(routes.nextHop(member), out));
+            }
+        });
+    }
+
+    @Override
+    public void contact(Address address) {
+        host.loop().command(() -> {
+            if (host.members().self().status() == ClusterMember.Status.ALIVE) {
+                host.loop().rejoin(address, true, outcome -> {});
             }
         });
     }

@@ -1,6 +1,7 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.core.Address;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.util.List;
 
@@ -57,6 +58,9 @@ interface HandoverOutbox {
 
     /** Has membership compare its list with the member's, or across a cut link with the relay's. */
     void compareMembers(String member);
+
+    /** Has membership join a member that it does not list, if whoever answers at the address belongs to this cluster. */
+    void contact(Address address);
 
     /** Answers a take. A repeated answer must wait until the links are free. */
     void give(long request, byte[] state, boolean repeated);

@@ -1,8 +1,9 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.core.Address;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a member has of some partitions. docs/wire.md has the format.
@@ -16,8 +17,8 @@ import java.util.Map;
  * @param unmovedNanos in a reply, for how long the sender has given none of the asked partitions away. {@link #UNTOLD}
  *     from releases before 0.5
  * @param allowance in a take, the most bytes of state that the reply may have; 0 for no limit
- * @param unresponsive the members that may hold partitions and do not answer, each with the rest of its failover delay in
- *     nanoseconds. Empty from releases before 0.6
+ * @param holders the possible holders that the receiver may not know: unresponsive members, and the successors of a
+ *     sender that has handed over. Empty from releases before 0.6
  */
 record Inventory(
         int keyspace,
@@ -29,8 +30,15 @@ record Inventory(
         boolean settlesConflicts,
         long unmovedNanos,
         int allowance,
-        Map<String, Long> unresponsive) {
+        List<Holder> holders) {
     static final long UNTOLD = -1;
+
+    /**
+     * A member that may hold partitions.
+     *
+     * @param until when to stop waiting for it, on this node's monotonic clock
+     */
+    record Holder(String name, @Nullable Address address, long until) {}
 
     /**
      * One partition at one member.
@@ -67,15 +75,15 @@ record Inventory(
     }
 
     Inventory(PartitionMap map, String sender, List<Item> items) {
-        this(keyspace(map), map.version(), items, List.of(), sender, List.of(), true, Long.MAX_VALUE, 0, Map.of());
+        this(keyspace(map), map.version(), items, List.of(), sender, List.of(), true, Long.MAX_VALUE, 0, List.of());
     }
 
     Inventory withAllowance(int bytes) {
         return new Inventory(
-                keyspace, version, items, peers, sender, silent, settlesConflicts, unmovedNanos, bytes, unresponsive);
+                keyspace, version, items, peers, sender, silent, settlesConflicts, unmovedNanos, bytes, holders);
     }
 
-    Inventory withUnresponsive(Map<String, Long> members) {
+    Inventory withHolders(List<Holder> members) {
         return new Inventory(
                 keyspace, version, items, peers, sender, silent, settlesConflicts, unmovedNanos, allowance, members);
     }

@@ -2,13 +2,13 @@ package dev.hearsay.node.partition;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.partition.PartitionSettings;
+import dev.hearsay.core.Address;
+import dev.hearsay.node.partition.Inventory.Holder;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -41,7 +41,7 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
                 ? new byte[0]
                 : Texts.tagged(SENDER, Texts.encode(List.of(value.sender()), names(value.silent())));
         byte[] histories = value.settlesConflicts() ? histories(value.items()) : new byte[0];
-        byte[] limits = value.allowance() > 0 || !value.unresponsive().isEmpty() ? limits(value) : new byte[0];
+        byte[] limits = value.allowance() > 0 || !value.holders().isEmpty() ? limits(value) : new byte[0];
         ByteBuffer out = ByteBuffer.allocate(Long.BYTES
                 + 2 * Integer.BYTES
                 + value.items().size() * ITEM_BYTES
@@ -67,13 +67,24 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         return out.put(limits).array();
     }
 
-    private static byte[] limits(Inventory value) {
-        byte[] names = names(List.copyOf(value.unresponsive().keySet()));
-        ByteBuffer out = ByteBuffer.allocate(
-                Integer.BYTES + names.length + value.unresponsive().size() * Long.BYTES);
-        out.putInt(value.allowance()).put(names);
-        value.unresponsive().values().forEach(out::putLong);
+    private byte[] limits(Inventory value) {
+        List<byte[]> holders = value.holders().stream().map(this::encodeHolder).toList();
+        ByteBuffer out = ByteBuffer.allocate(2 * Integer.BYTES
+                + holders.stream().mapToInt(each -> each.length).sum());
+        out.putInt(value.allowance()).putInt(holders.size());
+        holders.forEach(out::put);
         return Texts.tagged(LIMITS, out.array());
+    }
+
+    private byte[] encodeHolder(Holder holder) {
+        Address address = holder.address();
+        byte[] ip = address == null ? new byte[0] : address.ip();
+        ByteBuffer out = ByteBuffer.allocate(1 + ip.length + Character.BYTES + Long.BYTES)
+                .put((byte) ip.length)
+                .put(ip)
+                .putChar((char) (address == null ? 0 : address.port()))
+                .putLong(holder.until() - nowNanos);
+        return Texts.encode(List.of(holder.name()), out.array());
     }
 
     private byte[] histories(List<Item> items) {
@@ -117,16 +128,24 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
             long unmoved =
                     histories && in.hasRemaining() && in.get() == MOVES ? Math.max(0, in.getLong()) : Inventory.UNTOLD;
             int allowance = 0;
-            Map<String, Long> unresponsive = new TreeMap<>();
+            List<Holder> holders = List.of();
             if (unmoved != Inventory.UNTOLD && in.hasRemaining() && in.get() == LIMITS) {
                 allowance = Math.max(0, in.getInt());
-                list(in, Texts::read).forEach(name -> unresponsive.put(name, Math.max(0, in.getLong())));
+                holders = list(in, this::holder);
             }
             return new Inventory(
-                    keyspace, version, items, peers, sender, silent, histories, unmoved, allowance, unresponsive);
+                    keyspace, version, items, peers, sender, silent, histories, unmoved, allowance, holders);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("the inventory is cut short after " + bytes.length + " bytes", e);
         }
+    }
+
+    private Holder holder(ByteBuffer in) {
+        String name = Texts.read(in);
+        byte[] ip = new byte[Byte.toUnsignedInt(in.get())];
+        int port = in.get(ip).getChar();
+        Address address = ip.length == 4 || ip.length == 16 ? Address.of(ip, port) : null;
+        return new Holder(name, address, nowNanos + Math.max(0, in.getLong()));
     }
 
     private Item item(ByteBuffer in) {

@@ -1,6 +1,7 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tells whether this node may have missed a replacement. To a member that returns from a pause or a network outage, a
  * peer that has handed its partitions to a new member looks like one that has crashed. A remaining peer would name the new
- * member. If none remains, membership needs a moment to find it through the seeds.
+ * member. If none remains, the two need a moment to find each other.
  */
 final class Outages {
     /** A crash shows within this time, and no member is replaced within it. */
@@ -20,8 +21,8 @@ final class Outages {
     /** A verdict on the peers that went away follows within this time after an outage was noticed. A guess. */
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Covers several attempts to join the seeds. A guess. */
-    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Covers the pause before a lone member asks its seeds, and the join. */
+    private static final long SEARCH_NANOS = 2 * Seeds.WHILE_ALONE.toNanos();
 
     private final long searchNanos;
 

@@ -10,6 +10,7 @@ import dev.hearsay.node.partition.HandoverOutbox.Discard;
 import dev.hearsay.node.partition.HandoverOutbox.Question;
 import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
 import dev.hearsay.node.partition.HandoverOutbox.Timer;
+import dev.hearsay.node.partition.Inventory.Holder;
 import dev.hearsay.node.partition.Inventory.Item;
 import dev.hearsay.node.partition.Slot.State;
 import dev.hearsay.node.partition.Transfers.Transfer;
@@ -58,6 +59,9 @@ final class PartitionHandover {
     /** How often silent and unconfirmed peers are tried. An idle handover only looks at its clock, at {@link #PATIENCE_NANOS}. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** How many unseen holders are tried at each check. One that answers introduces the others. */
+    private static final int MAX_CONTACTS = 4;
+
     /** How long an obstacle lasts before it is reported. An application may need this from its join to its {@code build()}. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
@@ -99,6 +103,10 @@ final class PartitionHandover {
     private Arrival.Stage arrival = Arrival.Stage.HELD;
     private @Nullable Survey survey;
     private @Nullable Discard stoppedFor;
+
+    /** Once stopped: whom a member must ask that has missed the leave. */
+    private List<Holder> successors = List.of();
+
     private Time now;
     private long progressedAt;
     private int comparisons;
@@ -143,7 +151,7 @@ final class PartitionHandover {
         }
 
         questions.begin(question -> out.ask(
-                question, new Inventory(map, self, question.items()).withUnresponsive(roster.unresponsive(now.nanos))));
+                question, new Inventory(map, self, question.items()).withHolders(roster.unresponsive(now.nanos))));
         transfers.begin(
                 member -> loading.size() > settings.loadConcurrency() && roster.inMap(member),
                 now.nanos,
@@ -216,6 +224,7 @@ final class PartitionHandover {
                 || roster.mayHaveMissedSuccessor(now.nanos);
         if (awaitsMember) {
             recheckVerdicts();
+            roster.unseenAddresses(now.nanos).stream().limit(MAX_CONTACTS).forEach(out::contact);
         }
         boolean greeted = greet();
         reportAbsentOwners();
@@ -360,7 +369,7 @@ final class PartitionHandover {
         String member = question.member();
         roster.onAnswer(member);
         roster.retractReports(member);
-        roster.onReport(member, theirs, now.nanos);
+        onReport(member, theirs);
         Optional<String> unknown =
                 theirs.peers().stream().filter(roster::awaitsNewsOf).findFirst();
         compareMaps(member, theirs);
@@ -372,6 +381,13 @@ final class PartitionHandover {
             theirs.peers().forEach(roster::add);
             theirs.silent().forEach(roster::add);
             answered(question, theirs);
+        }
+    }
+
+    private void onReport(String member, Inventory theirs) {
+        roster.onReport(member, theirs, now.nanos);
+        if (!roster.unseenHolders(now.nanos).isEmpty()) {
+            wake(Timer.Kind.CHECK, now.nanos + CHECK_NANOS);
         }
     }
 
@@ -554,7 +570,9 @@ final class PartitionHandover {
                     true,
                     unmoved,
                     0,
-                    roster.unresponsive(now.nanos));
+                    successors.stream()
+                            .filter(holder -> holder.until() - now.nanos > 0)
+                            .toList());
         }
         if (asked.keyspace() != Inventory.keyspace(map) || roster.awaitsNewsOf(from)) {
             // This node could not tell later askers about an unknown one, so that one has to wait.
@@ -567,7 +585,7 @@ final class PartitionHandover {
         }
         List<String> silent = roster.in(Roster.State.SILENT);
         roster.onAsked(from, now.nanos);
-        roster.onReport(from, asked, now.nanos);
+        onReport(from, asked);
         compareMaps(from, asked);
         reportAbsentOwners();
         if (phase != Phase.STOPPED && !roster.in(Roster.State.SILENT).equals(silent)) {
@@ -715,6 +733,7 @@ final class PartitionHandover {
         if (phase != Phase.STOPPED) {
             phase = Phase.STOPPED;
             stoppedFor = why;
+            successors = roster.successors(now.nanos);
             cancel();
             timers.clear();
             List.copyOf(slots.values()).forEach(slot -> releaseOrDrop(slot, why));

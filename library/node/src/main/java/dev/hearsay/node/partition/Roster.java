@@ -1,13 +1,18 @@
 package dev.hearsay.node.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.core.Address;
+import dev.hearsay.node.partition.Inventory.Holder;
+import dev.hearsay.node.runtime.Endpoints;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +146,7 @@ final class Roster {
         map.members().forEach(this::add);
         listed.stream().filter(this::handsOver).forEach(member -> add(member.name()));
         unseen.names().forEach(this::add);
+        unseen.inherit(this::inMap);
     }
 
     private Peer silent(@Nullable Peer before, long now) {
@@ -191,18 +197,20 @@ final class Roster {
     /** Notes the possible holders that a peer's question or answer names. */
     void onReport(String reporter, Inventory report, long now) {
         long delay = settings.failoverDelay().toNanos();
-        report.peers().forEach(name -> unseen.add(reporter, name, now + delay));
-        report.silent().forEach(name -> unseen.add(reporter, name, now + delay));
-        report.unresponsive().forEach((name, nanos) -> unseen.add(reporter, name, now + Math.min(nanos, delay)));
-        report.unresponsive().keySet().forEach(this::add);
+        report.peers().forEach(name -> unseen.add(reporter, new Holder(name, null, now + delay)));
+        report.silent().forEach(name -> unseen.add(reporter, new Holder(name, null, now + delay)));
+        for (Holder holder : report.holders()) {
+            long until = now + Math.min(holder.until() - now, delay);
+            unseen.add(reporter, new Holder(holder.name(), holder.address(), until));
+            add(holder.name());
+        }
         unseen.prune(this::isUnseen, now);
+        unseen.inherit(this::inMap);
     }
 
-    /** An answer is complete, so it replaces the peer's earlier reports. A leaving peer may have stopped keeping track. */
+    /** An answer is complete, so it replaces the peer's earlier reports. */
     void retractReports(String reporter) {
-        if (inMap(reporter)) {
-            unseen.retract(reporter);
-        }
+        unseen.retract(reporter);
     }
 
     // ---- conclusions
@@ -213,27 +221,45 @@ final class Roster {
     }
 
     /** Returns the possible holders that only peers have seen, and whose failover delay is not over. */
-    Set<String> unseenHolders(long now) {
+    List<String> unseenHolders(long now) {
         unseen.prune(this::isUnseen, now);
         return unseen.names();
     }
 
-    /** Returns the value for {@link Inventory#unresponsive}. Peers that stay speak for themselves, so reports do not circle. */
-    Map<String, Long> unresponsive(long now) {
-        long delay = settings.failoverDelay().toNanos();
+    List<Address> unseenAddresses(long now) {
         unseen.prune(this::isUnseen, now);
-        Map<String, Long> remaining = unseen.remainingNanos(reporter -> !inMap(reporter), now);
+        return unseen.addresses();
+    }
+
+    /** Returns the possible holders that do not answer. Peers that stay make their own reports, so that none circles. */
+    List<Holder> unresponsive(long now) {
+        unseen.prune(this::isUnseen, now);
+        List<Holder> holders = new ArrayList<>(unseen.inherited());
         peers.forEach((name, peer) -> {
-            ClusterMember member = members.get(name);
+            ClusterMember member = requireNonNull(members.get(name));
             if (peer.state == State.SILENT) {
-                remaining.put(name, peer.since + delay - now);
-            } else if (peer.state != State.ABSENT
-                    && member != null
-                    && member.status() == ClusterMember.Status.SUSPECT) {
-                remaining.put(name, delay);
+                holders.add(holder(member, peer.since));
+            } else if (peer.state != State.ABSENT && member.status() == ClusterMember.Status.SUSPECT) {
+                holders.add(holder(member, now));
             }
         });
-        return remaining;
+        return holders;
+    }
+
+    /** Returns the members that may hold partitions when this node stops. */
+    List<Holder> successors(long now) {
+        List<Holder> holders = unresponsive(now);
+        in(State.PRESENT).stream()
+                .filter(this::inMap)
+                .forEach(name -> holders.add(holder(requireNonNull(members.get(name)), now)));
+        return holders;
+    }
+
+    private Holder holder(ClusterMember member, long since) {
+        return new Holder(
+                member.name(),
+                Endpoints.toAddress(member.address()),
+                since + settings.failoverDelay().toNanos());
     }
 
     /** Returns whether the last peers may have handed over to members that this node has yet to meet. */

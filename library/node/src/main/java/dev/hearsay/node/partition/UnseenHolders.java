@@ -1,46 +1,65 @@
 package dev.hearsay.node.partition;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.node.partition.Inventory.Holder;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The possible holders that this node knows only from its peers. A joining member does not learn of suspected or failed
  * members, and the peer that has named one may leave. So each report is kept until the holder's failover delay ends.
  */
 final class UnseenHolders {
-    /** For each reporting peer, its holders and the ends of their delays. */
-    private final Map<String, Map<String, Long>> reports = new TreeMap<>();
+    /** Stands for the reporters that have gone. A later process with the same name must not retract their reports. */
+    private static final String INHERITED = "";
 
-    void add(String reporter, String holder, long until) {
-        reports.computeIfAbsent(reporter, any -> new TreeMap<>()).put(holder, until);
+    /** For each reporting peer, the holders by name. */
+    private final Map<String, Map<String, Holder>> reports = new TreeMap<>();
+
+    void add(String reporter, Holder holder) {
+        reports.computeIfAbsent(reporter, any -> new TreeMap<>()).put(holder.name(), holder);
     }
 
     void retract(String reporter) {
         reports.remove(reporter);
     }
 
+    /** Takes over the reports of the peers that do not stay. */
+    void inherit(Predicate<String> stays) {
+        for (String reporter : List.copyOf(reports.keySet())) {
+            if (!reporter.equals(INHERITED) && !stays.test(reporter)) {
+                requireNonNull(reports.remove(reporter)).values().forEach(holder -> add(INHERITED, holder));
+            }
+        }
+    }
+
     /** Forgets the holders whose delay is over, and those that this node can judge by itself. */
     void prune(Predicate<String> isUnseen, long now) {
-        for (Map<String, Long> report : reports.values()) {
-            report.entrySet().removeIf(each -> each.getValue() - now <= 0 || !isUnseen.test(each.getKey()));
+        for (Map<String, Holder> report : reports.values()) {
+            report.values().removeIf(holder -> holder.until() - now <= 0 || !isUnseen.test(holder.name()));
         }
         reports.values().removeIf(Map::isEmpty);
     }
 
-    Set<String> names() {
-        return remainingNanos(reporter -> true, 0).keySet();
+    List<String> names() {
+        return all().map(Holder::name).distinct().toList();
     }
 
-    /** Returns the holders that the selected peers have reported, each with the rest of its delay. */
-    Map<String, Long> remainingNanos(Predicate<String> reporters, long now) {
-        Map<String, Long> remaining = new TreeMap<>();
-        reports.forEach((reporter, report) -> {
-            if (reporters.test(reporter)) {
-                report.forEach((holder, until) -> remaining.merge(holder, until - now, Math::max));
-            }
-        });
-        return remaining;
+    List<Address> addresses() {
+        return all().map(Holder::address).filter(Objects::nonNull).distinct().toList();
+    }
+
+    List<Holder> inherited() {
+        return List.copyOf(reports.getOrDefault(INHERITED, Map.of()).values());
+    }
+
+    private Stream<Holder> all() {
+        return reports.values().stream().flatMap(report -> report.values().stream());
     }
 }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.core.Address;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -19,8 +19,9 @@ class InventoryTest {
             "00010000 fffffffffffffffe 00000001 ffff 0000000000000003 0000000000000004 03 00000001 0002 c3a9";
     private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), "a", Inventory.UNTOLD);
 
-    private static final Inventory LATEST =
-            sample(List.of(), "a", 9).withAllowance(256).withUnresponsive(Map.of("b", 10L));
+    private static final Inventory LATEST = sample(List.of(), "a", 9)
+            .withAllowance(256)
+            .withHolders(List.of(new Inventory.Holder("b", Address.ipv4(10, 0, 0, 1, 80), 10)));
 
     /** Its state is 7 ms old. */
     private static Inventory sample(List<Lineage> settled, String sender, long unmoved) {
@@ -35,7 +36,7 @@ class InventoryTest {
                 !sender.isEmpty(),
                 unmoved,
                 0,
-                Map.of());
+                List.of());
     }
 
     private static void assertBytes(String hex, Inventory inventory) {
@@ -54,7 +55,7 @@ class InventoryTest {
                 sample(List.of(), "a", 9));
         assertBytes(
                 FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009"
-                        + "04 00000100 00000001 0001 62 000000000000000a",
+                        + "04 00000100 00000001 0001 62 04 0a000001 0050 000000000000000a",
                 LATEST);
     }
 
