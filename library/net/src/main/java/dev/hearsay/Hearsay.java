@@ -555,8 +555,8 @@ public final class Hearsay {
 
         /**
          * How long a member that shuts down keeps serving, so that callers and load balancers notice. At most half of
-         * the {@link #shutdownTimeout}. Default: 2 seconds for a member from {@link #open} that has a service, a request
-         * handler or a {@linkplain Cluster#onShutdown server}, and otherwise zero.
+         * the {@link #shutdownTimeout}. Default: 2 seconds after {@link #open} or in {@link Cluster#shutdown} if the
+         * member has a service, a request handler or a {@linkplain Cluster#onShutdown server}, and otherwise zero.
          *
          * @throws IllegalArgumentException if the time is negative
          */

@@ -247,7 +247,7 @@ public interface Cluster extends AutoCloseable {
     CompletableFuture<Void> leave();
 
     /**
-     * Shuts down gracefully without blocking: {@linkplain #leave leaves}, and then closes the node. The future completes
+     * Shuts down gracefully without blocking: drains, {@linkplain #leave leaves} and closes the node. The future completes
      * normally even if data was lost, so check {@link ShutdownReport#lostData}. It fails with
      * {@link IllegalStateException} if the node is closed before it has left.
      */

@@ -12,6 +12,7 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
@@ -239,6 +240,12 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     @Override
     public CompletableFuture<Void> leave() {
         return departure.leave();
+    }
+
+    @Override
+    public CompletableFuture<ShutdownReport> shutdown() {
+        deadlines.drainByDefault();
+        return super.shutdown();
     }
 
     @Override
