@@ -59,7 +59,7 @@ record HttpServers(
                 host.security(),
                 host.gate()::isOpen,
                 host.settings().on(Setting.CONSUL_ALLOW_CONSISTENT),
-                Confirm.NONE,
+                host.settings().value(Setting.CONSUL_CONFIRM, Confirm.class),
                 reloading::run);
     }
 

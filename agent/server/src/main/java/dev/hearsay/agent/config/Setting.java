@@ -14,6 +14,7 @@ import static dev.hearsay.agent.config.SettingRow.time;
 import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.Syslog;
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.state.TokenFile;
 import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.SerfConfig;
@@ -223,6 +224,12 @@ public enum Setting {
                     .flag(
                             "-consul-allow-consistent",
                             "Answers Consul's ?consistent reads from memory, although they may be stale, instead of with 501.")),
+    CONSUL_CONFIRM(text("consul_confirm", "0")
+            .as(Confirm::parse)
+            .flag(
+                    "-consul-confirm",
+                    "N|all",
+                    "How many other members must have a write of Consul's KV before it is answered.")),
     DNS_ADDR(address("dns_addr", "off", 8600)
             .orOff()
             .flag("-dns-addr", "HOST:PORT|off", "Where to answer DNS for services, usually 127.0.0.1:8600.")),
