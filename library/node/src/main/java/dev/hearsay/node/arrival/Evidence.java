@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that a starting member knows at one moment: the input of {@link Readiness}.
  *
- * @param asking whether a seed's first answer is due, or the application holds the member
+ * @param asking whether the answer of a seed or of a flapping member is due, or the application holds the member
  * @param fromReady how far the fetch from a ready member has come
  * @param merge how far the fetches from all other starting members have come
  * @param sinceAskingNanos the time since the member last waited for its own seeds

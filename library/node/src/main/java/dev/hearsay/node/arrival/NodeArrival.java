@@ -40,10 +40,15 @@ public final class NodeArrival implements Feature {
 
     private Kind status() {
         Phase phase = context.lifecycle().phase();
-        if (phase != Phase.READY) {
-            return phase.departing()
-                    ? Kind.UNKNOWN
-                    : search == null || search.isOver() ? Kind.JOINING : search.status();
+        if (phase.departing()) {
+            // During its drain period a member still serves, and may be the only one with the data.
+            boolean serves = phase == Phase.DRAINING
+                    && context.lifecycle().hasArrived()
+                    && !context.callbacks().work().isClosed();
+            return serves ? Kind.READY : Kind.UNKNOWN;
+        }
+        if (phase.arriving()) {
+            return search == null || search.isOver() ? Kind.JOINING : search.status();
         }
         // An application holds its partitions until it has given the node its seeds.
         NodePartitions partitions = context.started(NodePartitions.class);

@@ -132,7 +132,7 @@ final class Search {
         return new Evidence(
                 lifecycle.bootstrap(),
                 seeds,
-                asking || lifecycle.isHeld(),
+                asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),
                 fromReady.furthest(),
                 merged == Fetch.RUNNING && isIdleFor(STALLED_NANOS) ? Fetch.DONE : merged,

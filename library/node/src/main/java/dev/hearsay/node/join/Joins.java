@@ -165,6 +165,11 @@ public final class Joins {
                 .toList();
     }
 
+    /** On the loop: see {@link RetryJoin#doubtsFailure}. */
+    public boolean doubtsFailure() {
+        return search.doubtsFailure();
+    }
+
     /** Returns whether the search has yet to hear from all its seeds and sources. */
     public boolean inFirstRound() {
         return search.inFirstRound();

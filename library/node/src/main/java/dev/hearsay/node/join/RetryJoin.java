@@ -7,6 +7,7 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -150,6 +151,25 @@ final class RetryJoin {
     /** Returns the outcomes of the last round, or the answers in the first one so far. */
     List<SeedOutcome> outcomes() {
         return lastRound.isEmpty() && round != null ? round.answered() : lastRound;
+    }
+
+    /**
+     * Returns whether a member that is listed as failed may still run: it is only hidden for flapping, or it was a live
+     * seed in the last round. The next round shows whether such a seed is absent or hangs.
+     */
+    boolean doubtsFailure() {
+        List<Member> all = loop.snapshot().members();
+        return all.subList(loop.snapshot().live(), all.size()).stream()
+                .anyMatch(member -> member.claimed().live()
+                        || (member.claimed() == MemberState.DEAD
+                                && !isLive(member.address())
+                                && hasJoined(member.address().toString())));
+    }
+
+    private boolean hasJoined(String address) {
+        return lastRound.stream()
+                .anyMatch(seed ->
+                        seed.result().joined() && seed.result().address().equals(address));
     }
 
     /** The member at this address has left or failed. */

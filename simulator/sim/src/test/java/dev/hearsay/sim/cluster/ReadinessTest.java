@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
@@ -182,6 +183,33 @@ class ReadinessTest {
         clusters.await(start(0, "n1"), AT_ONCE);
         clusters.await(ready, ofSeconds(6));
         assertFalse(life(1).founded());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 40})
+    void membersWithoutRoomDoNotBootstrapWhileTheOldMemberFlaps(int pauseSeconds) {
+        StateConfig small = StateConfig.DEFAULTS.with(limits -> limits.maxEntries = 30);
+        clusters = SimulatedClusters.of(4)
+                .seed(1)
+                .stateOf(node -> node == 0 ? StateConfig.DEFAULTS : small)
+                .start();
+        fill(0, "k");
+        var anyReady = CompletableFuture.anyOf(start(1, "n0"), start(2, "n0"), start(3, "n0"));
+        for (int pause = 0; pause < 5; pause++) {
+            clusters.run(ofSeconds(5)).pause(0).run(ofSeconds(pauseSeconds)).resume(0);
+        }
+        clusters.run(LONG);
+        assertFalse(anyReady.isDone());
+    }
+
+    @Test
+    void memberJoinsOneThatIsInItsDrainPeriod() {
+        fill(0, "k");
+        GracefulLeave.of(clusters.cluster(0)).drainPeriod(ofSeconds(5));
+        var unused = clusters.cluster(0).shutdown();
+        clusters.await(() -> life(0).phase().departing(), AT_ONCE);
+        life(1).bootstrap(Bootstrap.NEVER);
+        assertReadyWithData(1, start(1, "n0"), AT_ONCE);
     }
 
     @Test
