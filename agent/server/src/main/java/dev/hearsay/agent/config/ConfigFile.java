@@ -240,7 +240,7 @@ final class ConfigFile {
             return;
         }
         boolean fits = switch (setting.kind()) {
-            case TEXT, TIME -> isText();
+            case TEXT, TIME -> isText() || (setting.row().takesNumber && token == JsonToken.VALUE_NUMBER_INT);
             case NUMBER -> token == JsonToken.VALUE_NUMBER_INT;
             case SWITCH -> token.isBoolean();
             case LIST -> token == JsonToken.START_ARRAY;

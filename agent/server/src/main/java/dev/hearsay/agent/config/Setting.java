@@ -226,6 +226,7 @@ public enum Setting {
                             "Answers Consul's ?consistent reads from memory, although they may be stale, instead of with 501.")),
     CONSUL_CONFIRM(text("consul_confirm", "0")
             .as(Confirm::parse)
+            .orNumber()
             .flag(
                     "-consul-confirm",
                     "N|all",

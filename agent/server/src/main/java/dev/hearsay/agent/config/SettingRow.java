@@ -27,6 +27,8 @@ final class SettingRow {
     String raisedName = "";
     /** Whether zero is an ordinary value. For Serf's settings, zero in a file counts as absent. */
     boolean zeroCounts;
+    /** Whether a file may give the text as a number. */
+    boolean takesNumber;
     /** Whether an error must not repeat the value. */
     boolean secret;
     /** Whether a reload applies it to a running agent. */
@@ -167,6 +169,12 @@ final class SettingRow {
 
     SettingRow zeroCounts() {
         zeroCounts = true;
+        return this;
+    }
+
+    /** Lets a file give this text as a number without quotes. */
+    SettingRow orNumber() {
+        takesNumber = true;
         return this;
     }
 
