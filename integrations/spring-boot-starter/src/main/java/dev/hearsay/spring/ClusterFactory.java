@@ -37,7 +37,7 @@ final class ClusterFactory {
     }
 
     Cluster start(List<HearsayCustomizer> customizers, @Nullable SslBundles bundles) {
-        Hearsay.Builder builder = builder();
+        Hearsay.Builder builder = builder().bootstrap(properties.bootstrap());
         Optional.ofNullable(properties.transport()).ifPresent(builder::transport);
         Optional.ofNullable(BundleTls.of(properties.tls(), bundles)).ifPresent(builder::tls);
         customizers.forEach(customizer -> customizer.customize(builder));

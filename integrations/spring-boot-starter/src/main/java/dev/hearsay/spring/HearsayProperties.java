@@ -1,6 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.TransportMode;
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.service.Prefer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -30,6 +31,7 @@ import org.springframework.util.unit.DataSize;
  * @param transport How members reach each other. Defaults to udp, or to tcp with a TLS bundle.
  * @param label Label of the cluster. Members with different labels ignore each other.
  * @param datacenter Name of the datacenter. Members that name different ones do not join.
+ * @param bootstrap Whether a member that finds no ready member starts a new cluster. With auto it does, unless a cluster may exist.
  * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
  * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
  * @param shutdownTimeout How long the member's shutdown may take, including the drain. Set it below the supervisor's grace period. With 0 the default deadlines apply, which fit 25 seconds.
@@ -56,6 +58,7 @@ record HearsayProperties(
         @DefaultValue Tls tls,
         @Nullable String label,
         @Nullable String datacenter,
+        @DefaultValue("auto") Bootstrap bootstrap,
 
         @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS)
         Duration joinTimeout,

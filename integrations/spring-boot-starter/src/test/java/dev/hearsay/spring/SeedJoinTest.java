@@ -115,6 +115,27 @@ class SeedJoinTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"50ms", "0"})
+    void bootstrapNeverRefusesTrafficUntilAClusterIsFound(String timeout) {
+        Contexts.runner()
+                .withConfiguration(AutoConfigurations.of(ApplicationAvailabilityAutoConfiguration.class))
+                .withPropertyValues("hearsay.bootstrap=Never", "hearsay.join-timeout=" + timeout)
+                .run(context -> {
+                    ApplicationAvailability boot = context.getBean(ApplicationAvailability.class);
+                    AvailabilityChangeEvent.publish(
+                            context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
+                    assertEquals(ReadinessState.REFUSING_TRAFFIC, boot.getReadinessState());
+                    try (Cluster seed =
+                            Hearsay.builder().name("seed").bind("127.0.0.1", 0).start()) {
+                        context.getBean(Cluster.class)
+                                .join("127.0.0.1:" + seed.self().address().getPort())
+                                .join();
+                        await().until(() -> boot.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC);
+                    }
+                });
+    }
+
     @Test
     void the_application_starts_although_its_seed_is_silent() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
