@@ -213,7 +213,7 @@ class StateLimitsTest {
             fill(job, 7, 1);
         }
 
-        awaitWarning("7 own writes are unconfirmed. Whatever only this node has is lost");
+        awaitWarning("no member stays, and it has no store. 7 entries are lost");
     }
 
     @Test
