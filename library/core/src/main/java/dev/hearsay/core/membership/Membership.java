@@ -281,6 +281,27 @@ public final class Membership {
         }
     }
 
+    /**
+     * Takes what a seed says about itself. A holder that answers keeps its name, but a young node may have heard of a
+     * second process with that name first. It then lists the holder, as the other members do, and the later claim waits.
+     */
+    public void onSeedAnswered(Claim seed, long now, Outbox out) {
+        Member known = table.find(seed.node());
+        if (young
+                && known != null
+                && !node.isSelf(known)
+                && known.state() == MemberState.ALIVE
+                && !known.address().equals(seed.address())
+                && Incarnation.newer(known.incarnation(), seed.incarnation())
+                && !restarts.announced(seed.meta())) {
+            Member holder = new Member(seed, false, now);
+            if (!refused(holder.toAlive())) {
+                replace(known, holder, self.name(), out);
+                nameConflict(holder, known.toAlive(), now, out);
+            }
+        }
+    }
+
     /** Returns the process that waits at another address for a member's name; null if there is none. */
     public @Nullable Member successor(Member member, long now) {
         Message.Alive claimant = conflicts.find(member.name(), now);

@@ -274,6 +274,14 @@ public final class AntiEntropy {
         }
         merge(remote, now, out);
         if (exchange.join != NO_JOIN) {
+            // An earlier member may still be listed at the seed's address, and then it is unknown who has answered.
+            List<Claim> own = remote.claims().stream()
+                    .filter(claim -> claim.state() == MemberState.ALIVE
+                            && claim.address().equals(exchange.with))
+                    .toList();
+            if (own.size() == 1) {
+                membership.onSeedAnswered(own.get(0), now, out);
+            }
             out.emit(new Event.SeedJoined(exchange.join, table.live()));
         }
     }

@@ -130,6 +130,19 @@ class ReadinessTest {
     }
 
     @Test
+    void memberThatHearsOfADuplicateFirstListsTheHolderOfTheName() {
+        fill(0, "k");
+        clusters.run(ofSeconds(5)).crash(1).restartAs(1, 0);
+        assertWaits(1, start(1, "n0"), "name is taken");
+        clusters.crash(2).restart(2);
+        clusters.await(clusters.cluster(2).join("n1"), AT_ONCE);
+        assertReadyWithData(2, start(2, "n0"), ofSeconds(3));
+        assertEquals(
+                clusters.cluster(0).self().address(),
+                clusters.cluster(2).member("n0").orElseThrow().address());
+    }
+
+    @Test
     void memberJoinsWhenItsNameBecomesFree() {
         fill(0, "k");
         clusters.await(start(2, "n0"), AT_ONCE);
