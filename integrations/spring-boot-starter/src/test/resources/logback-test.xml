@@ -5,4 +5,5 @@
   <root level="ERROR"><appender-ref ref="console"/></root>
   <logger name="dev.hearsay.spring.HearsayLockProvider" level="WARN"/>
   <logger name="dev.hearsay.spring.LockNames" level="WARN"/>
+  <logger name="dev.hearsay.spring.join.FirstJoin" level="WARN"/>
 </configuration>

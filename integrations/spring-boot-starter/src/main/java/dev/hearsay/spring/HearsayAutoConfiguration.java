@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -54,12 +55,20 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    FirstJoin hearsayFirstJoin(Cluster cluster, HearsayProperties properties, ConfigurableListableBeanFactory beans) {
-        return new FirstJoin(
+    FirstJoin hearsayFirstJoin(
+            Cluster cluster,
+            HearsayProperties properties,
+            ConfigurableListableBeanFactory beans,
+            ConfigurableEnvironment environment) {
+        FirstJoin join = new FirstJoin(
                 cluster,
                 properties.checkedSeeds(),
                 () -> seedSources(beans),
                 InvalidPropertyException.requireWait("hearsay.join-timeout", properties.joinTimeout()));
+        boolean timeoutIsSet = Binder.get(environment)
+                .bind("hearsay.join-timeout", String.class)
+                .isBound();
+        return TestContexts.isTest(environment) && !timeoutIsSet ? join.forTest() : join;
     }
 
     /** Finds the sources at the join, so that they may depend on the cluster. The cluster leaves before they are destroyed. */

@@ -16,7 +16,7 @@ final class SeedJoin extends LifecycleStep {
 
     @Override
     void onStart() {
-        Waiting.join(InvalidPropertyException.naming("hearsay.seeds", join::begin));
+        Waiting.join(InvalidPropertyException.naming("hearsay.seeds", join::start));
         partitions.allowAcquiring();
     }
 

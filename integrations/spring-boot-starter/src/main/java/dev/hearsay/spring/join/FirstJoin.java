@@ -29,6 +29,9 @@ public final class FirstJoin {
     /** How long the member may take to bootstrap after the timeout. Alone it needs one turn of its loop. */
     private static final long FOUNDING_MILLIS = 200;
 
+    /** How long a test waits for any seed to answer. A production address often drops packets instead of refusing them. */
+    private static final long TEST_PATIENCE_MILLIS = 2_000;
+
     private final Cluster cluster;
 
     /** Null if the application's own bean hides the life cycle. */
@@ -40,6 +43,7 @@ public final class FirstJoin {
     private final CompletableFuture<Void> waited = new CompletableFuture<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile long progressNanos;
+    private volatile boolean test;
     private boolean begun;
 
     /** Prepares a join that waits at most the timeout for each sign of progress. */
@@ -73,6 +77,26 @@ public final class FirstJoin {
             var unused = readiness();
         }
         return waited.copy();
+    }
+
+    /** Makes one attempt enough, because a test's seeds are usually those of production. Call it before {@link #begin}. */
+    public FirstJoin forTest() {
+        test = true;
+        return this;
+    }
+
+    /** Like {@link #begin}, but in a test it also completes if no seed answers promptly. */
+    public CompletableFuture<Void> start() {
+        CompletableFuture<Void> started = begin();
+        if (test) {
+            CompletableFuture.delayedExecutor(TEST_PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(() -> {
+                        if (!started.isDone() && liveMembers() <= 1) {
+                            started.complete(null);
+                        }
+                    });
+        }
+        return started;
     }
 
     /** Completes when the application may take traffic. A timeout of zero skips the wait, unless bootstrap is never. */
@@ -116,7 +140,7 @@ public final class FirstJoin {
         CompletableFuture<Void> searched = new CompletableFuture<>();
         follow(searched);
         Seeds search = new Seeds(seeds, RETRY, false, result -> {
-            if (liveMembers() > 1 || result.seeds().stream().allMatch(JoinResult.Seed::self)) {
+            if (test || liveMembers() > 1 || result.seeds().stream().allMatch(JoinResult.Seed::self)) {
                 searched.complete(null);
             }
         });
@@ -164,7 +188,7 @@ public final class FirstJoin {
                     .runAfterEither(waited, () -> ready.complete(null));
             return;
         }
-        if (timeout.isZero()) {
+        if (timeout.isZero() || test) {
             lifecycle.ignoreRefusals();
         }
         var unused = searched.thenRun(lifecycle.hold()::close);
