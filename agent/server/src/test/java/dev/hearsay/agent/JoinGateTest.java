@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
@@ -184,7 +185,7 @@ class JoinGateTest {
     }
 
     private JoinGate gate(int node, boolean expectsOthers, Duration wait) {
-        JoinGate gate = new JoinGate(nodes.cluster(node), expectsOthers, wait, () -> expired);
+        JoinGate gate = new JoinGate(nodes.cluster(node), Bootstrap.AUTO, expectsOthers, wait, () -> expired);
         gate.onSeeded();
         return gate;
     }
