@@ -29,7 +29,7 @@ final class Confirmations {
 
     /** Hears how a round has ended. */
     interface Outcome {
-        /** @param problem why the quorum was not reached; null if it was */
+        /** Takes the reason why the quorum was not reached; null if it was. */
         void accept(@Nullable String problem);
     }
 

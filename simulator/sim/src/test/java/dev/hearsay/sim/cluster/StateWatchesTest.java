@@ -95,11 +95,11 @@ class StateWatchesTest {
     @Test
     void watcherFollowsAClockThatStepsForwardAndBack() {
         at(0).watch(this::hear);
-        await(map(0).put("k", "v", ofSeconds(600)));
-        IntStream.range(0, 3).forEach(node -> pool.setClock(node, ofSeconds(900)));
-        assertHeardWithin(ofSeconds(120), "map +k", "map -k");
+        await(map(0).put("k", "v", ofMinutes(10)));
+        IntStream.range(0, 3).forEach(node -> pool.setClock(node, ofMinutes(15)));
+        assertHeardWithin(ofMinutes(2), "map +k", "map -k");
         IntStream.range(0, 3).forEach(node -> pool.setClock(node, Duration.ZERO));
-        assertHeardWithin(ofSeconds(120), "map +k");
+        assertHeardWithin(ofMinutes(2), "map +k");
         assertEquals("v", map(0).get("k"));
     }
 
