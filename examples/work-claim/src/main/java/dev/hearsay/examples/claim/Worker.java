@@ -8,24 +8,26 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Works on the shards that it holds. Steps and handovers share one thread, so a released shard gets no further step. */
+/** Works on the shards that it holds. A release waits for the running step, and no further step follows it. */
 final class Worker implements AutoCloseable {
     /** The tag by which workers know each other. */
     static final String ROLE = "role";
 
     static final String WORKER = "worker";
 
+    private static final int CONCURRENCY = 8;
+
     private final Partitions.Builder shards;
     private final Work work;
     private final Consumer<String> print;
     private final ScheduledExecutorService thread;
-    private final Map<Integer, Long> positions = new TreeMap<>();
+    private final Map<Integer, Long> positions = new ConcurrentHashMap<>();
 
     /** All workers need the same count of shards. Closing the worker shuts its thread down. */
     Worker(Cluster cluster, int count, Work work, Consumer<String> print, ScheduledExecutorService thread) {
@@ -37,16 +39,16 @@ final class Worker implements AutoCloseable {
 
     /** Begins to work, with this time between steps. Join the cluster first, or this worker starts on all shards. */
     void start(Duration pace) {
-        shards.executor(thread)
+        shards.concurrency(CONCURRENCY)
                 .onAcquire(this::acquire)
                 .onRelease(this::release)
                 .build();
-        var unused = thread.scheduleAtFixedRate(
-                () -> positions.replaceAll(this::step), pace.toNanos(), pace.toNanos(), TimeUnit.NANOSECONDS);
+        var unused = thread.scheduleAtFixedRate(this::stepAll, pace.toNanos(), pace.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     CompletableFuture<List<Integer>> held() {
-        return CompletableFuture.supplyAsync(() -> List.copyOf(positions.keySet()), thread);
+        return CompletableFuture.supplyAsync(
+                () -> positions.keySet().stream().sorted().toList(), thread);
     }
 
     @Override
@@ -64,6 +66,11 @@ final class Worker implements AutoCloseable {
         long position = requireNonNull(positions.remove(shard));
         print.accept("shard " + shard + " is another's now, " + position + " steps done");
         return ByteBuffer.allocate(Long.BYTES).putLong(position).array();
+    }
+
+    /** The map locks a shard's entry during its step. */
+    private void stepAll() {
+        positions.keySet().forEach(shard -> positions.computeIfPresent(shard, this::step));
     }
 
     /** An exception would silently end the schedule. */
