@@ -60,7 +60,7 @@ class PartitionLoadTest {
         List<String> inherited = keysOf("n1");
         clusters.crash(1).run(ofSeconds(1));
         clusters.await(request(inherited.get(0)), ofMillis(450));
-        inherited.forEach(this::request);
+        var unused = inherited.stream().map(this::request).toList();
         staying.forEach(key -> clusters.await(request(key), ofMillis(450)));
         assertEquals(1, mostBusy);
     }
@@ -106,7 +106,7 @@ class PartitionLoadTest {
         assertEquals(1, figure(0, "condition_partition_backlog"));
         assertEquals(count, figure(0, "partitions_held") + figure(0, "partitions_loading"));
         assertFalse(loaded.isDone());
-        keysOf("n0").forEach(this::request);
+        var unused = keysOf("n0").stream().map(this::request).toList();
         clusters.run(ofMillis(50));
         assertTrue(figure(0, "partition_requests_waiting") > 90);
 
