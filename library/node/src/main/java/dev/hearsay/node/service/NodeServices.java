@@ -118,6 +118,12 @@ public final class NodeServices implements Services, HandsOver {
         registry.withdraw();
     }
 
+    /** Covers a first service that was registered during the drain period. */
+    @Override
+    public void withdraw() {
+        registry.withdraw();
+    }
+
     @Override
     public CompletableFuture<Void> stop() {
         registry.stop();

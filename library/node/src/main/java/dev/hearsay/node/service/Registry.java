@@ -189,7 +189,7 @@ public final class Registry {
 
     /** Makes all services critical, so that callers turn to other members before this one says goodbye. */
     void withdraw() {
-        if (!offers.isEmpty()) {
+        if (!offers.isEmpty() && !withdrawn) {
             withdrawn = true;
             announce(Services.WHOLE_MEMBER);
         }
