@@ -161,6 +161,21 @@
                     <exclude>META-INF/services/**</exclude>
                   </excludes>
                 </filter>
+                <!-- The site serves only these of the WebJars' files. -->
+                <filter>
+                  <artifact>org.webjars:highlightjs</artifact>
+                  <includes>
+                    <include>**/highlight.min.js</include>
+                    <include>**/properties.min.js</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>org.webjars.npm:lunr</artifact>
+                  <includes>
+                    <include>**/lunr.min.js</include>
+                    <include>**/LICENSE</include>
+                  </includes>
+                </filter>
                 <!-- Main shares its package with the server, which has the same file. -->
                 <filter>
                   <artifact>dev.hearsay:hearsay-agent</artifact>

@@ -15,6 +15,8 @@
 
   <properties>
     <commonmark.version>0.33.0</commonmark.version>
+    <highlightjs.version>11.11.1</highlightjs.version>
+    <lunr.version>2.3.9</lunr.version>
   </properties>
 
   <dependencies>
@@ -23,10 +25,24 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-lab</artifactId>
     </dependency>
-    <!-- Two files of it are part of the site. -->
+    <!-- Charts, syntax highlighting and search: webjars.properties lists the files that the site serves. -->
     <dependency>
       <groupId>org.webjars</groupId>
       <artifactId>d3js</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars</groupId>
+      <artifactId>highlightjs</artifactId>
+      <version>${highlightjs.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>lunr</artifactId>
+      <version>${lunr.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
     </dependency>
     <!-- The documents are Markdown. -->
     <dependency>
@@ -58,17 +74,17 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
         <includes>
-          <include>dev/hearsay/web/webjar.properties</include>
+          <include>dev/hearsay/web/webjars.properties</include>
         </includes>
       </resource>
       <!-- Scripts have braces of their own: the build must not fill them in. -->
       <resource>
         <directory>src/main/resources</directory>
         <excludes>
-          <exclude>dev/hearsay/web/webjar.properties</exclude>
+          <exclude>dev/hearsay/web/webjars.properties</exclude>
         </excludes>
       </resource>
-      <!-- The documents, for those who have nothing but the program: the pages link to them. -->
+      <!-- The documents, and the examples and deployment files that they link to. Each becomes a page. -->
       <resource>
         <directory>${project.basedir}/../..</directory>
         <targetPath>dev/hearsay/web/manual</targetPath>
@@ -77,7 +93,22 @@
           <include>docs/**/*.md</include>
           <include>docs/**/*.svg</include>
           <include>docs/**/*.png</include>
+          <include>docs/redirects.txt</include>
+          <include>examples/*/*.md</include>
+          <include>examples/*/*.py</include>
+          <include>examples/*/*.yaml</include>
+          <include>examples/*/pom.xml</include>
+          <include>examples/*/run</include>
+          <include>examples/*/src/main/**</include>
+          <include>bench/README.md</include>
+          <include>tests/system/README.md</include>
+          <include>deploy/helm/hearsay/values.yaml</include>
+          <include>deploy/image/build</include>
+          <include>deploy/*/*.yaml</include>
         </includes>
+        <excludes>
+          <exclude>**/package-info.java</exclude>
+        </excludes>
       </resource>
     </resources>
   </build>

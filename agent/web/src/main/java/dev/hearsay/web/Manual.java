@@ -1,229 +1,130 @@
 package dev.hearsay.web;
 
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
-import org.commonmark.Extension;
-import org.commonmark.ext.gfm.tables.TableBlock;
-import org.commonmark.ext.gfm.tables.TableCell;
-import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
-import org.commonmark.node.AbstractVisitor;
-import org.commonmark.node.Code;
-import org.commonmark.node.CustomNode;
-import org.commonmark.node.FencedCodeBlock;
-import org.commonmark.node.Heading;
-import org.commonmark.node.HtmlBlock;
-import org.commonmark.node.IndentedCodeBlock;
-import org.commonmark.node.Link;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.commonmark.node.Node;
-import org.commonmark.node.Text;
-import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
+import org.commonmark.node.Paragraph;
 
-/** The project's documents, written in Markdown, as pages of the site: {@code docs/lab.md} is {@code docs/lab.html}. */
+/**
+ * Turns files of the repository into the site's pages. {@code README.md} becomes {@code README.html}, a source file such as
+ * {@code pom.xml} is shown by {@code pom.xml.html}, and an image stays as it is.
+ */
 final class Manual {
-    /** The page whose headings and links are the manual's navigation. */
-    static final String INDEX = "docs/README.html";
+    static final String FRONT_PAGE = "home.html";
 
-    private static final String SOURCE = ".md";
-    private static final String PAGE = ".html";
-    private static final List<Extension> EXTENSIONS =
-            List.of(TablesExtension.create(), HeadingAnchorExtension.create());
-    private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
-    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
-            .extensions(EXTENSIONS)
-            .escapeHtml(true)
-            .sanitizeUrls(true)
-            .attributeProviderFactory(context -> (node, tag, attributes) -> reachable(node, tag, attributes))
-            .attributeProviderFactory(context -> new StackedTables())
-            .attributeProviderFactory(context -> (node, tag, attributes) -> markFlag(node, attributes))
-            .build();
+    /** The document whose headings and links are the navigation. */
+    private static final String INDEX = "docs/README.md";
 
-    private Manual() {}
+    private static final String REDIRECTS = "docs/redirects.txt";
+    /** Generated from the examples' own READMEs. */
+    private static final String EXAMPLES = "examples/README.md";
 
-    /** The path of the page that shows a document. */
-    static String pageOf(String source) {
-        return source.substring(0, source.length() - SOURCE.length()) + PAGE;
+    private final Function<String, byte[]> reader;
+    /** The path in the site of each file, by its path in the repository. */
+    private final Map<String, String> pages = new TreeMap<>();
+
+    /** Takes the files' paths in the repository, and a function that reads one of them. */
+    Manual(Collection<String> files, Function<String, byte[]> reader) {
+        this.reader = reader;
+        files.forEach(file -> pages.put(file, pageOf(file)));
+        pages.put(EXAMPLES, pageOf(EXAMPLES));
     }
 
-    /** Whether a resource is a document, and no file that is served as it is. */
-    static boolean isSource(String resource) {
-        return resource.endsWith(SOURCE);
+    /** Returns a renderer for each path in the site. */
+    Map<String, Supplier<byte[]>> files() {
+        Map<String, Supplier<byte[]>> files = new TreeMap<>();
+        read(REDIRECTS)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .forEach(line -> {
+                    String[] move = line.replace(".md", ".html").split(" -> ", 2);
+                    files.put("docs/" + move[0], () -> utf8(Layout.redirect("docs/" + move[0], "docs/" + move[1])));
+                });
+        pages.forEach((file, page) ->
+                files.put(page, () -> isImage(file) ? reader.apply(file) : utf8(render(file, page))));
+        files.put(FRONT_PAGE, () -> utf8(Layout.frontPage(parse("README.md", FRONT_PAGE), parse(INDEX, FRONT_PAGE))));
+        files.put("search.json", () -> utf8(searchIndex()));
+        return files;
     }
 
-    /**
-     * A document as a page.
-     *
-     * @param path of the page in the site
-     * @param index the Markdown of {@link #INDEX}
-     * @param pages of all files of the site: a link to anything else in the repository becomes plain text
-     */
-    static String page(String path, String markdown, String index, Collection<String> pages) {
-        Node document = PARSER.parse(markdown);
-        document.accept(new Links(path, pages));
-        String root = "../".repeat((int) path.chars().filter(c -> c == '/').count());
-        return """
-                <!doctype html>
-                <html lang="en">
-                <head>
-                  <meta charset="utf-8">
-                  <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'">
-                  <meta name="viewport" content="width=device-width, initial-scale=1">
-                  <title>%2$s · Hearsay</title>
-                  <link rel="icon" href="data:,">
-                  <link rel="stylesheet" href="%1$scommon/base.css">
-                  <link rel="stylesheet" href="%1$scommon/document.css">
-                  <script type="module" src="%1$scommon/theme.js"></script>
-                </head>
-                <body>
-                  <a class="skip" href="#document">Skip to content</a>
-                  <header class="bar">
-                    <div>
-                      <a class="brand" href="%1$sindex.html">Hearsay</a>
-                      <nav aria-label="Pages">
-                        <a href="%1$sindex.html">How it works</a>
-                        <a href="%1$slab.html">Lab</a>
-                        <a href="%1$sdocs/README.html">Manual</a>
-                      </nav>
-                    </div>
-                  </header>
-                  <div class="manual">
-                  <main class="document" id="document" tabindex="-1">
-                %3$s  </main>
-                  <nav class="contents" aria-label="Manual">
-                %4$s  </nav>
-                  </div>
-                </body>
-                </html>
-                """.formatted(
-                root, escaped(title(document, path)), RENDERER.render(document), contents(path, root, index, pages));
+    private String render(String file, String page) {
+        return Layout.document(page, Markdown.parse(markdownOf(file), file, page, pages), parse(INDEX, page));
     }
 
-    /** Lists the pages that the index links to, under its headings, and marks the one at {@code path}. */
-    private static String contents(String path, String root, String index, Collection<String> pages) {
-        StringBuilder html = new StringBuilder();
-        PARSER.parse(index).accept(new AbstractVisitor() {
-            @Override
-            public void visit(Heading heading) {
-                if (heading.getLevel() == 2) {
-                    html.append("<h2>%s</h2>\n".formatted(escaped(text(heading))));
-                }
-            }
+    private String markdownOf(String file) {
+        if (file.equals(EXAMPLES)) {
+            return listExamples();
+        } else if (isExample(file)) {
+            return read(file) + listSources(file.replace("README.md", ""));
+        }
+        return file.endsWith(".md") ? read(file) : showSource(file);
+    }
 
-            @Override
-            public void visit(Link link) {
-                String to = link.getDestination();
-                String page = isSource(to) ? resolved(INDEX, pageOf(to)) : "";
-                if (pages.contains(page)) {
-                    String current = page.equals(path) ? " aria-current=\"page\"" : "";
-                    html.append("<a href=\"%s\"%s>%s</a>\n".formatted(root + page, current, escaped(text(link))));
-                }
+    private String listExamples() {
+        StringBuilder list = new StringBuilder("# Examples\n");
+        pages.keySet().stream().filter(Manual::isExample).forEach(file -> {
+            Node readme = parse(file, EXAMPLES);
+            String summary = Markdown.all(readme, Paragraph.class)
+                    .findFirst()
+                    .map(Markdown::text)
+                    .orElse("");
+            list.append("\n## [%s](../%s)\n\n%s\n".formatted(Markdown.title(readme), file, summary));
+        });
+        return list.toString();
+    }
+
+    private String listSources(String folder) {
+        return pages.keySet().stream()
+                .filter(file -> file.startsWith(folder) && !file.endsWith(".md"))
+                .map(file -> "* [`%1$s`](%1$s)\n".formatted(file.substring(folder.length())))
+                .collect(Collectors.joining("", "\n## Source files\n\n", ""));
+    }
+
+    private String showSource(String file) {
+        String name = file.substring(file.lastIndexOf('/') + 1);
+        String language = name.contains(".") ? name.substring(name.lastIndexOf('.') + 1) : "sh";
+        // The long fence lets the file contain ordinary ones.
+        return "# %s\n\n`%s`\n\n``````%s\n%s\n``````\n"
+                .formatted(name, file, language, read(file).stripTrailing());
+    }
+
+    /** Leaves out the index, the changelog and the contributors' documents, which would crowd out the answers. */
+    private String searchIndex() {
+        Map<String, Node> documents = new TreeMap<>();
+        pages.forEach((file, page) -> {
+            if (isExample(file) || (file.matches("(README|docs/.*)\\.md") && !file.equals(INDEX))) {
+                documents.put(page, parse(file, page));
             }
         });
-        return html.toString();
+        return SearchIndex.json(documents);
     }
 
-    /** What is wider than a phone scrolls by itself, for the keyboard, too; and links are ours, to be followed by anybody. */
-    private static void reachable(Node node, String tag, Map<String, String> attributes) {
-        attributes.remove("rel");
-        boolean code = tag.equals("pre") && (node instanceof FencedCodeBlock || node instanceof IndentedCodeBlock);
-        if (code || node instanceof TableBlock) {
-            attributes.put("tabindex", "0");
-        }
+    private Node parse(String file, String shownAt) {
+        return Markdown.parse(read(file), file, shownAt, pages);
     }
 
-    /** A browser would otherwise break the line after a flag's dash. */
-    private static void markFlag(Node node, Map<String, String> attributes) {
-        if (node instanceof Code code && code.getLiteral().matches("-\\S{1,30}")) {
-            attributes.put("class", "flag");
-        }
+    private String read(String file) {
+        return new String(reader.apply(file), StandardCharsets.UTF_8);
     }
 
-    private static String title(Node document, String path) {
-        for (Node node = document.getFirstChild(); node != null; node = node.getNext()) {
-            if (node instanceof Heading) {
-                return text(node);
-            }
-        }
-        return path;
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static String text(Node node) {
-        StringBuilder text = new StringBuilder();
-        node.accept(new AbstractVisitor() {
-            @Override
-            public void visit(Text part) {
-                text.append(part.getLiteral());
-            }
-
-            @Override
-            public void visit(Code part) {
-                text.append(part.getLiteral());
-            }
-        });
-        return text.toString();
+    private static String pageOf(String file) {
+        return isImage(file) ? file : file.replaceFirst("\\.md$", "") + ".html";
     }
 
-    /** Returns the path in the site of a link on the page {@code from}. */
-    private static String resolved(String from, String to) {
-        return Path.of("/" + from)
-                .resolveSibling(to)
-                .normalize()
-                .toString()
-                .substring(1)
-                .replace('\\', '/');
+    private static boolean isImage(String file) {
+        return file.endsWith(".svg") || file.endsWith(".png");
     }
 
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
-    }
-
-    /** Links lead to pages instead of sources, and nowhere where the site ends. */
-    private static final class Links extends AbstractVisitor {
-        private final String path;
-        private final TreeSet<String> pages;
-
-        private Links(String path, Collection<String> pages) {
-            this.path = path;
-            this.pages = new TreeSet<>(pages);
-        }
-
-        @Override
-        public void visit(Link link) {
-            visitChildren(link);
-            String[] parts = link.getDestination().split("#", 2);
-            String to = parts[0];
-            if (to.isEmpty() || to.contains(":")) {
-                return;
-            }
-            if (to.endsWith(SOURCE) && pages.contains(resolved(path, pageOf(to)))) {
-                link.setDestination(pageOf(to) + (parts.length > 1 ? "#" + parts[1] : ""));
-            } else if (!pages.contains(resolved(path, to))) {
-                while (link.getFirstChild() != null) {
-                    link.insertBefore(link.getFirstChild());
-                }
-                link.unlink();
-            }
-        }
-
-        /** A comment is for those who edit the source. Other markup is shown as text. */
-        @Override
-        public void visit(HtmlBlock block) {
-            if (block.getLiteral().startsWith("<!--")) {
-                block.unlink();
-            }
-        }
-
-        /** A heading without words would be read out as one: above the first column there often are none. */
-        @Override
-        public void visit(CustomNode node) {
-            visitChildren(node);
-            if (node instanceof TableCell cell && cell.isHeader() && cell.getFirstChild() == null) {
-                cell.setHeader(false);
-            }
-        }
+    private static boolean isExample(String file) {
+        return file.matches("examples/[^/]+/README\\.md");
     }
 }

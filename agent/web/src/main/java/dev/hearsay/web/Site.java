@@ -1,12 +1,12 @@
 package dev.hearsay.web;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,26 +16,41 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of the pages: the folder {@code site} beside this class, from a jar or from a folder of classes, D3 from its
- * WebJar, and the project's documents. What is not in the list of its files is not there: so no path, however it is written, leads out of the site.
+ * The files of the pages: the folder {@code site} beside this class, from a jar or from a folder of classes, libraries from
+ * WebJars, and the project's documents. What is not in the list of its files is not there: so no path, however it is written, leads out of the site.
  * Thread-safe.
  */
 public final class Site {
     /** The folder of what only an agent can serve, because it asks the agent. */
     public static final String DASHBOARD = "dashboard/";
 
-    /** Where a file of the class path stands, by its path in the site. */
-    private @Nullable SortedMap<String, String> resources;
+    private static final String HERE = "dev/hearsay/web/";
 
+    private final String startPage;
     private final Map<String, SiteFile> read = new ConcurrentHashMap<>();
 
-    /** A site of which nothing is read until it is asked for; then it is kept. */
-    public Site() {}
+    /** The source of each file's content, by its path in the site. */
+    private @Nullable SortedMap<String, Supplier<byte[]>> sources;
+
+    /** Creates a site whose {@code index.html} is the manual's front page. Files are read on first use, and then cached. */
+    public Site() {
+        this(Manual.FRONT_PAGE);
+    }
+
+    private Site(String startPage) {
+        this.startPage = startPage;
+    }
+
+    /** Returns the same site with the tour of gossip as its {@code index.html}. */
+    public static Site startingAtTour() {
+        return new Site("tour.html");
+    }
 
     /**
      * The paths of all files, without a slash at the front, in order.
@@ -43,7 +58,7 @@ public final class Site {
      * @throws UncheckedIOException if the class path cannot be read
      */
     public List<String> paths() {
-        return List.copyOf(resources().keySet());
+        return List.copyOf(sources().keySet());
     }
 
     /**
@@ -54,45 +69,32 @@ public final class Site {
      * @throws UncheckedIOException if it cannot be read
      */
     public @Nullable SiteFile find(String path) {
-        String resource = resources().get(path);
-        return resource == null
-                ? null
-                : read.computeIfAbsent(path, name -> new SiteFile(name, content(name, resource)));
+        Supplier<byte[]> source = sources().get(path);
+        return source == null ? null : read.computeIfAbsent(path, name -> new SiteFile(name, source.get()));
     }
 
-    private byte[] content(String path, String resource) {
-        if (!Manual.isSource(resource)) {
-            return bytes(resource);
-        }
-        String index = Objects.requireNonNull(resources().get(Manual.INDEX), "the manual has no index");
-        return Manual.page(path, text(resource), text(index), paths()).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String text(String resource) {
-        return new String(bytes(resource), StandardCharsets.UTF_8);
-    }
-
-    private synchronized SortedMap<String, String> resources() {
-        if (resources == null) {
-            SortedMap<String, String> found = new TreeMap<>();
+    private synchronized SortedMap<String, Supplier<byte[]>> sources() {
+        if (sources == null) {
+            SortedMap<String, Supplier<byte[]>> found = new TreeMap<>();
             try {
-                String here = Site.class.getPackageName().replace('.', '/');
-                for (String path : list(here + "/site/", "common/base.css")) {
-                    found.put(path, here + "/site/" + path);
+                for (String path : list(HERE + "site/", "common/base.css")) {
+                    found.put(path, () -> bytes(HERE + "site/" + path));
                 }
-                for (String path : list(here + "/manual/", "README.md")) {
-                    found.put(Manual.isSource(path) ? Manual.pageOf(path) : path, here + "/manual/" + path);
+                Manual manual = new Manual(list(HERE + "manual/", "README.md"), file -> bytes(HERE + "manual/" + file));
+                found.putAll(manual.files());
+                Properties webJars = new Properties();
+                webJars.load(new ByteArrayInputStream(bytes(HERE + "webjars.properties")));
+                for (String path : webJars.stringPropertyNames()) {
+                    found.put(path, () -> bytes("META-INF/resources/webjars/" + webJars.getProperty(path)));
                 }
-                found.put("engine/engine.js", "dev/hearsay/lab/engine.js");
-                String webJar = webJar();
-                found.put("lib/d3.min.js", webJar + "/d3.min.js");
-                found.put("lib/d3.LICENSE.txt", webJar + "/LICENSE");
             } catch (IOException e) {
                 throw new UncheckedIOException("the pages cannot be listed", e);
             }
-            resources = found;
+            found.put("engine/engine.js", () -> bytes("dev/hearsay/lab/engine.js"));
+            found.put("index.html", Objects.requireNonNull(found.get(startPage), startPage));
+            sources = found;
         }
-        return resources;
+        return sources;
     }
 
     private static byte[] bytes(String resource) {
@@ -102,14 +104,6 @@ public final class Site {
         } catch (IOException e) {
             throw new UncheckedIOException(resource + " cannot be read", e);
         }
-    }
-
-    private static String webJar() throws IOException {
-        Properties jar = new Properties();
-        try (InputStream in = Site.class.getResourceAsStream("webjar.properties")) {
-            jar.load(Objects.requireNonNull(in, "webjar.properties is not in the class path"));
-        }
-        return jar.getProperty("folder");
     }
 
     /** The files below a folder of the class path, which is found by one that is always there. */

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The explainer and the lab as files for any web server, below any path: everything of the {@link Site} but the dashboard, which
+ * The manual, the explainer and the lab as files for any web server, below any path: everything of the {@link Site} but the dashboard, which
  * needs an agent.
  *
  * @param files how many were written

@@ -37,7 +37,7 @@ final class StackedTables implements AttributeProvider {
 
     private static boolean hasLongCell(Node node) {
         if (node instanceof TableCell) {
-            return Manual.text(node).length() > SHORT;
+            return Markdown.text(node).length() > SHORT;
         }
         for (Node child = node.getFirstChild(); child != null; child = child.getNext()) {
             if (hasLongCell(child)) {
@@ -50,7 +50,7 @@ final class StackedTables implements AttributeProvider {
     private static List<String> cells(Node row) {
         List<String> texts = new ArrayList<>();
         for (Node cell = row.getFirstChild(); cell != null; cell = cell.getNext()) {
-            texts.add(Manual.text(cell));
+            texts.add(Markdown.text(cell));
         }
         return texts;
     }

@@ -122,7 +122,7 @@ class ExplainerTextsTest {
     /** The page and the scripts that show texts. */
     private static List<String> sources() throws IOException {
         try (Stream<Path> files = Files.list(EXPLAIN)) {
-            List<Path> paths = Stream.concat(Stream.of(SITE.resolve("index.html")), files)
+            List<Path> paths = Stream.concat(Stream.of(SITE.resolve("tour.html")), files)
                     .filter(file -> !file.getFileName().toString().startsWith("text."))
                     .sorted()
                     .toList();

@@ -1,8 +1,6 @@
 package dev.hearsay.web;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -11,109 +9,133 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Matcher;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ManualTest {
-    private static final List<String> PAGES = List.of("README.html", "docs/lab.html", "docs/state.html", "index.html");
+    private final Map<String, String> files = new HashMap<>(Map.of(
+            "README.md", "# Hearsay\n\nWhat it is.\n\nMore.\n\n```java\nclass First {}\n```\n",
+            "docs/README.md",
+                    "# Manual\n## Start & more\n[Overview](../README.md), [Gone](gone.md), [Guide](../a/b/guide.md)",
+            "docs/redirects.txt", "# A comment\nold.md -> run/new.md#part\n",
+            "examples/shop/README.md", "# A shop\n\nSells things.\n",
+            "examples/shop/src/Shop.java", "class Shop<T> {}\n"));
 
     @Test
-    void only_a_table_of_sentences_is_stacked_and_labelled() {
+    void onlyATableOfSentencesIsStackedAndLabelled() {
         String table = "| key | meaning |\n|---|---|\n| a | ";
-        String sentences = Manual.page("docs/lab.html", table + "word ".repeat(20) + "|\n", "", PAGES);
-        assertTrue(sentences.contains("class=\"stacked\""), sentences);
-        assertTrue(sentences.contains("<td data-label=\"meaning\">word"), sentences);
-        String numbers = Manual.page("docs/lab.html", table + "1 |\n", "", PAGES);
-        assertTrue(numbers.contains("<table tabindex=\"0\">") && numbers.contains("<td>1</td>"), numbers);
+        assertHas(guide(table + "word ".repeat(20) + "|\n"), "class=\"stacked\"", "<td data-label=\"meaning\">word");
+        assertHas(guide(table + "1 |\n"), "<table tabindex=\"0\">", "<td>1</td>");
     }
 
     @Test
-    void a_link_to_a_document_leads_to_its_page_and_one_out_of_the_site_is_text() {
-        String page = Manual.page(
-                "docs/lab.html",
-                "# The `lab`\n\n[state](state.md#limits), [readme](../README.md), [page](../index.html), [source](../library/core/pom.xml), "
-                        + "[Keep a Changelog](https://keepachangelog.com)\n",
-                "",
-                PAGES);
-        assertTrue(page.contains("<a href=\"state.html#limits\">state</a>"), page);
-        assertTrue(page.contains("<a href=\"../README.html\">readme</a>"), page);
-        assertTrue(page.contains("<a href=\"../index.html\">page</a>"), page);
-        assertTrue(page.contains(", source, "), page);
-        assertTrue(page.contains("href=\"https://keepachangelog.com\""), page);
-        assertTrue(page.contains("<title>The lab · Hearsay</title>"), page);
-        assertTrue(page.contains("href=\"../common/base.css\""), page);
+    void linksLeadToPagesAndALinkToAFileOutsideTheSiteIsText() {
+        assertHas(
+                guide("""
+                # The `lab`
+                [limits](../../README.md#limits), [pom](../pom.xml), [folder](../../examples/shop/),
+                [source](../../examples/shop/src/Shop.java), [other](https://example.com)
+                """),
+                "<a href=\"../../README.html#limits\">limits</a>, pom, ",
+                "<a href=\"../../examples/shop/README.html\">folder</a>",
+                "<a href=\"../../examples/shop/src/Shop.java.html\">source</a>",
+                "href=\"https://example.com\"",
+                "<title>The lab · Hearsay</title>",
+                "href=\"../../common/base.css\"");
     }
 
     @Test
-    void a_page_lists_the_groups_of_the_index_and_marks_itself() {
-        String index = """
-                # Manual
-                ## Start
-                [Overview](../README.md), [Benchmarks](../bench/README.md)
-                ## Guides & more
-                | page |
-                |---|
-                | [Lab](lab.md) |
-                """;
-        String page = Manual.page("docs/lab.html", "# Lab\n", index, PAGES);
-        assertTrue(page.contains("""
-                <h2>Start</h2>
-                <a href="../README.html">Overview</a>
-                <h2>Guides &amp; more</h2>
-                <a href="../docs/lab.html" aria-current="page">Lab</a>
-                """), page);
+    void aPageListsTheGroupsOfTheIndexAndMarksItself() {
+        assertHas(guide("# Guide\n"), """
+                <h2>Start &amp; more</h2>
+                <a href="../../README.html">Overview</a>
+                <a href="../../a/b/guide.html" aria-current="page">Guide</a>
+                """);
     }
 
     @Test
-    void a_comment_is_left_out() {
-        String page = Manual.page("README.html", "<!-- do not edit -->\n# A\n", "", PAGES);
-        assertFalse(page.contains("do not edit"), page);
-        assertTrue(page.contains("<title>A · Hearsay</title>"), page);
+    void aPageListsItsOwnHeadings() {
+        assertHas(guide("# A\n## Use `it`\n### Use it\n"), "href=\"#use-it\"", "href=\"#use-it-1\"", "id=\"use-it-1\"");
     }
 
     @Test
-    void markup_in_a_document_is_shown_and_not_run() {
-        String page =
-                Manual.page("README.html", "# A\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))\n", "", PAGES);
-        assertFalse(page.contains("<script>"), page);
-        assertFalse(page.contains("javascript:"), page);
+    void theFrontPageShowsTheReadmesSummaryAndProgram() {
+        assertHas(render("home.html"), "What it is.", "class First", "<h2>Start &amp; more</h2>");
     }
 
     @Test
-    void every_document_is_a_page_and_every_link_between_them_leads_somewhere() throws IOException {
+    void examplesAreListedWithTheirSources() {
+        assertHas(render("examples/README.html"), "examples/shop/README.html\">A shop", "Sells things.");
+        assertHas(render("examples/shop/README.html"), "examples/shop/src/Shop.java.html");
+        assertHas(render("examples/shop/src/Shop.java.html"), "language-java\">class Shop&lt;T&gt;");
+    }
+
+    @Test
+    void anOldAddressRedirects() {
+        assertHas(render("docs/old.html"), "rel=\"canonical\" href=\"../docs/run/new.html#part\"");
+    }
+
+    @Test
+    void searchCoversTablesListsAndCode() {
+        files.put("README.md", "# A\n## B\n|c|d|\n|-|-|\n|e|f|\n\n* g\n* h\ni\n\n```sh\nj\n```\n");
+        assertHas(render("search.json"), "\"README.html#b\"", "c d e f g h i j");
+    }
+
+    @Test
+    void commentsAreLeftOutAndMarkupIsNotRun() {
+        String page = guide("<!-- do not edit -->\n# A\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))\n");
+        assertHas(page, "<title>A · Hearsay</title>");
+        Stream.of("do not edit", "<script>", "javascript:").forEach(part -> assertFalse(page.contains(part), page));
+    }
+
+    @Test
+    void wideBlocksCanBeScrolledByKeyboard() {
+        assertHas(guide("|a|b|\n|-|-|\n|1|2|\n\n    code\n"), "<table tabindex=\"0\">", "<pre tabindex=\"0\">");
+    }
+
+    @Test
+    void everyDocumentIsAPageAndEveryLinkHasATarget() throws IOException {
         Site site = new Site();
-        List<String> documents = site.paths().stream()
-                .filter(path -> path.equals("README.html") || path.startsWith("docs/"))
-                .toList();
-        try (Stream<Path> files = Files.list(Path.of("../../docs"))) {
-            files.map(file -> "docs/" + file.getFileName())
-                    .filter(Manual::isSource)
-                    .forEach(source -> assertTrue(documents.contains(Manual.pageOf(source)), source));
-        }
-        for (String path : documents) {
-            Matcher link =
-                    Pattern.compile("(?:href|src)=\"([^\"#:]+)(#[^\"]*)?\"").matcher(text(site, path));
-            while (link.find()) {
-                URI to = URI.create(path).resolve(link.group(1));
-                assertNotNull(site.find(to.toString()), path + " leads to " + to + ", where there is nothing");
+        Map<String, String> texts = new HashMap<>();
+        for (String path : site.paths()) {
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            if (path.endsWith(".html") && !path.startsWith(Site.DASHBOARD)) {
+                site.find(path).writeTo(out);
             }
+            texts.put(path, out.toString(StandardCharsets.UTF_8));
         }
+        Path root = Path.of("../..");
+        try (Stream<Path> documents = Files.walk(root.resolve("docs"))) {
+            documents
+                    .map(file -> root.relativize(file).toString().replace('\\', '/'))
+                    .filter(file -> file.endsWith(".md"))
+                    .forEach(file -> assertTrue(texts.containsKey(file.replace(".md", ".html")), file));
+        }
+        Pattern links = Pattern.compile("(?:href|src)=\"([^\"#:?]*)(?:#([^\"=]+))?\"");
+        texts.forEach((path, html) -> links.matcher(html).results().forEach(link -> {
+            String target = link.group(1).isEmpty()
+                    ? html
+                    : texts.get(URI.create(path).resolve(link.group(1)).toString());
+            assertTrue(
+                    target != null && (link.group(2) == null || target.contains("id=\"" + link.group(2) + "\"")),
+                    () -> path + " has a dead link: " + link.group());
+        }));
     }
 
-    @Test
-    void what_is_wide_can_be_scrolled_by_the_keyboard() {
-        String page = Manual.page("README.html", "|a|b|\n|-|-|\n|1|2|\n\n    code\n", "", PAGES);
-        assertEquals(2, page.split("tabindex=\"0\"", -1).length - 1, page);
+    private String guide(String markdown) {
+        files.put("a/b/guide.md", markdown);
+        return render("a/b/guide.html");
     }
 
-    private static String text(Site site, String path) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SiteFile file = site.find(path);
-        assertNotNull(file, path);
-        file.writeTo(out);
-        return out.toString(StandardCharsets.UTF_8);
+    private String render(String page) {
+        Manual manual = new Manual(files.keySet(), file -> files.get(file).getBytes(StandardCharsets.UTF_8));
+        return new String(manual.files().get(page).get(), StandardCharsets.UTF_8);
+    }
+
+    private static void assertHas(String page, String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(page.contains(part), () -> part + " is missing from " + page));
     }
 }

@@ -68,7 +68,7 @@ class SiteTest {
                 "common/base.css\0",
                 "common/base.css\0.js",
                 "COMMON/BASE.CSS",
-                "webjar.properties",
+                "webjars.properties",
                 "lib/d3.js")) {
             assertNull(site.find(path), path);
         }

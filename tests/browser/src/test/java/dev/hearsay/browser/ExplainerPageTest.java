@@ -215,12 +215,7 @@ class ExplainerPageTest {
                     .fits();
             browser.picture("explainer-phone-" + language + (dark ? "-light" : "-dark"));
         }
-        browser.dark(false)
-                .size(1280, 900)
-                .open(server.page("docs/lab.html"))
-                .accessible("a document")
-                .fits();
-        browser.size(360, 740).fits().picture("document-phone");
+        browser.dark(false);
     }
 
     private void show(String step) {

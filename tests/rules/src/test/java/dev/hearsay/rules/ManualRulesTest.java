@@ -1,6 +1,7 @@
 package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
@@ -37,9 +38,25 @@ class ManualRulesTest {
     void theIndexListsEveryPage() {
         String index = REPOSITORY.read("docs/README.md");
         none(under("docs/")
-                .filter(page -> !page.content().startsWith("# This page has moved"))
-                .filter(page -> !page.name().equals("README.md") && !index.contains("](" + page.name() + ")"))
+                .filter(page -> !page.path().equals("docs/README.md"))
+                .filter(page -> !index.contains("](" + page.path().substring("docs/".length()) + ")"))
                 .map(page -> "docs/README.md does not list " + page.path()));
+    }
+
+    @Test
+    void redirectsLeadFromRemovedPagesToExistingOnes() {
+        REPOSITORY
+                .read("docs/redirects.txt")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .forEach(line -> {
+                    assertTrue(
+                            line.matches("[\\w/-]+\\.md -> \\S+\\.md(#\\S+)?"),
+                            "write 'old.md -> new.md' instead of: " + line);
+                    String[] move = line.split(" -> ");
+                    none(under("docs/" + move[0]).map(page -> page.path() + " is redirected, but still exists"));
+                    none(LINKS.deadLinks(new TextFile("docs/redirects.txt", "[](" + move[1] + ")")));
+                });
     }
 
     @Test

@@ -78,6 +78,9 @@ final class CommandList {
             return new DemoCommand(out, err);
         }
         group("Learn how it works:");
+        if (is("docs", "Opens the manual in the browser")) {
+            return new DocsCommand(out, err);
+        }
         if (is("lab", "Opens a tour of gossip, and a lab to play with, in the browser")) {
             return new LabCommand(out, err);
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.http.LabServer;
 import dev.hearsay.agent.http.server.Dispatcher;
+import dev.hearsay.web.Site;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -94,7 +95,8 @@ class LabCommandTest {
 
     @Test
     void whatIsServedIsTheSiteWithoutTheDashboardAndOnlyByItsOwnName() throws Exception {
-        try (Dispatcher server = LabServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+        try (Dispatcher server =
+                LabServer.start(Site.startingAtTour(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             String root = "http://127.0.0.1:" + server.address().getPort() + "/";
             HttpResponse<String> sheet = get(root + "common/base.css");
             assertEquals(200, sheet.statusCode());

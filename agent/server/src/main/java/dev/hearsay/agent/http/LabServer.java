@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Serves the explainer and the lab, which need nothing but their files. */
+/** Serves the manual, the explainer and the lab, which need nothing but their files. */
 public final class LabServer {
     private LabServer() {}
 
@@ -19,8 +19,8 @@ public final class LabServer {
      * @param at where; port 0 takes a free one, see {@link Dispatcher#address}
      * @throws IOException if the address cannot be bound
      */
-    public static Dispatcher start(InetSocketAddress at) throws IOException {
-        RouteTable table = new RouteTable(List.of(), Pages.lab(new Site()), "/");
+    public static Dispatcher start(Site site, InetSocketAddress at) throws IOException {
+        RouteTable table = new RouteTable(List.of(), Pages.lab(site), "/");
         return Dispatcher.startOpen(at, HttpLimits.DEFAULTS, table);
     }
 }

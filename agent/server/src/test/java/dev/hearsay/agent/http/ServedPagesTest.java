@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -223,5 +224,15 @@ class ServedPagesTest {
 
     private String raw(String path, String host) throws IOException {
         return site.raw("GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n");
+    }
+
+    @Test
+    void theAgentServesTheManualThatTheDashboardLinksTo() throws Exception {
+        assertTrue(new String(file("dashboard/index.html"), StandardCharsets.UTF_8)
+                .contains("href=\"manual/docs/README.html\""));
+        assertArrayEquals(
+                file("docs/README.html"),
+                get(site.request("/ui/manual/docs/README.html")).body());
+        assertEquals(404, get(site.request("/ui/manual/dashboard/index.html")).statusCode());
     }
 }

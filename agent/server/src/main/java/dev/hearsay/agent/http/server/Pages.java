@@ -24,6 +24,8 @@ public final class Pages {
     /** A path with only one spelling: no escapes, no dot segments, no empty segments. */
     private static final Pattern CANONICAL = Pattern.compile("([A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*(/(?=.)|$))*");
 
+    private static final String MANUAL = "manual/";
+
     private final Site site;
     private final String root;
     private final UnaryOperator<String> place;
@@ -40,17 +42,23 @@ public final class Pages {
         this.place = place;
     }
 
-    /** Returns the dashboard, at {@code /ui/}. */
+    /** Returns the dashboard at {@code /ui/}, with the manual below {@code /ui/manual/}. */
     public static Pages dashboard(Site site) {
-        return new Pages(
-                site,
-                "/ui/",
-                path -> path.startsWith("common/") || path.startsWith("lib/") ? path : Site.DASHBOARD + path);
+        return new Pages(site, "/ui/", path -> {
+            if (path.startsWith(MANUAL)) {
+                return withoutDashboard(path.substring(MANUAL.length()));
+            }
+            return path.startsWith("common/") || path.startsWith("lib/") ? path : Site.DASHBOARD + path;
+        });
     }
 
-    /** Returns explainer and lab, at the root: everything but the dashboard, which needs an agent. */
+    /** Returns the manual, the explainer and the lab, at the root: everything but the dashboard, which needs an agent. */
     public static Pages lab(Site site) {
-        return new Pages(site, "/", path -> path.startsWith(Site.DASHBOARD) ? "" : path);
+        return new Pages(site, "/", Pages::withoutDashboard);
+    }
+
+    private static String withoutDashboard(String path) {
+        return path.startsWith(Site.DASHBOARD) ? "" : path;
     }
 
     /** Returns the one route of all pages. */

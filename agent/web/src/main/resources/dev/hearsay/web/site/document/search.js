@@ -1,0 +1,112 @@
+/** The search field. Lunr indexes the manual's sections in the browser, when the field first gets the focus. */
+/* global lunr */
+import { byId, el } from "../common/dom.js";
+
+const ROOT = new URL("..", import.meta.url);
+const MAX_RESULTS = 12;
+const MAX_RESULTS_PER_PAGE = 2;
+const EXCERPT_BEFORE = 50;
+const EXCERPT_LENGTH = 170;
+
+const field = byId("search-field");
+const panel = byId("search-panel");
+const status = byId("search-status");
+const results = byId("search-results");
+let loading;
+
+// Punctuation separates words, so that "leave_budget" also finds "hearsay.leave-budget".
+lunr.tokenizer.separator = /[^\p{L}\p{N}]/u;
+
+async function buildIndex() {
+  const sections = await (await fetch(new URL("search.json", ROOT))).json();
+  const index = lunr((builder) => {
+    builder.field("title", { boost: 3 });
+    builder.field("text");
+    sections.forEach(({ page, heading, text }, id) => {
+      builder.add({ id, title: heading || page, text: `${page} ${text}` }, { boost: heading ? 1 : 1.5 });
+    });
+  });
+  return { sections, index };
+}
+
+/** Resolves to undefined if the sections cannot be fetched. The next call then tries again. */
+function load() {
+  return (loading ??= buildIndex().catch(() => (loading = undefined)));
+}
+
+/** A section's score is multiplied by the number of words that it has. The last word may be incomplete. */
+function find(index, words) {
+  const hits = new Map();
+  words.forEach((word, position) => {
+    const matches = index.query((query) => {
+      query.term(word, { boost: 10 });
+      if (position === words.length - 1) {
+        query.term(`${word}*`, { usePipeline: false });
+      }
+    });
+    for (const { ref, score } of matches) {
+      const hit = hits.get(ref) ?? { words: 0, score: 0 };
+      hits.set(ref, { ref, words: hit.words + 1, score: hit.score + score });
+    }
+  });
+  return [...hits.values()].sort((a, b) => b.words * b.score - a.words * a.score);
+}
+
+function excerpt(text, words) {
+  const stems = words.map((word) => lunr.stemmer(new lunr.Token(word)).toString());
+  const pattern = new RegExp(`(?<![a-z])((?:${[...words, ...stems].join("|")})[a-z]*)`, "i");
+  const start = text.lastIndexOf(" ", text.search(pattern) - EXCERPT_BEFORE) + 1;
+  const end = start + EXCERPT_LENGTH;
+  const shown = (start > 0 ? "… " : "") + text.slice(start, end) + (end < text.length ? "…" : "");
+  return shown.split(pattern).map((part, i) => (i % 2 ? el("mark", {}, part) : part));
+}
+
+function result({ url, page, heading, text }, words) {
+  const title = el("b", {}, heading ? `${page} › ${heading}` : page);
+  return el("li", {}, el("a", { href: new URL(url, ROOT).href }, title, el("span", {}, excerpt(text, words))));
+}
+
+async function search() {
+  panel.hidden = !field.value.trim();
+  const loaded = await load();
+  if (!loaded) {
+    status.textContent = "The search index could not be loaded. Check that the server still runs.";
+    return;
+  }
+  const words = lunr.tokenizer(field.value).filter(lunr.stopWordFilter).map(String);
+  const perPage = new Map();
+  const found = find(loaded.index, words)
+    .map((hit) => loaded.sections[hit.ref])
+    .filter(({ page }) => perPage.set(page, (perPage.get(page) ?? 0) + 1).get(page) <= MAX_RESULTS_PER_PAGE)
+    .slice(0, MAX_RESULTS);
+  results.replaceChildren(...found.map((section) => result(section, words)));
+  status.textContent = `${found.length ? "Results" : "No results"} for “${field.value.trim()}”`;
+}
+
+field.addEventListener("focus", search);
+field.addEventListener("input", search);
+field.parentElement.addEventListener("keydown", async (event) => {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step) {
+    event.preventDefault();
+    const stops = [field, ...results.querySelectorAll("a")];
+    stops[stops.indexOf(event.target) + step]?.focus();
+  } else if (event.key === "Enter" && event.target === field) {
+    await search();
+    results.querySelector("a")?.click();
+  } else if (event.key === "Escape") {
+    field.focus();
+    panel.hidden = true;
+  }
+});
+document.addEventListener("keydown", (event) => {
+  if (event.key === "/" && event.target !== field) {
+    event.preventDefault();
+    field.focus();
+  }
+});
+for (const type of ["click", "focusin"]) {
+  document.addEventListener(type, ({ target }) => {
+    panel.hidden ||= type === "click" ? target !== field : !field.parentElement.contains(target);
+  });
+}
