@@ -20,6 +20,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>tarball-README.md</source>
+      <destName>README.md</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../../LICENSE</source>
       <fileMode>0644</fileMode>
     </file>

@@ -41,6 +41,7 @@ class PackagesIT {
         assertEquals("""
             CHANGELOG.md
             LICENSE
+            README.md
             THIRD-PARTY
             bin/hearsay
             etc/agent.yaml
