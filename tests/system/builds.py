@@ -14,7 +14,6 @@ from hosts import Failure, Host, Http, run, wait_until
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
-APPLICATIONS = sorted(HERE.glob("applications/*.java"))
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "hearsay-ci")
 JDK = Path(os.environ.get("JAVA_HOME") or Path(shutil.which("javac") or "javac").resolve().parent.parent).resolve()
 # The optimizing compiler would cost more than it saves in such short lives.
@@ -75,7 +74,9 @@ class Build:
         self.tarball = max(tarballs, key=os.path.getmtime)
         # Releases before 0.5 promise less about a member that joins or leaves.
         self.legacy = bool(re.match(r"hearsay-0\.[0-4]\.", self.tarball.name))
-        inputs = [self.tarball, *self.archives, *APPLICATIONS, Path(__file__), JDK / "release"]
+        variant = "before-0.6" if re.match(r"hearsay-0\.[0-5]\.", self.tarball.name) else "current"
+        self.applications = sorted([*HERE.glob("applications/*.java"), *HERE.glob(f"applications/{variant}/*.java")])
+        inputs = [self.tarball, *self.archives, *self.applications, Path(__file__), JDK / "release"]
         digest = hashlib.sha256(b"".join(file.read_bytes() for file in inputs)).hexdigest()
         self.home = ROOT / "target/system-builds" / digest[:12]
 
@@ -118,7 +119,7 @@ class Build:
             (self.home / "lib/archives").touch()  # Keeps the launcher from making archives of its own.
             self.unpack_jars(jars)
             java = ["env", *(f"{name}={value}" for name, value in JAVA_ENVIRONMENT.items())]
-            run(*java, JDK / "bin/javac", "-proc:none", "-cp", jars / "*", "-d", classes, *APPLICATIONS)
+            run(*java, JDK / "bin/javac", "-proc:none", "-cp", jars / "*", "-d", classes, *self.applications)
             run(*java, JDK / "bin/jar", "cf", jars / "application.jar", "-C", classes, ".")
             self.archive_classes()
             (self.home / "installed").touch()

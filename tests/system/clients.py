@@ -221,10 +221,6 @@ class Clients:
                     self.watch["heard"].setdefault(change["collection"], {})[change["key"]] = heard
         self.watch = {"since": None, "heard": {}}
 
-    def alive(self) -> list[str]:
-        with contextlib.closing(Http(self.host)) as connection:
-            return processes(connection.get("/v1/members")["members"], "alive")
-
     def instances(self, connection: Http, service: str) -> dict[str, int]:
         status, answer = connection.ask("GET", f"/v1/services/{service}")
         if status not in (200, 404):

@@ -6,7 +6,6 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing
 from signal import SIGCONT, SIGKILL, SIGSTOP, SIGTERM, Signals
 
-from cases import SWITCHED_OFF
 from hosts import Http, wait_until
 from pool import Member, Pool, Revision
 from values import MAX_STATE
@@ -162,9 +161,6 @@ def survives_restart(pool: Pool) -> bool:
 def begin_outage(pool: Pool, how: str, away: list[Member], seconds: float) -> Future[None]:
     """Pauses the members, or cuts them off from the others. The future completes when they are back."""
     pool.history.record("outage", how=how, of=[member.id for member in away], seconds=seconds)
-    for member in pool.members:
-        if member.starts:
-            member.outages += 1
     paused, cut = (away, []) if how == "pause" else ([], list(pool.members))
     for member in paused:
         pool.send(member, SIGSTOP)
@@ -190,8 +186,6 @@ class Overlap:
         self.ended: Future[None] | None = None
         self.moment, self.how, self.away = pool.random.choice(self.survivable(old, new))
         self.seconds = pool.random.choice(SHORT_OUTAGES)
-        if "flapping-successor" in SWITCHED_OFF and any(m.starts and m.outages >= 2 for m in pool.members):
-            self.seconds = OUTAGES[0]
 
     def survivable(self, old: Member, new: Member) -> list[tuple[str, str, Member]]:
         """A newcomer that is cut off from all seeds founds its own pool, so a lone member is only paused then."""
@@ -199,12 +193,9 @@ class Overlap:
         choices = [("stop", how, member) for how in ("pause", "cut") for member in staying]
         choices += [("stop", "cut", old)] * len(choices)  # Only the leave can then save the last writes.
         for member in self.pool.members:
-            if member != new and not self.hides_holder(member, new):
+            if member != new:
                 choices += [("start", how, member) for how in (["pause"] if self.pool.setup.lone else ["pause", "cut"])]
         return choices
-
-    def hides_holder(self, away: Member, new: Member) -> bool:
-        return "outage-during-replacement" in SWITCHED_OFF and away.application and new.application
 
     def begin(self) -> None:
         self.ended = begin_outage(self.pool, self.how, [self.away], self.seconds)
@@ -216,11 +207,6 @@ class Overlap:
     def before_start(self, new: Member) -> None:
         if new == self.away:
             self.await_end()
-        if self.ended and self.hides_holder(self.away, new):
-            self.await_end()
-            serving = [member for member in self.pool.members if member.is_serving()]
-            ids = {member.id for member in serving}
-            wait_until("all members list each other", lambda: all(ids <= {*m.clients.alive()} for m in serving), 1)
         if not self.ended and self.moment == "start":
             self.begin()
 
@@ -269,7 +255,7 @@ def roll(pool: Pool, revision: Revision, new_names: bool, outage: bool = False) 
         pool.start(new, revision)
         if revision.secrets == pool.secrets:
             pool.await_ready(new)
-        wait_until(f"{new.id} answers its probe", new.clients.listening.is_set)
+        wait_until(f"{new.id} listens", new.is_bound if new.kind == "plain" else new.clients.listening.is_set)
         ready = new.clients.ready.wait(ROLLOUT_DEADLINE)
         surplus = old if ready else new
         if new != old:

@@ -13,7 +13,6 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from builds import JAVA_ENVIRONMENT, JDK, Build
-from cases import SWITCHED_OFF
 from clients import Clients, Workload
 from history import History
 from hosts import Failure, Host, make_certificate, run, wait_until
@@ -53,7 +52,6 @@ class Member:
     clients: Clients
     reaper: threading.Thread
     log_lines_read: int
-    outages: int  # Those of the pool that the process has lived through.
 
     def __init__(self, name: str, kind: str, disk: Path) -> None:
         self.name, self.kind, self.disk = name, kind, disk
@@ -61,6 +59,10 @@ class Member:
         self.host = Host()
         self.starts = 0
         disk.mkdir(0o700)
+
+    def is_bound(self) -> bool:
+        """Whether the gossip port is open. An application that waits in open() has no HTTP server yet."""
+        return bool(run(*self.host.enter, "ss", "-Hltn", "sport = 7946"))
 
     def is_serving(self) -> bool:
         return self.starts > 0 and self.clients.ready.is_set() and not self.clients.gone.is_set()
@@ -71,7 +73,7 @@ class Pool:
         self.folder, self.setup, self.build, self.earlier, self.random = folder, setup, build, earlier, chance
         self.history = History(folder / "history.jsonl")
         self.workload = Workload(self.history, large=not setup.soak)
-        self.partitions = 16 if "slow-loads" in SWITCHED_OFF or earlier else 1024
+        self.partitions = 16 if earlier else 1024
         self.numbers = itertools.count(1)
         self.members: list[Member] = []
         for kind in ("agent",) * setup.agents + setup.applications:
@@ -105,7 +107,7 @@ class Pool:
     def start(self, member: Member, revision: Revision) -> None:
         member.starts += 1
         member.id, member.revision = f"{member.name}.{member.starts}", revision
-        member.log_lines_read = member.outages = 0
+        member.log_lines_read = 0
         variables = {
             "PROCESS": member.id,
             "HISTORY": str(self.history.file),
@@ -157,13 +159,13 @@ class Pool:
             ]
         return command
 
-    def application_properties(self) -> list[str]:
+    def application_properties(self, revision: Revision) -> list[str]:
         largest = MAX_STATE // 16 if self.workload.large else 0
-        late = "subscriber-before-ready" in SWITCHED_OFF or self.earlier is not None
+        late = revision.build != self.build
         return [f"-DsubscribesLate={late}", f"-Dpartitions={self.partitions}", f"-DstateBytes={largest}"]
 
     def plain_command(self, revision: Revision) -> list[str]:
-        properties = self.application_properties()
+        properties = self.application_properties(revision)
         if self.setup.stores:
             properties += ["-Dstore=state", f"-Dsync={self.toss()}"]
         if self.setup.tls:
@@ -171,7 +173,7 @@ class Pool:
         return revision.build.plain(*properties)
 
     def spring_command(self, revision: Revision) -> list[str]:
-        command = revision.build.spring(*self.application_properties())
+        command = revision.build.spring(*self.application_properties(revision))
         if self.setup.stores:
             command += ["--hearsay.state.file=state", f"--hearsay.state.sync={self.toss()}"]
         if self.setup.tls:

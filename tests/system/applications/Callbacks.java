@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Callbacks {
     static final String SERVICE = "application";
-    /** Whether the application subscribes only once it has joined. */
+    /** Whether the Spring application subscribes only once it has joined, as it does with an earlier release. */
     private static final boolean SUBSCRIBES_LATE = Boolean.getBoolean("subscribesLate");
 
     /** The least size of the next state that is released, in bytes. */
@@ -37,7 +37,7 @@ final class Callbacks {
     }
 
     static Partitions partitions(Cluster cluster) {
-        return Partitions.of(cluster)
+        return Release.partitions(cluster)
                 .amongService(SERVICE)
                 .count(Integer.getInteger("partitions", 8))
                 .onAcquire(Callbacks::acquire)
@@ -74,7 +74,7 @@ final class Callbacks {
         }
     }
 
-    private static void subscribe(Cluster cluster) {
+    static void subscribe(Cluster cluster) {
         cluster.topic("news").subscribe(new TopicListener<>() {
             @Override
             public void onMessage(TopicMessage<byte[]> message) {

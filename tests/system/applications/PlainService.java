@@ -9,33 +9,22 @@ import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.service.Service;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.LoggerFactory;
 
-/** The application without a framework. It sets no timeout or limit, and leaves in a shutdown hook. */
+/** The application without a framework. It starts as Shop does, and sets no timeout or limit. */
 @NullMarked
 public final class PlainService {
     private PlainService() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.INFO);
-        Cluster cluster = configure().start();
-        AtomicBoolean ready = new AtomicBoolean();
-        // TODO(#92): the builder's single call replaces this hook and the wait below.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            ready.set(false);
-            cluster.leave().join();
-            cluster.close();
-        }));
+        Cluster cluster = Release.open(configure());
         cluster.onRequest("echo", Callbacks::echo);
-        Callbacks.beforeJoin(cluster);
-        new Routes(cluster, Callbacks.partitions(cluster)).serve(ready::get);
-        if (!Callbacks.awaitJoin(cluster)) {
-            return;
-        }
+        Callbacks.subscribe(cluster);
+        Routes routes = new Routes(cluster, Callbacks.partitions(cluster));
         cluster.services().register(Service.of(Callbacks.SERVICE, Routes.PORT)).join();
-        ready.set(true);
+        routes.serve(() -> true);
         Callbacks.compete(Leases.of(cluster));
     }
 

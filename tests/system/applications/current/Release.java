@@ -1,0 +1,20 @@
+package system;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.partition.Partitions;
+import org.jspecify.annotations.NullMarked;
+
+/** The calls that releases before 0.6 lack. Those releases get another class of this name. */
+@NullMarked
+final class Release {
+    private Release() {}
+
+    static Cluster open(Hearsay.Builder builder) {
+        return builder.open();
+    }
+
+    static Partitions.Builder partitions(Cluster cluster) {
+        return Partitions.of(cluster).concurrency(32);
+    }
+}
