@@ -1,8 +1,8 @@
 package dev.hearsay.experiment.survivable;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.State;
 import dev.hearsay.api.partition.Partitions;
@@ -16,6 +16,7 @@ import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.survivable.Script.Trait;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The program of one process, as the manual teaches it. Apart from the count of partitions, all settings are the defaults. */
+/** The program of one process, as the manual teaches it. Apart from the partitions and bootstrap, all settings are the defaults. */
 @SuppressWarnings("FutureReturnValueIgnored") // The ledger hears of each call's result.
 final class Application {
     /** The name of the map, topic, cache, service and requests, and the tag of replicas. */
@@ -37,6 +38,8 @@ final class Application {
     /** The time that callers get to notice a deregistration. */
     private static final int DRAIN_MILLIS = 1_000;
 
+    private static final int KEYS_BEFORE_KILL = 2_000;
+
     /** A cached row that nobody invalidates. */
     private static final int CONSTANT_ROW = 0;
 
@@ -47,6 +50,7 @@ final class Application {
     private final Dice dice;
     private final Cluster cluster;
     private final State.SharedMap<String> map;
+    private final ConfirmedWrites confirmed;
     private final Set<Integer> received = new LinkedHashSet<>();
     private CompletableFuture<?> openCalls = CompletableFuture.completedFuture(null);
     private @Nullable Partitions partitions;
@@ -55,8 +59,10 @@ final class Application {
     private boolean replica;
     private boolean cacheHasHit;
     private boolean stopping;
+    private boolean rolledBack;
 
-    Application(SimulatedClusters clusters, int machine, Script script, Ledger ledger) {
+    Application(
+            SimulatedClusters clusters, int machine, Script script, Ledger ledger, Collection<Application> running) {
         this.clusters = clusters;
         this.machine = machine;
         this.script = script;
@@ -64,6 +70,19 @@ final class Application {
         this.dice = new Dice(script.seed() + ledger.nextId());
         this.cluster = clusters.cluster(machine);
         this.map = cluster.state().map(NAME, Codec.TEXT);
+        this.confirmed = new ConfirmedWrites(this, cluster.state(), script, ledger, running);
+    }
+
+    int machine() {
+        return machine;
+    }
+
+    /** Returns whether this member lists that very process as live, and not another one of its name. */
+    boolean lists(Application other) {
+        ClusterMember self = other.cluster.self();
+        return cluster.member(self.name())
+                .filter(member -> member.status().live() && member.address().equals(self.address()))
+                .isPresent();
     }
 
     // ---- start
@@ -99,6 +118,7 @@ final class Application {
         return Partitions.of(cluster)
                 .among("role", NAME)
                 .count(script.partitions())
+                .concurrency(script.concurrency())
                 .onAcquire(NUMBER, (partition, state) -> {
                     ledger.onAcquire(machine, partition, state.orElse(0L));
                     waitForDatabase(script.pace().onAcquire());
@@ -144,14 +164,23 @@ final class Application {
         return Lifecycle.of(cluster).phase() == Lifecycle.Phase.READY;
     }
 
+    /** Returns whether this is a replica that a load balancer would choose. */
+    boolean isServing() {
+        return replica && !stopping && isReady();
+    }
+
     // ---- work
 
-    /** Serves one customer, if this is a replica that a load balancer would choose. */
+    /** Serves one customer, if this replica is serving. */
     void serve() {
-        if (!replica || stopping || !isReady()) {
+        if (!isServing()) {
             return;
         }
         track("a write", write(1));
+        if (script.has(Trait.CONFIRMS_WRITES)) {
+            track("a confirmed write", confirmed.writeWithOneCopy());
+            track("a write for all", confirmed.writeAndReadEverywhere());
+        }
         if (partitions != null) {
             track("a request to a key", partitions.request("cart-" + ledger.nextId(), NAME, new byte[0]));
         }
@@ -166,11 +195,27 @@ final class Application {
         }
     }
 
-    private CompletableFuture<Void> write(int count) {
+    void load(int keys) {
+        track("a write", write(keys));
+    }
+
+    /** Keeps a writer of confirmed writes busy for the last milliseconds of its process. */
+    void beforeKill() {
+        if (isServing() && script.has(Trait.CONFIRMS_WRITES)) {
+            confirmed.writeAtFullSpeed(script.burst(), Math.max(1, KEYS_BEFORE_KILL / script.burst()));
+        }
+    }
+
+    Map<String, String> newValues(int count) {
         Map<String, String> values = new LinkedHashMap<>();
         while (values.size() < count) {
             values.put("key " + ledger.nextId() + " of n" + machine, "value");
         }
+        return values;
+    }
+
+    private CompletableFuture<Void> write(int count) {
+        Map<String, String> values = newValues(count);
         return map.putAll(values).thenRun(() -> ledger.onWritten(values.keySet()));
     }
 
@@ -209,14 +254,28 @@ final class Application {
         if (script.jobsPublish()) {
             publish();
         } else {
-            track("a write", write(script.burst()));
+            load(script.burst());
         }
         return script.has(Trait.JOBS_ONLY_CLOSE) ? openCalls : openCalls.thenCompose(done -> cluster.leave());
+    }
+
+    /** Stops a replica that never became ready. Its program is still waiting, and so writes nothing. */
+    CompletableFuture<?> rollBack() {
+        rolledBack = true;
+        return shutDown();
     }
 
     /** A replica's shutdown hook. */
     CompletableFuture<?> shutDown() {
         stopping = true;
+        if (!script.has(Trait.OWN_SHUTDOWN_SEQUENCE)) {
+            cluster.onShutdown(this::writeLast);
+            return cluster.shutdown().thenAccept(report -> {
+                if (report.lostData()) {
+                    ledger.onDisruption(machine, "the shutdown reports a loss\n" + report);
+                }
+            });
+        }
         CompletableFuture<Void> drained = new CompletableFuture<>();
         if (script.has(Trait.REQUESTS)) {
             track("a deregistration", cluster.services().deregister(NAME));
@@ -228,14 +287,17 @@ final class Application {
     }
 
     private CompletableFuture<Void> leave() {
-        if (!script.has(Trait.LEAVES_WITH_OPEN_CALLS)) {
-            var unused = GracefulLeave.of(cluster).admit(openCalls);
-        }
         if (partitions != null && script.has(Trait.CLOSES_PARTITIONS_FIRST)) {
             partitions.close();
         }
-        writeUntilRefused(script.burst());
+        writeLast();
         return cluster.leave();
+    }
+
+    private void writeLast() {
+        if (!rolledBack) {
+            writeUntilRefused(script.burst());
+        }
     }
 
     /** A background thread, which knows nothing of the leave. The leave must refuse a write, or keep it. */
@@ -252,6 +314,10 @@ final class Application {
     }
 
     // ---- the end of the run
+
+    boolean has(String key) {
+        return map.get(key) != null;
+    }
 
     Set<String> keys() {
         return map.all().keySet();

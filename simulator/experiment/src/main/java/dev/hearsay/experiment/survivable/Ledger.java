@@ -5,9 +5,12 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,10 @@ final class Ledger {
     private final List<Partition> partitions;
     private final Set<String> writes = new LinkedHashSet<>();
     private final Set<String> writtenOff = new LinkedHashSet<>();
+
+    /** By process, the keys that another member has confirmed to it. */
+    private final Map<Integer, Set<String>> confirmed = new TreeMap<>();
+
     private final List<Integer> published = new ArrayList<>();
     private int lastId;
     private boolean finalRound;
@@ -50,6 +57,18 @@ final class Ledger {
 
     void onWritten(Collection<String> keys) {
         writes.addAll(keys);
+    }
+
+    void onConfirmed(int process, Collection<String> keys) {
+        onWritten(keys);
+        confirmed.computeIfAbsent(process, none -> new LinkedHashSet<>()).addAll(keys);
+    }
+
+    /** Judges a read that began after all members had confirmed the key. */
+    void verifyRead(int process, String key, boolean found) {
+        if (!found) {
+            fail(process, "a read is stale although all have confirmed: " + key);
+        }
     }
 
     void onPublished(int message) {
@@ -93,9 +112,13 @@ final class Ledger {
         return partitions.get(index);
     }
 
-    /** Writes off the keys that only this process had, its partitions, and those that may have been on their way to or from it. */
+    /**
+     * Writes off the keys that only this process had, except its confirmed writes. Also writes off its partitions, and those that may
+     * have been on their way to or from it.
+     */
     void onKilled(int process, Set<String> soleCopies) {
         writtenOff.addAll(soleCopies);
+        writtenOff.removeAll(confirmed.getOrDefault(process, Collections.emptySet()));
         for (Partition partition : partitions) {
             if (partition.holder == process || partition.holder == NOBODY) {
                 partition.holder = NOBODY;
@@ -105,6 +128,7 @@ final class Ledger {
     }
 
     void onStopped(int process, boolean inTime) {
+        confirmed.remove(process);
         if (!inTime) {
             fail(process, "the supervisor had to kill the process");
         }

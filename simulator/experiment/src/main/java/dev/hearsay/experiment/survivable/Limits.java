@@ -4,6 +4,7 @@ import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault;
 import dev.hearsay.experiment.survivable.Script.Seeding;
 import dev.hearsay.experiment.survivable.Script.Step;
+import dev.hearsay.experiment.survivable.Script.Trait;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -18,10 +19,23 @@ final class Limits {
     /** The most time for the {@code onAcquire} calls of all partitions: 200 ms for each of the default 1,024. */
     static final int ALL_LOADS = 204_800;
 
+    /** Each step brings three customers to every replica, beside the steady ones. */
+    private static final int CUSTOMERS_AT_ONCE = 20;
+
+    private static final int REQUEST_TIMEOUT = 10_000;
+
     private Limits() {}
 
     static boolean allow(Script script) {
-        return (script.seeding() != Seeding.FIRST_REPLICA || soleSeedSuffices(script)) && faultIsSurvivable(script);
+        return (script.seeding() != Seeding.FIRST_REPLICA || soleSeedSuffices(script))
+                && faultIsSurvivable(script)
+                && loadsKeepUp(script);
+    }
+
+    /** Without a fault no request may time out, so the loads that one wave of customers needs must fit into the timeout. */
+    private static boolean loadsKeepUp(Script script) {
+        int loads = Math.min(script.partitions(), CUSTOMERS_AT_ONCE);
+        return !script.isFaultless() || loads * script.pace().onAcquire() / script.concurrency() <= REQUEST_TIMEOUT;
     }
 
     /** A starting member must reach a seed. A restarted sole seed reaches none, and would acquire all partitions. */
@@ -41,19 +55,20 @@ final class Limits {
 
     private static boolean faultIsSurvivable(Script script) {
         Fault fault = script.fault();
-        List<Integer> staying = script.replicasThroughoutFault(0);
+        List<Integer> staying = script.replicasThroughoutFault();
         return switch (fault.kind()) {
-            case NONE, DROP_CONNECTIONS, PACKET_LOSS -> true;
+            case NONE, DROP_CONNECTIONS, PACKET_LOSS, FLAPPING, DNS_FAILS, DUPLICATE_NAME, SMALLER_HEAP -> true;
+            // Seeds that lead only to newcomers look like a cold start, in which the newcomers acquire all partitions.
+            case DNS_LAGS, LOAD_BALANCER -> script.partitions() == 0 || script.has(Trait.NEVER_BOOTSTRAPS_AGAIN);
             case KILL, POWER_OFF -> anotherReplicaIsReady(script, script.steps().size());
             case PAUSE ->
                 anotherReplicaIsReady(
-                        script, fault.step() + script.stepsDuringFault(0).size());
+                        script, fault.step() + script.stepsDuringFault().size());
             // A leaver must reach a member, and a newcomer a seed.
             case ISOLATE ->
                 staying.contains(fault.victim())
                         && anotherReplicaIsReady(
-                                script,
-                                fault.step() + script.stepsDuringFault(0).size());
+                                script, fault.step() + script.stepsDuringFault().size());
             // Without a third member that relays, a cut link is a split.
             case CUT_LINK ->
                 fault.victim() != fault.peer()

@@ -19,13 +19,15 @@ final class RandomScript {
     private static final int ENOUGH_STEPS = 4;
 
     private final Dice dice;
+    private final Fault.Kind kind;
     private final Seeding seeding;
     private final List<Step> steps = new ArrayList<>();
     private int machines;
 
-    private RandomScript(Dice dice) {
+    private RandomScript(Dice dice, Fault.Kind kind) {
+        this.kind = kind;
         this.dice = dice;
-        this.seeding = Seeding.values()[dice.weighted(2, 2, 1)];
+        this.seeding = kind.isOfPlatform() ? Seeding.DNS_NAME : Seeding.values()[dice.weighted(2, 2, 1, 1)];
         this.machines = seeding == Seeding.SEPARATE_MEMBER ? 1 : 0;
     }
 
@@ -34,26 +36,57 @@ final class RandomScript {
         Dice dice = new Dice(number);
         Fault.Kind kind = dice.chance(25) ? Fault.Kind.NONE : dice.pick(Fault.Kind.values());
         while (true) {
-            Script script = new RandomScript(dice).script(kind);
+            Script script = new RandomScript(dice, kind).script();
             if (Limits.allow(script) && !off.excludes(script)) {
                 return script;
             }
         }
     }
 
-    private Script script(Fault.Kind kind) {
+    private Script script() {
         add(Action.START, newMachines(dice.weighted(8, 6, 1, 1) + 2));
-        for (int left = dice.between(1, 3); left > 0 && steps.size() < ENOUGH_STEPS; left--) {
-            addOperation();
-        }
+        Fault fault = addOperationsAndFault();
         Set<Trait> traits = EnumSet.allOf(Trait.class);
         traits.removeIf(trait -> dice.chance(50));
         int partitions = dice.pick(0, 8, 64, 1024);
-        int burst = dice.chance(3) ? 1_000 : (int) dice.spread(1, 20);
+        int burst = dice.chance(3) ? 2_000 : (int) dice.spread(1, 20);
         long seed = dice.nextLong();
         Pace pace = pace(partitions);
-        Fault fault = addFault(kind);
-        return new Script(seed, seeding, traits, partitions, burst, pace, List.copyOf(steps), fault);
+        return new Script(
+                seed, seeding, traits, partitions, dice.pick(1, 1, 4, 64), burst, pace, List.copyOf(steps), fault);
+    }
+
+    private Fault addOperationsAndFault() {
+        if (kind.isOfPlatform()) {
+            return addFaultyRollout();
+        }
+        if (kind == Fault.Kind.FLAPPING) {
+            return addScaleDownAfterFlapping();
+        }
+        for (int left = dice.between(1, 3); left > 0 && steps.size() < ENOUGH_STEPS; left--) {
+            addOperation();
+        }
+        return addFault();
+    }
+
+    /** Replaces every replica, so that only a handoff or a stopped rollout keeps the data. */
+    private Fault addFaultyRollout() {
+        List<Integer> replicas = shuffled(Script.replicasAfter(steps));
+        switch (dice.between(kind == Fault.Kind.DUPLICATE_NAME ? 1 : 0, 2)) {
+            case 0 -> replicas.forEach(this::restart);
+            case 1 -> replicas.forEach(this::replace);
+            default -> replaceAtOnce(replicas);
+        }
+        boolean brief = (kind == Fault.Kind.DNS_FAILS || kind == Fault.Kind.DNS_LAGS) && dice.chance(50);
+        int lasts = brief ? dice.between(1_000, 20_000) : 2 * Script.ROLLOUT_DEADLINE;
+        return beside(1, -1, dice.pick(replicas), -1, lasts);
+    }
+
+    private Fault addScaleDownAfterFlapping() {
+        List<Integer> replicas = shuffled(Script.replicasAfter(steps));
+        add(Action.STOP, replicas.subList(1, replicas.size()));
+        int lasts = 3 * Script.FLAP_CYCLE;
+        return beside(1, -lasts - dice.between(0, 5_000), replicas.get(0), -1, lasts);
     }
 
     private void addOperation() {
@@ -65,10 +98,7 @@ final class RandomScript {
         switch (dice.weighted(3, restarts, 1, 1, 2, 2, 1)) {
             case 0 -> rolled.forEach(this::replace);
             case 1 -> (allButOne.isEmpty() ? allButOne : rolled).forEach(this::restart);
-            case 2 -> {
-                add(Action.START, newMachines(replicas.size()));
-                add(Action.STOP, replicas);
-            }
+            case 2 -> replaceAtOnce(replicas);
             case 3 -> add(Action.START, newMachines(dice.between(1, 3)));
             case 4 -> add(Action.STOP, allButOne.subList(0, Math.min(allButOne.size(), dice.between(1, 4))));
             case 5 -> add(Action.RUN_JOB, newMachines(dice.between(1, 2)));
@@ -79,6 +109,11 @@ final class RandomScript {
     private void replace(int replica) {
         add(Action.START, newMachines(1));
         add(Action.STOP, List.of(replica));
+    }
+
+    private void replaceAtOnce(List<Integer> replicas) {
+        add(Action.START, newMachines(replicas.size()));
+        add(Action.STOP, replicas);
     }
 
     private void restart(int replica) {
@@ -121,21 +156,26 @@ final class RandomScript {
         return dice.chance(30) ? millis : (int) dice.spread(1, millis);
     }
 
-    private Fault addFault(Fault.Kind kind) {
+    private Fault addFault() {
         if (kind == Fault.Kind.NONE) {
             return Fault.NONE;
         }
         int step = dice.between(1, steps.size() - 1);
         // The step meets members that are noticing the fault, or the fault hits the step.
         int offset = dice.chance(60) ? -dice.between(0, 8_000) : (int) dice.spread(1, 3_000);
-        Step hit = steps.get(step);
-        steps.set(step, new Step(Math.max(hit.pause(), -offset), hit.action(), hit.machines()));
         List<Integer> replicas = Script.replicasAfter(steps.subList(0, step));
         int lasts = switch (kind) {
             case PAUSE, ISOLATE -> dice.chance(50) ? Limits.OUTAGE : dice.between(100, Limits.OUTAGE);
             case CUT_LINK, PACKET_LOSS -> dice.between(1_000, 40_000);
             default -> 0;
         };
-        return new Fault(kind, dice.pick(replicas), dice.pick(replicas), step, offset, lasts);
+        return beside(step, offset, dice.pick(replicas), dice.pick(replicas), lasts);
+    }
+
+    /** Makes the fault, and lengthens the pause before its step to hold the offset. */
+    private Fault beside(int step, int offset, int victim, int peer, int lasts) {
+        Step hit = steps.get(step);
+        steps.set(step, new Step(Math.max(hit.pause(), -offset), hit.action(), hit.machines()));
+        return new Fault(kind, victim, peer, step, offset, lasts);
     }
 }

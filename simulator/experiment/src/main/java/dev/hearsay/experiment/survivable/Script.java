@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
  *
  * @param seed of the network, and of the applications' choices
  * @param partitions their count; 0 if the application has none
+ * @param concurrency how many partitions run their callbacks side by side
  * @param burst how many keys a process writes just before it stops
  */
 record Script(
@@ -19,6 +20,7 @@ record Script(
         Seeding seeding,
         Set<Trait> traits,
         int partitions,
+        int concurrency,
         int burst,
         Pace pace,
         List<Step> steps,
@@ -26,12 +28,22 @@ record Script(
     /** The supervisor's grace period, and so the longest time for which a process outlives its stop signal. */
     static final int GRACE = 30_000;
 
+    /** How long the operator waits for a new replica before undoing a faulty rollout. */
+    static final int ROLLOUT_DEADLINE = 45_000;
+
+    /** A flapping member is paused this long, once in each cycle. */
+    static final int FLAP_PAUSE = 8_000;
+
+    static final int FLAP_CYCLE = 11_000;
+
     /** Which members are the seeds. */
     enum Seeding {
         /** Machine 0 runs a member without the application, which no step or fault touches. */
         SEPARATE_MEMBER,
         ALL_REPLICAS,
-        FIRST_REPLICA
+        FIRST_REPLICA,
+        /** One name that resolves to the running replicas, as that of a headless service does. */
+        DNS_NAME
     }
 
     /** What the application does, apart from writing to a map. */
@@ -42,7 +54,11 @@ record Script(
         WATCHER,
         EVICTS_BATCHES,
         CLOSES_PARTITIONS_FIRST,
-        LEAVES_WITH_OPEN_CALLS,
+        /** Deregisters, waits and leaves by itself, instead of calling {@code shutdown()}. */
+        OWN_SHUTDOWN_SEQUENCE,
+        CONFIRMS_WRITES,
+        /** All processes but the first replicas have the setting {@code Bootstrap.NEVER}. */
+        NEVER_BOOTSTRAPS_AGAIN,
         JOBS_PUBLISH,
         JOBS_ONLY_CLOSE
     }
@@ -84,7 +100,22 @@ record Script(
             ISOLATE,
             CUT_LINK,
             DROP_CONNECTIONS,
-            PACKET_LOSS
+            PACKET_LOSS,
+            /** Three pauses, after which the victim is the only survivor of a scale-down. */
+            FLAPPING,
+            DNS_FAILS,
+            DNS_LAGS,
+            /** The seed of new replicas is a load balancer, which may pick the caller. */
+            LOAD_BALANCER,
+            /** The first new replica has the victim's name. */
+            DUPLICATE_NAME,
+            /** New replicas have no room for the cluster's data. */
+            SMALLER_HEAP;
+
+            /** Returns whether the {@link Platform} has the fault, from the start of a rollout. */
+            boolean isOfPlatform() {
+                return compareTo(DNS_FAILS) >= 0;
+            }
         }
     }
 
@@ -100,6 +131,12 @@ record Script(
     /** Returns whether jobs publish instead of writing. They write under a fault, where a missing message would not count. */
     boolean jobsPublish() {
         return isFaultless() && has(Trait.TOPIC) && has(Trait.JOBS_PUBLISH);
+    }
+
+    /** Returns whether a new replica may stay unready, which stops the rollout. */
+    boolean rolloutMayStop() {
+        return hasFault(Fault.Kind.DUPLICATE_NAME, Fault.Kind.SMALLER_HEAP)
+                || (hasFault(Fault.Kind.DNS_FAILS, Fault.Kind.DNS_LAGS) && fault.lasts >= ROLLOUT_DEADLINE);
     }
 
     boolean hasFault(Fault.Kind... kinds) {
@@ -135,26 +172,27 @@ record Script(
         return List.copyOf(replicas);
     }
 
-    /** Returns the steps from that of the fault on that may begin before the fault has been over for that long. */
-    List<Step> stepsDuringFault(int margin) {
+    /** Returns the steps from that of the fault on that may begin before the fault is over. */
+    List<Step> stepsDuringFault() {
         int end = fault.step + 1;
-        int remaining = fault.offset + fault.lasts + margin;
+        int remaining = fault.offset + fault.lasts;
         while (end < steps.size() && remaining >= steps.get(end).pause) {
             remaining -= steps.get(end++).pause;
         }
         return steps.subList(fault.step, end);
     }
 
-    /** Returns the replicas that are ready before the fault, and are not stopped until it has been over for that long. */
-    List<Integer> replicasThroughoutFault(int margin) {
+    /** Returns the replicas that are ready before the fault, and are not stopped until it is over. */
+    List<Integer> replicasThroughoutFault() {
         List<Integer> replicas = new ArrayList<>(replicasAfter(steps.subList(0, fault.step)));
-        replicas.removeAll(machines(stepsDuringFault(margin), Action.STOP));
+        replicas.removeAll(machines(stepsDuringFault(), Action.STOP));
         return replicas;
     }
 
     /** Describes the application. A run's history shows the steps and the fault. */
     String describe() {
-        return "seeds: " + words(seeding) + "\napplication: " + partitions + " partitions, bursts of " + burst
+        return "seeds: " + words(seeding) + "\napplication: " + partitions + " partitions, " + concurrency
+                + " at a time, bursts of " + burst
                 + " writes"
                 + traits.stream().map(trait -> ", " + words(trait)).collect(Collectors.joining())
                 + "\nlongest callbacks, in ms: " + pace + "\nfault: " + words(fault.kind) + "\n";

@@ -2,20 +2,16 @@ package dev.hearsay.experiment.survivable;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.Seeds;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault;
-import dev.hearsay.experiment.survivable.Script.Pace;
 import dev.hearsay.experiment.survivable.Script.Seeding;
 import dev.hearsay.experiment.survivable.Script.Step;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +39,7 @@ public final class SurvivableRun {
     private static final double PACKET_LOSS = 0.05;
 
     private final Script script;
+    private final Platform platform;
     private final SimulatedClusters clusters;
     private final Ledger ledger;
     private final Dice dice;
@@ -50,6 +47,7 @@ public final class SurvivableRun {
     private final StringBuilder history = new StringBuilder();
     private boolean serving;
     private boolean faultPending;
+    private boolean rolloutStopped;
 
     /**
      * The result of a run.
@@ -61,9 +59,10 @@ public final class SurvivableRun {
      */
     public record Result(Optional<String> violation, String history, double seconds, long inputs) {}
 
-    private SurvivableRun(Script script, SimulatedClusters clusters) {
+    private SurvivableRun(Script script, Platform platform) {
         this.script = script;
-        this.clusters = clusters;
+        this.platform = platform;
+        this.clusters = platform.clusters();
         this.ledger = new Ledger(clusters, script);
         this.dice = new Dice(script.seed());
     }
@@ -74,14 +73,8 @@ public final class SurvivableRun {
     }
 
     static Result run(Script script) {
-        List<Integer> replicas = Script.machines(script.steps(), Action.START, Action.START_AND_ABORT);
-        SimulatedClustersBuilder builder = SimulatedClusters.of(
-                        Collections.max(Script.machines(script.steps(), Action.values())) + 1)
-                .seed(script.seed())
-                .tags(machine -> replicas.contains(machine) ? Map.of("role", Application.NAME) : Map.of());
-        try (SimulatedClusters clusters =
-                (script.pace().equals(Pace.INSTANT) ? builder : builder.callbackThreads()).start()) {
-            return new SurvivableRun(script, clusters).result();
+        try (Platform platform = new Platform(script)) {
+            return new SurvivableRun(script, platform).result();
         }
     }
 
@@ -111,15 +104,18 @@ public final class SurvivableRun {
             launch(0, "starts as the seed");
         }
         perform(script.steps().get(0));
+        platform.onInstalled();
+        if (script.fault().kind().isOfPlatform()) {
+            running.values().iterator().next().load(Platform.KEYS);
+        }
         // The operations meet a service that has loaded its partitions.
         clusters.run(Duration.ofMillis(5_000 + (long) script.allLoads()));
         serving = true;
         serveSteadily();
-        for (int index = 1; index < script.steps().size(); index++) {
+        for (int index = 1; index < script.steps().size() && !rolloutStopped; index++) {
             Step step = script.steps().get(index);
             if (index == script.fault().step()) {
-                faultPending = true;
-                after(step.pause() + script.fault().offset(), () -> strike(script.fault()));
+                scheduleFault(step.pause() + script.fault().offset());
             }
             clusters.run(Duration.ofMillis(step.pause()));
             // A step can be over in milliseconds, which the steady customers would miss.
@@ -186,17 +182,35 @@ public final class SurvivableRun {
             }
         }
         if (step.action() == Action.START) {
-            step.machines().forEach(this::awaitReady);
+            if (faultPending && script.rolloutMayStop()) {
+                awaitReadyOrRollBack(step.machines());
+            } else {
+                step.machines().forEach(this::awaitReady);
+            }
+        }
+    }
+
+    private void awaitReadyOrRollBack(List<Integer> machines) {
+        List<Application> started = machines.stream().map(running::get).toList();
+        Duration deadline = clusters.now().plusMillis(Script.ROLLOUT_DEADLINE);
+        clusters.await(
+                () -> started.stream().allMatch(Application::isReady)
+                        || clusters.now().compareTo(deadline) >= 0,
+                PATIENCE);
+        for (Application replica : started) {
+            note(replica.machine(), replica.isReady() ? "is ready" : "is not ready, which stops the rollout");
+            if (!replica.isReady()) {
+                rolloutStopped = true;
+                supervise(replica.machine(), replica, replica::rollBack);
+            }
         }
     }
 
     private Application launch(int machine, String what) {
         clusters.await(() -> !running.containsKey(machine), PATIENCE);
         note(machine, what);
-        List<Integer> seeds = script.seeding() == Seeding.ALL_REPLICAS ? script.machines(Action.START) : List.of(0);
-        clusters.restart(machine)
-                .seeds(Seeds.of(seeds.stream().distinct().map(clusters::name).toList()));
-        Application application = new Application(clusters, machine, script, ledger);
+        platform.start(machine);
+        Application application = new Application(clusters, machine, script, ledger, running.values());
         running.put(machine, application);
         return application;
     }
@@ -230,6 +244,17 @@ public final class SurvivableRun {
                 });
     }
 
+    private void scheduleFault(int millis) {
+        faultPending = true;
+        if (script.hasFault(Fault.Kind.KILL, Fault.Kind.POWER_OFF)) {
+            after(
+                    Math.max(0, millis - (int) dice.spread(1, 20)),
+                    () -> Optional.ofNullable(running.get(script.fault().victim()))
+                            .ifPresent(Application::beforeKill));
+        }
+        after(millis, () -> strike(script.fault()));
+    }
+
     private void strike(Fault fault) {
         int victim = fault.victim();
         boolean up = clusters.simulation().node(victim).isUp();
@@ -247,19 +272,31 @@ public final class SurvivableRun {
                 writeOff(victim);
                 clusters.powerOff(victim);
             }
-            case PAUSE -> clusters.pause(victim).after(Duration.ofMillis(fault.lasts()), () -> clusters.resume(victim));
+            case PAUSE -> pause(victim, fault.lasts());
             case ISOLATE -> clusters.isolate(victim);
             case CUT_LINK -> clusters.cutLink(victim, fault.peer());
             case DROP_CONNECTIONS -> clusters.dropConnections(victim);
             case PACKET_LOSS -> clusters.loss(PACKET_LOSS);
+            case FLAPPING -> {
+                for (int start = 0; start < fault.lasts(); start += Script.FLAP_CYCLE) {
+                    after(start, () -> pause(victim, Script.FLAP_PAUSE));
+                }
+            }
+            case DNS_FAILS, DNS_LAGS, LOAD_BALANCER, DUPLICATE_NAME, SMALLER_HEAP -> platform.setFault(kind);
         }
         after(fault.lasts(), () -> {
             if (fault.lasts() > 0) {
                 note(victim, "has the fault no longer");
             }
             clusters.heal().loss(0);
+            platform.setFault(Fault.Kind.NONE);
             faultPending = false;
         });
+    }
+
+    private void pause(int machine, int millis) {
+        clusters.pause(machine);
+        after(millis, () -> clusters.resume(machine));
     }
 
     /** A stopping process does not count as a second copy, because the victim may be the member that it has handed its writes to. */

@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 
 /** The cases that the generator does not draw, because Hearsay is known to fail them. Immutable. */
 public final class SwitchedOff {
@@ -16,20 +15,17 @@ public final class SwitchedOff {
 
     private final List<OpenCase> cases;
 
-    private SwitchedOff(List<OpenCase> cases) {
+    SwitchedOff(List<OpenCase> cases) {
         this.cases = cases;
     }
 
-    /** Returns the simulator's cases in {@code switched-off.txt}, which the system test reads too. */
+    /** Returns the cases in {@code switched-off.txt}. */
     public static SwitchedOff listed() {
         try (InputStream file = requireNonNull(SwitchedOff.class.getResourceAsStream(FILE), FILE)) {
             return new SwitchedOff(new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> line.split(" +", 3))
-                    .filter(columns -> columns[1].contains("sim"))
-                    .map(columns ->
-                            OpenCase.valueOf(columns[0].toUpperCase(Locale.ROOT).replace('-', '_')))
+                    .map(line -> OpenCase.named(line.split(" ", 2)[0]))
                     .toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

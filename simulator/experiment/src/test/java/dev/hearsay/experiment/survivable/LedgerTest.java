@@ -18,7 +18,7 @@ class LedgerTest {
 
     private final SimulatedClusters clusters = SimulatedClusters.of(3).start();
     private final Ledger ledger =
-            new Ledger(clusters, new Script(1, Seeding.ALL_REPLICAS, Set.of(), 2, 1, Pace.INSTANT, List.of(), KILL));
+            new Ledger(clusters, new Script(1, Seeding.ALL_REPLICAS, Set.of(), 2, 1, 1, Pace.INSTANT, List.of(), KILL));
 
     @Test
     void killDoesNotWriteOffThePartitionOfASurvivor() {
@@ -39,6 +39,14 @@ class LedgerTest {
         ledger.onRelease(1, 0);
         ledger.onAcquire(2, 0, 0);
         assertRunFails("n2: partition 0 has lost updates");
+    }
+
+    @Test
+    void killDoesNotWriteOffTheConfirmedWritesOfItsVictim() {
+        ledger.onConfirmed(0, List.of("order"));
+        ledger.onKilled(0, Set.of("order"));
+        ledger.verifyWrites(1, Set.of());
+        assertRunFails("n1: an acknowledged write is lost: order");
     }
 
     @Test

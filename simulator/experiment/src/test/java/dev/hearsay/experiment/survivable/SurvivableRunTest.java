@@ -7,28 +7,83 @@ import dev.hearsay.experiment.fuzz.Fuzzer;
 import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault;
 import dev.hearsay.experiment.survivable.Script.Pace;
+import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.experiment.survivable.Script.Trait;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class SurvivableRunTest {
     private static final SwitchedOff OFF = SwitchedOff.listed();
-    private static final List<Script> SCRIPTS = LongStream.range(0, 2_000)
+    private static final List<Script> SCRIPTS = LongStream.range(0, 4_000)
             .mapToObj(place -> RandomScript.draw(Fuzzer.number(1, place), OFF))
             .toList();
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @EnumSource(from = "KILL", to = "PACKET_LOSS")
     void faultMeetsEveryActionDespiteLimitsAndSwitchedOffCases(Fault.Kind kind) {
         List<Action> met = SCRIPTS.stream()
                 .filter(script -> script.hasFault(kind) && script.partitions() > 0)
                 .map(script -> script.steps().get(script.fault().step()).action())
                 .toList();
         assertTrue(met.containsAll(List.of(Action.values())), met::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DNS_FAILS, true",
+        "DUPLICATE_NAME, true",
+        "SMALLER_HEAP, true",
+        "DNS_LAGS, false",
+        "LOAD_BALANCER, false",
+        "FLAPPING, false"
+    })
+    void rolloutWithDefaultSettingsKeepsAllData(Fault.Kind kind, boolean stops) {
+        String history = passFirst(script -> script.hasFault(kind)
+                && script.fault().lasts() > 30_000
+                && script.seeding() == Seeding.DNS_NAME
+                && script.partitions() == 0
+                && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN));
+        assertEquals(stops, history.contains("stops the rollout"), history);
+    }
+
+    @Test
+    void jobThatOnlyClosesKeepsTwoThousandWrites() {
+        passFirst(script -> script.burst() == 2_000
+                && script.has(Trait.JOBS_ONLY_CLOSE)
+                && !script.jobsPublish()
+                && !script.machines(Action.RUN_JOB).isEmpty());
+    }
+
+    @Test
+    void shutdownHandsOverPartitionsWithSlowConcurrentCallbacks() {
+        passFirst(script -> script.isFaultless()
+                && script.partitions() == 64
+                && script.concurrency() > 1
+                && script.pace().onAcquire() >= 200
+                && !script.has(Trait.OWN_SHUTDOWN_SEQUENCE)
+                && !script.machines(Action.STOP).isEmpty());
+    }
+
+    @Test
+    void confirmedWritesSurviveTheirWriter() {
+        passFirst(script ->
+                script.hasFault(Fault.Kind.POWER_OFF) && script.has(Trait.CONFIRMS_WRITES) && script.partitions() == 0);
+    }
+
+    /** Runs the first matching script, and returns its history. */
+    private static String passFirst(Predicate<Script> wanted) {
+        SurvivableRun.Result result =
+                SurvivableRun.run(SCRIPTS.stream().filter(wanted).findFirst().orElseThrow());
+        assertEquals(Optional.empty(), result.violation(), result::history);
+        return result.history();
     }
 
     @ParameterizedTest

@@ -9,48 +9,40 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class SwitchedOffTest {
     private static final int MAX_DRAWS = 100_000;
     private static final int MAX_RUNS = 200;
 
-    /** Runs of cases that fail too rarely for a search. */
-    private static final long[] RARE_FAILURES = {Fuzzer.number(448_274_491, 2_944), Fuzzer.number(448_274_491, 2_671)};
-
     @Test
     void listAndConditionsNameTheSameCases() {
         assertEquals(
-                Stream.of(OpenCase.values()).map(OpenCase::key).toList(),
+                OpenCase.ALL.stream().map(OpenCase::key).toList(),
                 SwitchedOff.listed().names());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void caseStillFails(OpenCase open) {
-        SwitchedOff others = SwitchedOff.listed().except(List.of(open.key()));
-        boolean fails = LongStream.concat(
-                        LongStream.of(RARE_FAILURES),
-                        LongStream.range(0, MAX_DRAWS).map(place -> Fuzzer.number(1, place)))
-                .mapToObj(number -> RandomScript.draw(number, others))
-                .filter(open::appliesTo)
-                .limit(MAX_RUNS)
-                .anyMatch(script ->
-                        SurvivableRun.run(script).violation().orElse("").contains(symptom(open)));
-        assertTrue(fails, open.key() + " no longer fails: delete it from switched-off.txt and OpenCase");
+    @Test
+    void caseIsDrawnOnlyWhenSwitchedOn() {
+        OpenCase sharded = new OpenCase("sharded", "", script -> script.partitions() > 0);
+        SwitchedOff off = new SwitchedOff(List.of(sharded));
+        assertTrue(scripts(off).limit(MAX_RUNS).noneMatch(sharded::appliesTo));
+        assertTrue(scripts(off.except(List.of("sharded"))).anyMatch(sharded::appliesTo));
     }
 
-    private static String symptom(OpenCase open) {
-        return switch (open) {
-            case CLOSE_WITHOUT_LEAVE, SOLE_SEED_RESTART -> "an acknowledged write is lost";
-            case PUBLISH_BEFORE_READY -> "is missing without notice";
-            case OWN_CALLS_DURING_LEAVE -> "' is closed";
-            case OUTAGE_DURING_REPLACEMENT -> "has two holders";
-            case LOSSY_HANDOVER -> "has lost updates";
-            case SLOW_LOADS -> "RequestTimeoutException";
-            case CACHE_RESTART_SAME_NAME, CACHE_EVICTION_BATCH, CACHE_COLLECTORS_LEAVE -> "the cache was cleared";
-        };
+    @Test
+    void everyListedCaseStillFails() {
+        for (OpenCase open : OpenCase.ALL) {
+            boolean fails = scripts(SwitchedOff.listed().except(List.of(open.key())))
+                    .filter(open::appliesTo)
+                    .limit(MAX_RUNS)
+                    .anyMatch(script ->
+                            SurvivableRun.run(script).violation().orElse("").contains(open.symptom()));
+            assertTrue(fails, open.key() + " no longer fails: delete it from switched-off.txt and OpenCase");
+        }
+    }
+
+    private static Stream<Script> scripts(SwitchedOff off) {
+        return LongStream.range(0, MAX_DRAWS).mapToObj(place -> RandomScript.draw(Fuzzer.number(1, place), off));
     }
 }

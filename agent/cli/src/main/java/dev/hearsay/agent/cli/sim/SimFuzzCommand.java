@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  hearsay sim fuzz -runs=200",
-            "  hearsay sim fuzz -only=survivable -switch-on=all",
+            "  hearsay sim fuzz -only=survivable -runs=200",
             "  hearsay sim fuzz -minutes=60 -keep-going -out=findings",
             "",
             "Exits with 0 if nothing went wrong, 2 if something did, 1 if the input is invalid."
@@ -234,16 +234,16 @@ final class SimFuzzCommand extends SimTask {
         return new Fuzzer.Runners(unrestricted ? runner : null, survivable ? new SurvivableRunner(off) : null);
     }
 
-    private SwitchedOff switchedOff() throws UsageException {
+    private SwitchedOff switchedOff() {
         SwitchedOff listed = SwitchedOff.listed();
         if (switchOn.isEmpty()) {
             return listed;
         }
         List<String> asked = switchOn.equals("all") ? listed.names() : List.of(switchOn.split(",", -1));
-        if (!listed.names().containsAll(asked)) {
-            throw UsageException.invalid(
-                    "-switch-on", switchOn, "must be all, or some of " + String.join(", ", listed.names()));
-        }
+        // A script that names a case must keep working after the case is fixed.
+        asked.stream()
+                .filter(name -> !listed.names().contains(name))
+                .forEach(name -> err.println("Warning: '" + name + "' is not switched off, so -switch-on ignores it"));
         return listed.except(asked);
     }
 

@@ -7,15 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.cli.Cli;
 import dev.hearsay.experiment.fuzz.Failure;
+import dev.hearsay.experiment.fuzz.Finding;
 import dev.hearsay.experiment.fuzz.Fuzzer;
 import dev.hearsay.experiment.fuzz.Outcome;
 import dev.hearsay.experiment.fuzz.Runner;
+import dev.hearsay.experiment.fuzz.SimulatorRunner;
+import dev.hearsay.experiment.survivable.SwitchedOff;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +61,7 @@ class SimFuzzCommandTest {
         assertTrue(text.startsWith("Seed 7, at most 4 members\nPromise, from the first fault "), text);
         assertTrue(text.contains("\n3 scenarios, 3 survivable runs, "), text);
         assertTrue(text.endsWith(": nothing went wrong\n"), text);
-        assertTrue(text.contains("\nSwitched off, "), text);
+        assertEquals(!SwitchedOff.listed().names().isEmpty(), text.contains("\nSwitched off, "), text);
         assertFalse(Files.exists(kept));
     }
 
@@ -73,7 +77,6 @@ class SimFuzzCommandTest {
                 "-workloads=x  | Error: invalid value 'x' for -workloads: must be some of protocol, shared-data, ",
                 "-only=x       | Error: invalid value 'x' for -only: must be survivable or unrestricted",
                 "-first=-1     | Error: invalid value '-1' for -first: ",
-                "-switch-on=x  | Error: invalid value 'x' for -switch-on: must be all, or some of ",
                 "-seed=x       | Error: invalid value 'x' for -seed: must be a whole number of 64 bits",
                 "-reduce=soon  | Error: invalid value 'soon' for -reduce: ",
                 "rack-loss     | Error: 'rack-loss': scenarios are made here, none can be given",
@@ -120,16 +123,22 @@ class SimFuzzCommandTest {
 
     @Test
     void survivableFindingHasTheCommandThatRepeatsIt() throws IOException {
-        assertEquals(2, run("-only=survivable", "-seed=1", "-first=1", "-switch-on=all", "-out=" + folder), said());
+        PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
+        try (FuzzLine line = new FuzzLine(printed, false, 1, () -> 0)) {
+            FuzzFindings findings =
+                    new FuzzFindings(new SimulatorRunner(), Duration.ZERO, "fixed", folder, printed, line);
+            findings.save(new Finding(7, "", 1, new Failure("lost", "a write is lost", 1, "")));
+            findings.report();
+        }
         String finding = Files.readString(folder.resolve("finding-1.txt"));
         assertTrue(out.toString(StandardCharsets.UTF_8).contains(finding));
 
-        Path again = folder.resolve("again");
         String flags = finding.substring(finding.indexOf("-only="), finding.indexOf(" -out="));
+        assertEquals("-only=survivable -seed=1 -first=7 -runs=1 -switch-on=fixed", flags);
         List<String> args = new ArrayList<>(List.of(flags.split(" ")));
-        args.add("-out=" + again);
-        assertEquals(2, run(args.toArray(String[]::new)), said());
-        assertEquals(finding, Files.readString(again.resolve("finding-1.txt")));
+        args.add("-out=" + folder.resolve("again"));
+        assertEquals(0, run(args.toArray(String[]::new)), said());
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("'fixed' is not switched off"), said());
     }
 
     @Test

@@ -1,0 +1,108 @@
+package dev.hearsay.experiment.survivable;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.survivable.Script.Action;
+import dev.hearsay.experiment.survivable.Script.Fault.Kind;
+import dev.hearsay.experiment.survivable.Script.Pace;
+import dev.hearsay.experiment.survivable.Script.Trait;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Starts the processes of a script with their names, heaps and seeds, and gets one of these wrong during a faulty rollout. */
+final class Platform implements AutoCloseable {
+    /** How many keys the cluster has before a faulty rollout. */
+    static final int KEYS = 200;
+
+    /** Has room for about half of those keys. */
+    private static final StateConfig SMALL_HEAP = StateConfig.DEFAULTS.with(config -> config.maxBytes = 24_000);
+
+    private final Script script;
+    private final Dice dice;
+    private final List<Integer> replicas;
+    private final SimulatedClusters clusters;
+    private final String balancer;
+
+    /** The machines whose processes have started since the fault began. */
+    private final Set<Integer> newcomers = new TreeSet<>();
+
+    private Kind fault = Kind.NONE;
+    private boolean installed;
+
+    Platform(Script script) {
+        this.script = script;
+        this.dice = new Dice(~script.seed());
+        this.replicas = Script.machines(script.steps(), Action.START, Action.START_AND_ABORT).stream()
+                .distinct()
+                .toList();
+        SimulatedClustersBuilder builder = SimulatedClusters.of(
+                        Collections.max(Script.machines(script.steps(), Action.values())) + 1)
+                .seed(script.seed())
+                .stateOf(machine -> fault == Kind.SMALLER_HEAP ? SMALL_HEAP : StateConfig.DEFAULTS)
+                .tags(machine -> replicas.contains(machine) ? Map.of("role", Application.NAME) : Map.of());
+        this.clusters = (script.pace().equals(Pace.INSTANT) ? builder : builder.callbackThreads()).start();
+        this.balancer = clusters.loadBalancer(() -> dice.pick(endpoints()));
+        clusters.dns(name -> endpoints());
+    }
+
+    SimulatedClusters clusters() {
+        return clusters;
+    }
+
+    /** Returns the replicas that run, ready or not. Lagging DNS lists only the new ones, which is the worst case. */
+    private List<Integer> endpoints() {
+        return replicas.stream()
+                .filter(machine -> clusters.simulation().node(machine).isUp())
+                .filter(machine -> fault != Kind.DNS_LAGS || newcomers.contains(machine))
+                .toList();
+    }
+
+    /** The cluster exists, so later processes need not bootstrap one. */
+    void onInstalled() {
+        installed = true;
+    }
+
+    /** Begins a fault of the platform, or ends it with {@code NONE}. */
+    void setFault(Kind kind) {
+        fault = kind;
+        newcomers.clear();
+        replicas.forEach(machine -> clusters.failLookups(machine, kind == Kind.DNS_FAILS));
+    }
+
+    void start(int machine) {
+        Cluster cluster = fault == Kind.DUPLICATE_NAME && newcomers.isEmpty()
+                ? clusters.restartAs(machine, script.fault().victim())
+                : clusters.restart(machine);
+        newcomers.add(machine);
+        if (installed && script.has(Trait.NEVER_BOOTSTRAPS_AGAIN)) {
+            Lifecycle.of(cluster).bootstrap(Bootstrap.NEVER);
+        }
+        cluster.seeds(Seeds.of(seeds()));
+    }
+
+    private List<String> seeds() {
+        return switch (script.seeding()) {
+            case SEPARATE_MEMBER, FIRST_REPLICA -> List.of(clusters.address(0));
+            case ALL_REPLICAS ->
+                script.machines(Action.START).stream()
+                        .distinct()
+                        .map(clusters::address)
+                        .toList();
+            case DNS_NAME -> List.of(fault == Kind.LOAD_BALANCER ? balancer : Application.NAME);
+        };
+    }
+
+    @Override
+    public void close() {
+        clusters.close();
+    }
+}
