@@ -46,7 +46,7 @@ groups:
       # All conditions that have no rule of their own.
       - alert: HearsayCondition
         expr: |
-          hearsay_condition{name!~"cut_off|no_majority|lease_lost|unreachable|no_udp|clock_off|state_.*full|store_(missing|failing|damaged)"} == 1
+          hearsay_condition{name!~"cut_off|no_majority|lease_lost|unreachable|no_udp|clock_off|writes_unreplicated|state_.*full|store_(missing|failing|damaged)"} == 1
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -151,3 +151,75 @@ groups:
         annotations:
           summary: "{{ $labels.job }} has services whose instances are all critical: {{ $value }}"
           description: "`hearsay services` names them."
+
+      # A service without instances is not listed at all. docs/metrics.md shows how to watch a service by name.
+      - alert: HearsayServiceGone
+        expr: max by (job) (hearsay_services) < max by (job) (max_over_time(hearsay_services[1h]))
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has lost a service within the last hour"
+          description: "`hearsay services` lists the remaining ones. Ignore this alert if you have retired a service."
+
+      - alert: HearsayWritesUnreplicated
+        expr: hearsay_condition{name="writes_unreplicated"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The writes of {{ $labels.instance }} reach no other member"
+          description: "Do not kill this member. Check its firewall, and run `hearsay doctor` there."
+
+  # These alerts outlast the process that lost the data. Their end does not mean that the data is back.
+  - name: hearsay-losses
+    rules:
+      # Within the last day, the job knew a write from before the bootstrap, and no running member knows one.
+      # The last line ends the alert after an hour.
+      - alert: HearsayClusterEmpty
+        expr: |
+          min by (job) (hearsay_bootstrap_timestamp_seconds > 0)
+              > min by (job) (min_over_time(hearsay_oldest_write_timestamp_seconds[1d]))
+            unless min by (job) (hearsay_bootstrap_timestamp_seconds > 0)
+              > min by (job) (hearsay_oldest_write_timestamp_seconds)
+            unless on (job) (hearsay_bootstrap_timestamp_seconds > 0) == hearsay_bootstrap_timestamp_seconds offset 1h
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has restarted without its shared state"
+          description: "Import a backup. To prevent this, give at least two members a state file."
+
+      # In this rule and the next, "or" covers a new member that counted the loss before its first scrape.
+      - alert: HearsayPartitionDataDiscarded
+        expr: |
+          increase(hearsay_partition_states_discarded_total[15m]) > 0
+            or max_over_time(hearsay_partition_states_discarded_total[15m]) > 0
+              unless last_over_time(hearsay_partition_states_discarded_total[1d] offset 15m)
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has discarded the data of partitions"
+          description: "Its log names the partitions and the reason."
+
+      - alert: HearsayShutdownIncomplete
+        expr: |
+          max by (job) (
+            increase(hearsay_shutdowns_incomplete_total[15m]) > 0
+              or max_over_time(hearsay_shutdowns_incomplete_total[15m]) > 0
+                unless last_over_time(hearsay_shutdowns_incomplete_total[1d] offset 15m))
+        labels: {severity: critical}
+        annotations:
+          summary: "A member of {{ $labels.job }} has shut down without handing off all its data"
+          description: "Pause the rollout. That member's log says what was lost; it may need a longer shutdown timeout."
+
+      # Nobody hears the shutdown of a member that is cut off, so this rule reads its last metrics.
+      # The count of probes shows whether the same process still runs.
+      - alert: HearsayWritesLost
+        expr: |
+          max_over_time((
+            hearsay_state_alone offset 1m > 0
+              and hearsay_reached offset 1m == 0
+              unless hearsay_state_store_bytes offset 1m
+              unless hearsay_probes_total >= hearsay_probes_total offset 1m
+          )[15m:15s])
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has vanished while cut off, with {{ $value }} writes that no other member had"
+          description: "It has no state file, so these writes are lost if its process has ended."

@@ -9,12 +9,14 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.metrics.ClusterMetrics;
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.net.Await;
 import dev.hearsay.net.TestCa;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.WireConfig;
@@ -32,6 +34,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,8 @@ class AlertsFireTest {
 
     /** The value of each series in each minute. */
     private final Map<String, List<String>> series = new TreeMap<>();
+
+    private final SimulatedClustersBuilder members = SimulatedClusters.of(3);
 
     @TempDir
     Path folder;
@@ -104,6 +109,32 @@ class AlertsFireTest {
             case "ServiceDown" ->
                 simulate(pool -> pool.await(
                         pool.cluster(0).services().register(Service.of("web", 80), Check.ttl(MINUTE)), MINUTE));
+            case "ServiceGone" ->
+                simulate(
+                        pool -> pool.await(pool.cluster(0).services().register(Service.of("web", 80)), MINUTE),
+                        pool -> replace(pool, 0));
+            case "WritesUnreplicated" -> simulate(AlertsFireTest::writeWithoutTcp);
+            case "ClusterEmpty" ->
+                simulate(pool -> write(pool, 1), pool -> {
+                    restartAll(pool);
+                    // An application writes its defaults again, so the number of keys does not change.
+                    write(pool, 1);
+                });
+            case "PartitionDataDiscarded" ->
+                simulate(pool -> {
+                    pool.clusters().forEach(AlertsFireTest::shard);
+                    pool.run(MINUTE).isolate(0).run(MINUTE).heal();
+                });
+            case "ShutdownIncomplete" ->
+                simulate(pool -> {
+                    writeWithoutTcp(pool);
+                    replace(pool, 0);
+                });
+            case "WritesLost" ->
+                simulate(pool -> write(pool.isolate(0), 20), pool -> {
+                    replace(pool, 0);
+                    pool.heal();
+                });
             case "CertificateExpiring" -> {
                 recordWithCertificate(60, 0);
                 recordWithCertificate(1_000_000, MINUTES);
@@ -119,18 +150,78 @@ class AlertsFireTest {
         assertFires("StoreDamaged");
     }
 
+    @Test
+    void noneFiresInAFirstInstallationOrARollout() throws Exception {
+        simulate(
+                pool -> {
+                    write(pool, 5);
+                    pool.clusters().forEach(AlertsFireTest::shard);
+                },
+                pool -> {
+                    for (int node = 0; node < pool.size(); node++) {
+                        int next = node;
+                        pool.after(MINUTE.multipliedBy(2L * node), () -> {
+                            write(pool, 5);
+                            var unused = pool.cluster(next).leave();
+                        });
+                        pool.after(
+                                MINUTE.multipliedBy(2L * node).plusSeconds(40),
+                                () -> shard(pool.crash(next).restart(next)));
+                    }
+                });
+        assertNoneFires();
+    }
+
+    @Test
+    void noneFiresAfterAFullRestartWithOneStateFile() throws Exception {
+        members.durable(node -> node == 2);
+        simulate(pool -> write(pool, 5), AlertsFireTest::restartAll);
+        assertNoneFires();
+    }
+
+    private static void writeWithoutTcp(SimulatedClusters pool) {
+        var nodes = pool.simulation().nodes();
+        pool.simulation().cuts().connections(nodes, nodes);
+        pool.dropConnections(0)
+                .await(pool.cluster(0).state().map("m", Codec.TEXT).put("k", "x".repeat(3000)), MINUTE);
+    }
+
+    private static void shard(Cluster node) {
+        Partitions.of(node)
+                .count(8)
+                .onAcquire((partition, state) -> {})
+                .onRelease(partition -> new byte[1])
+                .build();
+    }
+
+    private static void replace(SimulatedClusters pool, int node) {
+        pool.await(pool.cluster(node).leave(), MINUTE);
+        pool.crash(node).restart(node);
+    }
+
+    private static void restartAll(SimulatedClusters pool) {
+        IntStream.range(0, pool.size()).forEach(pool::crash);
+        IntStream.range(0, pool.size()).forEach(pool::restart);
+        pool.run(MINUTE);
+    }
+
     private void simulate(Consumer<SimulatedClusters> fault) {
-        SimulatedClusters pool = SimulatedClusters.of(3)
-                .seed(1)
+        simulate(pool -> {}, fault);
+    }
+
+    private void simulate(Consumer<SimulatedClusters> setUp, Consumer<SimulatedClusters> fault) {
+        SimulatedClusters pool = members.seed(1)
                 .voters(0, 1, 2)
-                .together()
+                .seeds(0, 1, 2)
                 .wire(WireConfig.PLAIN.toBuilder()
                         .keyring(Keyring.of(GossipKey.parse(KEY)))
                         .build())
                 .state(StateConfig.DEFAULTS.with(limits -> limits.maxEntries = 100))
                 .start();
         for (int minute = 0; minute < 2 * MINUTES; minute++) {
-            if (minute == MINUTES) {
+            if (minute == 1) {
+                setUp.accept(pool);
+            } else if (minute == MINUTES) {
                 fault.accept(pool);
             }
             pool.run(MINUTE);
@@ -249,6 +340,20 @@ class AlertsFireTest {
         if (!alert.equals("Overloaded")) {
             checks.add(Map.of("expr", fired, "eval_time", (MINUTES - 1) + "m", "exp_samples", List.of()));
         }
+        evaluate(checks);
+    }
+
+    private void assertNoneFires() throws Exception {
+        evaluate(List.of(Map.of(
+                "expr",
+                "count_over_time(ALERTS{alertstate='firing'}[1h])",
+                "eval_time",
+                2 * MINUTES + "m",
+                "exp_samples",
+                List.of())));
+    }
+
+    private void evaluate(List<Map<String, ?>> checks) throws Exception {
         List<?> input = series.entrySet().stream()
                 .map(each -> Map.of("series", each.getKey(), "values", String.join(" ", each.getValue())))
                 .toList();

@@ -211,7 +211,7 @@ class CliTest {
                 "agent -encrypt=T9jncgl9mbLus+baTTa7q7nPSUrXwbDi2dhbtqir37s= -keyring-file=f|-encrypt|-keyring-file",
                 "agent -enable-compression -disable-compression|-enable-compression|-disable-compression",
                 "agent -name=a|-name|Did you mean -node?",
-                "agent --Seeds=a|--Seeds|Did you mean -retry-join?",
+                "agent --Seeds=a|-Seeds|Did you mean -retry-join?",
                 "agent -advertize=a|-advertize|Did you mean -advertise?",
                 "map set flags x y|there is no 'map set'|put",
                 "agent -bogus=1|-bogus|1",

@@ -124,6 +124,7 @@ class MetersTest {
     void whatIsNoGaugeIsKnownToBeCounted() {
         Set<String> counted = new LinkedHashSet<>(List.of(
                 "packet_dials",
+                "shutdowns_incomplete",
                 "tls_failures",
                 "tls_handshakes",
                 "coordinate_resets",
