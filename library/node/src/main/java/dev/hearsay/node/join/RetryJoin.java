@@ -252,7 +252,9 @@ final class RetryJoin {
             return false;
         }
         loop.publish();
-        return !gone() && !isLive(address);
+        boolean ownLoopback = List.of("127.0.0.1", "::1").contains(address.host())
+                && address.port() == loop.snapshot().self().address().port();
+        return !gone() && !ownLoopback && !isLive(address);
     }
 
     /** A round that began during a split waits out its timeouts, while the missing voters may be back. */
