@@ -1,5 +1,6 @@
 # a calm cache has lost a row that nobody changed
-# Demands: CACHE_HITS from 96s
+# n1 and n2 meet at 103s, in the first round of seeds that begins after the split.
+# Demands: CACHE_HITS from 105s
 name: healed-split-clears-cache
 seed: 1479996516
 duration: 998s
