@@ -533,7 +533,7 @@ public final class Hearsay {
         }
 
         /**
-         * How long {@link #open} waits until the member is ready. Default 3 minutes, which outlasts the wait for a hung seed.
+         * How long {@link #open} waits until the member is ready. Default 3 minutes.
          *
          * @throws IllegalArgumentException unless the time is positive
          */
