@@ -28,9 +28,10 @@ class ManualRulesTest {
 
     @Test
     void pagesNamedInCodeAndMessagesExist() {
-        // LinksTest names missing pages on purpose.
+        // LinksTest names missing pages on purpose, and the stored files of earlier releases never change.
         none(FILES.stream()
                 .filter(file -> !file.name().equals("LinksTest.java"))
+                .filter(file -> !file.path().matches(".*/compatibility/[^/]+/stored/.*"))
                 .flatMap(LINKS::deadMentions));
     }
 
