@@ -14,6 +14,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
@@ -147,6 +148,23 @@ class OperatorMistakesTest {
         JsonNode report = new ObjectMapper().readTree(a.type("doctor", "-format=json"));
         assertEquals("b", report.at("/unanswered/0/member").asText());
         assertEquals("false", report.path("healthy").asText());
+    }
+
+    @Test
+    void exhaustedFileDescriptorsAreACondition() throws Exception {
+        AgentProcess a = start("a", A);
+        // This agent loads its classes from folders, which takes descriptors. A first condition loads those that it
+        // needs.
+        try (Socket labelled = new Socket(A, 7946)) {
+            labelled.getOutputStream().write(new byte[] {(byte) 0xF4, 1, 'x'});
+            a.awaitLog("[label_mismatch]");
+        }
+        Process limit = new ProcessBuilder(
+                        "prlimit", "--nofile=3:", "--pid=" + a.handle().pid())
+                .start();
+        assertEquals(0, limit.waitFor());
+        new Socket(A, 7946).close();
+        a.awaitLog("[sockets_failing]");
     }
 
     @Test

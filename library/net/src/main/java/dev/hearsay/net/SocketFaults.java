@@ -8,10 +8,8 @@ import dev.hearsay.node.text.HostPort;
 import java.net.InetAddress;
 
 /** Turns the errors of sockets into conditions, where the fault is on this machine. */
-final class SocketFaults {
-    private SocketFaults() {}
-
-    static void onNoSocket(ConditionList conditions, String action, Throwable cause) {
+record SocketFaults(ConditionList conditions) {
+    void onNoSocket(String action, Throwable cause) {
         conditions.observe(
                 ConditionKind.SOCKETS_FAILING,
                 "cannot " + action + " a connection (" + cause + ")",
@@ -19,7 +17,7 @@ final class SocketFaults {
     }
 
     /** The kernel only says "Invalid argument" when a socket on loopback connects to another machine. */
-    static void onUnreachable(ConditionList conditions, InetAddress bound, Address target) {
+    void onUnreachable(InetAddress bound, Address target) {
         if (bound.isLoopbackAddress() && !Endpoints.toIp(target.ip()).isLoopbackAddress()) {
             conditions.observe(
                     ConditionKind.BOUND_TO_LOOPBACK,

@@ -50,6 +50,7 @@ final class StreamClient {
     private final ChannelContext channels;
     private final StreamCodec codec;
     private final Traffic traffic;
+    private final SocketFaults faults;
     private final Map<Long, Outgoing> open = new HashMap<>();
 
     /** The join that is being started at this moment, so that the stream it opens can be abandoned with it. */
@@ -65,6 +66,7 @@ final class StreamClient {
         this.timeoutNanos = resources.settings().config.streamTimeoutNanos();
         this.codec = context.streams();
         this.traffic = context.traffic();
+        this.faults = new SocketFaults(driver.conditions());
     }
 
     /** Streams opened from now on belong to that join, or to {@link NodeDriver#NO_JOIN}. */
@@ -181,7 +183,7 @@ final class StreamClient {
                 loop.execute(() -> {
                     channel = null;
                     if (connecting.cause() instanceof ChannelException) {
-                        SocketFaults.onNoSocket(driver.conditions(), "open", connecting.cause());
+                        faults.onNoSocket("open", connecting.cause());
                     }
                     fail(connecting.cause());
                 });
@@ -294,10 +296,7 @@ final class StreamClient {
             } else if (cause instanceof ConnectException failure && HearsayRuntime.TRANSPORT.refused(failure)) {
                 fail(StreamFailure.REFUSED, "");
             } else if (cause instanceof SocketException && (channel == null || !channel.isActive())) {
-                SocketFaults.onUnreachable(
-                        driver.conditions(),
-                        channels.resources().sockets().local().getAddress(),
-                        to);
+                faults.onUnreachable(channels.resources().sockets().local().getAddress(), to);
                 fail(StreamFailure.UNREACHABLE, detail);
             } else {
                 fail(StreamFailure.CLOSED, detail);

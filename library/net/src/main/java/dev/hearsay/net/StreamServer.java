@@ -68,6 +68,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     private final long timeoutNanos;
     private final StreamCodec codec;
     private final Traffic traffic;
+    private final SocketFaults faults;
     private final Mismatch mismatch;
     private final ServerChannelRecvByteBufAllocator batch = new ServerChannelRecvByteBufAllocator();
 
@@ -94,6 +95,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         this.timeoutNanos = context.resources().settings().config.streamTimeoutNanos();
         this.codec = context.streams();
         this.traffic = context.traffic();
+        this.faults = new SocketFaults(driver.conditions());
         this.mismatch = context.mismatch();
     }
 
@@ -173,9 +175,9 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     /** Reports a failure to accept, mostly a lack of file descriptors, and tries again in a moment. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        SocketFaults.onNoSocket(driver.conditions(), "accept", cause);
         listening.config().setAutoRead(false);
         listening.eventLoop().schedule(this::admit, 1, TimeUnit.SECONDS);
+        faults.onNoSocket("accept", cause);
     }
 
     /** Accepts as many as there is room for, because a loop with many nodes comes by too rarely to take one at a time. */

@@ -86,4 +86,13 @@ class UnreachedTest {
             assertEquals("", health(second).path("advice").asText());
         }
     }
+
+    @Test
+    void bindOnLoopbackWithARemoteSeedIsNamed() throws Exception {
+        try (Network network = Network.create()) {
+            network.host("a").plug("eth0", "lan", "10.1.0.1/24");
+            Host b = network.host("b").plug("eth0", "lan", "10.1.0.2/24");
+            b.agent("-bind=127.0.0.1", "-retry-join=10.1.0.1").process().awaitLog("[bound_to_loopback]");
+        }
+    }
 }
