@@ -9,12 +9,15 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.Pool;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.topic.Topic;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +89,17 @@ class ActivityLogTest {
         try (Cluster a = member("a").seeds("127.0.0.1").start()) {
             awaitLine(address(a) + " (seeds: [127.0.0.1]");
             awaitLine("node 'a' is ready, and has bootstrapped a new cluster (live members: 1)");
+        }
+    }
+
+    @Test
+    void missingKeyIsExplainedOnce() {
+        try (Cluster a = member("a").encrypt("AAAAAAAAAAAAAAAAAAAAAA==").start();
+                Cluster b = member("b").start()) {
+            Pool.of(b).seeds(Seeds.of(address(a)), List.of());
+            awaitLine("node 'b' has the seeds [" + address(a));
+            awaitLine("[join_refused]");
+            assertEquals(1, count("this one has no key, so give it the key"), heard.list::toString);
         }
     }
 

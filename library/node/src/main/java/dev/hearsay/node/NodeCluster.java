@@ -209,10 +209,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
     /** Does what {@link dev.hearsay.api.Pool#seeds} does, also on bare memberlist. */
     public final void seeds(Seeds seeds, List<SeedSource> sources) {
-        ActivityLog log = features.started(ActivityLog.class);
-        if (log != null) {
-            log.onSeeds(requireNonNull(seeds, "seeds is null").addresses(), sources);
-        }
+        ActivityLog.onSeeds(context, seeds, sources);
         joins.seeds(seeds, sources);
     }
 

@@ -10,6 +10,7 @@ import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
@@ -56,6 +57,7 @@ final class NodePool implements Pool, Feature {
 
     @Override
     public void seeds(Seeds seeds, List<? extends SeedSource> sources) {
+        ActivityLog.onSeeds(context, seeds, sources);
         joins.seeds(seeds, sources);
     }
 

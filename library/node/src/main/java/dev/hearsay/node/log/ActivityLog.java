@@ -1,9 +1,12 @@
 package dev.hearsay.node.log;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.SeedSource;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.Promises;
@@ -61,7 +64,15 @@ public final class ActivityLog implements Feature {
     }
 
     /** Logs the start when the builder passes its seeds, even none, and afterwards each change of the seeds. Any thread. */
-    public void onSeeds(List<String> addresses, List<SeedSource> sources) {
+    public static void onSeeds(FeatureContext context, Seeds seeds, List<? extends SeedSource> sources) {
+        ActivityLog started = context.started(ActivityLog.class);
+        if (started != null) {
+            started.logSeeds(
+                    requireNonNull(seeds, "seeds is null").addresses(), requireNonNull(sources, "sources is null"));
+        }
+    }
+
+    private void logSeeds(List<String> addresses, List<? extends SeedSource> sources) {
         List<?> all = Stream.concat(sources.stream(), addresses.stream()).toList();
         String seeds = all.size() <= SEEDS_NAMED
                 ? all.toString()
