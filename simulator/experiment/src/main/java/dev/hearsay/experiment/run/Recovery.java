@@ -11,7 +11,7 @@ import java.util.List;
  * needs a model of the product's timers. Tests with one fault each measure the documented times.
  */
 final class Recovery {
-    /** More than twice the longest documented wait, which is a newcomer's for a stalled seed. */
+    /** Several times the longest documented wait. */
     private static final Duration AFTER_FAULTS = Duration.ofMinutes(5);
 
     /** For the first start, if nothing disturbs it. */

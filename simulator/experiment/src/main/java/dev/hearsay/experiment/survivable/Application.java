@@ -272,7 +272,7 @@ final class Application {
             cluster.onShutdown(this::writeLast);
             return cluster.shutdown().thenAccept(report -> {
                 if (report.lostData()) {
-                    ledger.onDisruption(machine, "the shutdown reports a loss\n" + report);
+                    ledger.onLossReported(machine, report.toString());
                 }
             });
         }

@@ -137,6 +137,11 @@ final class Ledger {
         }
     }
 
+    /** Every replica has a successor, so such a report is either a loss or a false alarm. */
+    void onLossReported(int process, String report) {
+        fail(process, "the shutdown reports a loss\n" + report);
+    }
+
     /** Reports a failed call, a gap or a cleared cache, which only a fault may cause. */
     void onDisruption(int process, String what) {
         if (faultless || finalRound) {

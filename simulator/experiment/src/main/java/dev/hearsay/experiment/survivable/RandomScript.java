@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Draws a script: two to five replicas, up to three operations, and in two of three scripts a fault beside one of the steps. */
+/** Draws a script: two to five replicas, up to three operations, and in most scripts a fault beside one of the steps. */
 final class RandomScript {
     /** No further operation follows this many steps. Many short runs meet more overlaps than a few long ones. */
     private static final int ENOUGH_STEPS = 4;
@@ -27,7 +27,9 @@ final class RandomScript {
     private RandomScript(Dice dice, Fault.Kind kind) {
         this.kind = kind;
         this.dice = dice;
-        this.seeding = kind.isOfPlatform() ? Seeding.DNS_NAME : Seeding.values()[dice.weighted(2, 2, 1, 1)];
+        this.seeding = kind.isOfPlatform() || kind == Fault.Kind.FLAPPING
+                ? Seeding.DNS_NAME
+                : Seeding.values()[dice.weighted(2, 2, 1, 1)];
         this.machines = seeding == Seeding.SEPARATE_MEMBER ? 1 : 0;
     }
 
@@ -44,7 +46,9 @@ final class RandomScript {
     }
 
     private Script script() {
-        add(Action.START, newMachines(dice.weighted(8, 6, 1, 1) + 2));
+        // A cluster of two never treats a member as flapping.
+        int fewest = kind == Fault.Kind.FLAPPING ? 3 : 2;
+        add(Action.START, newMachines(Math.max(fewest, dice.weighted(8, 6, 1, 1) + 2)));
         Fault fault = addOperationsAndFault();
         Set<Trait> traits = EnumSet.allOf(Trait.class);
         traits.removeIf(trait -> dice.chance(50));
