@@ -607,6 +607,10 @@ final class PartitionHandover {
                 } else {
                     compare(slot, theirs);
                 }
+                if (theirs.given() && !roster.inMap(from)) {
+                    // A leaving member keeps its outdated copy until the owner has the latest one.
+                    slot.transfers.forEach(transfers::hurry);
+                }
             }
             Item ours = slot == null ? Item.none(partition) : show(slot);
             // A release without a failover delay does not wait by itself, but it respects a reservation.

@@ -80,7 +80,7 @@ final class Transfers {
     }
 
     private static final class Source {
-        /** Those that have exceeded their allowance, or that a request waits for. */
+        /** Those that have exceeded their allowance, or that a request or a leave waits for. */
         final Set<Transfer> urgent = new LinkedHashSet<>();
 
         final Set<Transfer> unserved = new LinkedHashSet<>();

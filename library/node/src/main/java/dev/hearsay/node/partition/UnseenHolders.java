@@ -56,7 +56,7 @@ final class UnseenHolders {
     }
 
     List<Holder> inherited() {
-        return List.copyOf(reports.getOrDefault(INHERITED, Map.of()).values());
+        return List.copyOf(reports.getOrDefault(INHERITED, new TreeMap<>()).values());
     }
 
     private Stream<Holder> all() {

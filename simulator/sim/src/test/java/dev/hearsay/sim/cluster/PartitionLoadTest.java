@@ -89,6 +89,19 @@ class PartitionLoadTest {
         assertTrue(loaded.isCompletedExceptionally());
     }
 
+    /** n0 takes n1's partitions, and the slow n2 becomes their owner before n1 has dropped its copies. */
+    @Test
+    void leaveDoesNotWaitForTheLoadsOfANewMember() {
+        loadMillis = 0;
+        begin(2);
+        releaseMillis = 30;
+        CompletableFuture<Void> left = clusters.cluster(1).leave();
+        clusters.run(ofMillis(1_200));
+        loadMillis = 2_000;
+        start(2);
+        clusters.await(left, ofSeconds(8));
+    }
+
     @Test
     void requestsDoNotWaitForAllReleasesOfALeave() {
         loadMillis = 0;
