@@ -11,6 +11,7 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.net.callback.SpinningStrategy;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.NodeFuture;
 import dev.hearsay.node.link.Connection;
@@ -90,6 +91,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     private final PauseLog pauses;
     private final TimerQueue timers;
     private final Alarm alarm;
+    private final SpinningStrategy spinning;
     private final ConditionList conditions;
     private final FutureListener<Object> loopWatch = ended -> onLoopEnded();
 
@@ -130,6 +132,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.timers =
                 new TimerQueue(node::isStale, resources.runtime().nextPhase(settings.config.protocolPeriodNanos()));
         this.alarm = new Alarm(loop, () -> runGuarded(this::onAlarm));
+        this.spinning = new SpinningStrategy(loop);
         this.channels = new ChannelContext(
                 this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(conditions), drops);
         this.packets = new PacketChannel(channels, new PacketCodec(this::wire, drops));
@@ -193,6 +196,11 @@ final class NodeDriver implements NodeLoop, Outbox {
     @Override
     public <T> CompletableFuture<T> promise() {
         return new NodeFuture<>(this);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> quickPromise() {
+        return new NodeFuture<>(this, spinning);
     }
 
     @Override

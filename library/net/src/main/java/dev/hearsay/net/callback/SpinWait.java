@@ -5,7 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Keeps a thread awake for something that is due in microseconds, because going to sleep and being woken takes longer. Each wait in vain
- * doubles the number of waits that are skipped after it. For one thread.
+ * doubles the number of waits that are skipped after it. Threads may share an instance: a race only
+ * changes how many waits are skipped.
  */
 final class SpinWait {
 

@@ -27,6 +27,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
 
     private final NodeLoop loop;
+    private final WaitStrategy strategy;
     private final AtomicReference<Waiter> waiter = new AtomicReference<>(Waiter.NONE);
 
     private enum Waiter {
@@ -36,7 +37,12 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
     }
 
     public NodeFuture(NodeLoop loop) {
+        this(loop, WaitStrategy.SLEEP);
+    }
+
+    public NodeFuture(NodeLoop loop, WaitStrategy strategy) {
         this.loop = loop;
+        this.strategy = strategy;
     }
 
     /**
@@ -46,6 +52,9 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
     boolean settle(@Nullable T value, @Nullable Throwable failure) {
         boolean delegated = getNumberOfDependents() == 0 && waiter.compareAndSet(Waiter.WAITS, Waiter.PUBLISHES);
         boolean first = failure == null ? outcome.complete(value) : outcome.completeExceptionally(failure);
+        if (delegated) {
+            strategy.afterRelease();
+        }
         return first && !delegated;
     }
 
@@ -74,6 +83,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
                     + ", runs the node itself; use whenComplete, or wait on another one");
         }
         waiter.compareAndSet(Waiter.NONE, Waiter.WAITS);
+        strategy.beforeSleep(outcome);
         return outcome;
     }
 

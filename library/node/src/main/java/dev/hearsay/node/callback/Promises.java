@@ -68,12 +68,12 @@ public final class Promises {
      * not block.
      */
     public <T> CompletableFuture<T> make(Runnable onFailure) {
-        return make(made, onFailure);
+        return track(loop.promise(), made, onFailure);
     }
 
     /** Like {@link #make()}, for a write. If the node closes while it is pending, the failure says that it may have been applied. */
     public <T> CompletableFuture<T> makeForWrite() {
-        return reported("a write to shared state", make(writes, () -> {}));
+        return reported("a write to shared state", track(loop.quickPromise(), writes, () -> {}));
     }
 
     /** Sets who hears of the failures of writes and other {@link #reported} calls, on any thread. */
@@ -94,7 +94,7 @@ public final class Promises {
 
     /** Like {@link #make(Runnable)}, for a request of the application, which a shutdown waits for. */
     public <T> CompletableFuture<T> makeForRequest(Runnable onFailure) {
-        return make(requests, onFailure);
+        return track(loop.promise(), requests, onFailure);
     }
 
     /** Counts the open requests as running work, each once. Doing so at each request would slow all of them down. */
@@ -107,8 +107,8 @@ public final class Promises {
         });
     }
 
-    private <T> CompletableFuture<T> make(Map<Long, CompletableFuture<?>> pending, Runnable onFailure) {
-        CompletableFuture<T> promise = loop.promise();
+    private <T> CompletableFuture<T> track(
+            CompletableFuture<T> promise, Map<Long, CompletableFuture<?>> pending, Runnable onFailure) {
         long number = last.incrementAndGet();
         pending.put(number, promise);
         var unused = outcome(promise).handle((value, failure) -> {

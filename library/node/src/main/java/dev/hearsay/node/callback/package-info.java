@@ -15,7 +15,7 @@
  *                    v                            v
  *                 the application's executor, or by default the library's pools in net.callback:
  *
- *                 BatchingExecutor   one wake-up for the tasks of a turn; SpinWait stays awake for a reply
+ *                 BatchingExecutor   one wake-up for the tasks of a turn; SpinWait stays awake for a reply or a write
  *                 CallbackQueue      takes tasks without waking a thread
  *                 CallbackThreads    two threads, and more while some are blocked
  * </pre>

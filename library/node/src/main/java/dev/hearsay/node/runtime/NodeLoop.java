@@ -55,6 +55,11 @@ public interface NodeLoop {
     /** Makes a future for the application; any thread. */
     <T> CompletableFuture<T> promise();
 
+    /** Like {@link #promise}, for a command that usually takes microseconds, such as a write. */
+    default <T> CompletableFuture<T> quickPromise() {
+        return promise();
+    }
+
     /** Returns whether the caller is on the loop, where waiting for the node would deadlock; any thread. */
     default boolean onLoop() {
         return false;
