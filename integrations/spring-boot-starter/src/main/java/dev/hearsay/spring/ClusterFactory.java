@@ -67,7 +67,8 @@ final class ClusterFactory {
             throw new InvalidPropertyException(
                     "hearsay.bind",
                     e.getMessage()
-                            + ". For several applications on one machine, give the later ones hearsay.bind=:0 and"
+                            + ". For several applications on one machine, give the later ones hearsay.bind="
+                            + properties.bind().strip().replaceAll("^0\\.0\\.0\\.0|:\\d+$", "") + ":0 and"
                             + " hearsay.seeds=localhost:" + address.port());
         }
     }

@@ -124,7 +124,7 @@ class PropertiesTest {
     void a_second_application_on_a_machine_gets_lines_that_work() {
         Contexts.runner().run(first -> {
             int port = first.getBean(Cluster.class).self().address().getPort();
-            String[] lines = {"hearsay.bind=:0", "hearsay.seeds=localhost:" + port};
+            String[] lines = {"hearsay.bind=127.0.0.1:0", "hearsay.seeds=localhost:" + port};
             Contexts.runner()
                     .withPropertyValues("hearsay.bind=127.0.0.1:" + port)
                     .run(second -> assertThat(second).getFailure().rootCause().hasMessageContainingAll(lines));

@@ -21,6 +21,7 @@ final class StompClient extends StompSessionHandlerAdapter {
     final List<String> heard = new CopyOnWriteArrayList<>();
     final StompSession session;
     volatile StompHeaders lastHeaders;
+    volatile StompHeaders connected;
 
     StompClient(ApplicationContext server, String user) throws Exception {
         WebSocketStompClient client = new WebSocketStompClient(new StandardWebSocketClient());
@@ -32,6 +33,11 @@ final class StompClient extends StompSessionHandlerAdapter {
         session.subscribe("/topic/news", this);
         session.subscribe("/user/queue/inbox", this);
         eventually(() -> assertThat(app.subscriptions).hasValue(before + 2));
+    }
+
+    @Override
+    public void afterConnected(StompSession opened, StompHeaders headers) {
+        connected = headers;
     }
 
     @Override

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -45,6 +46,7 @@ import org.springframework.messaging.simp.annotation.SendToUser;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 import org.springframework.messaging.simp.config.ChannelRegistration;
 import org.springframework.messaging.simp.config.MessageBrokerRegistry;
+import org.springframework.messaging.simp.stomp.StompHeaders;
 import org.springframework.messaging.support.ExecutorChannelInterceptor;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.socket.WebSocketHandler;
@@ -222,6 +224,32 @@ class StompTest {
         template(0).convertAndSendToUser("bob", "/topic/inbox", "unsubscribed");
 
         assertHeard("end", "end", "local relayed end", "end", "local relayed end");
+    }
+
+    @Test
+    void brokerOffersHeartbeatsAndDemandsNone() {
+        eventually(() -> assertThat(clients.get(0).connected).isNotNull());
+        assertThat(clients.get(0).connected.getHeartbeat()).containsExactly(10_000, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/topic/price.*, gold end", "/topic/price.#, end"})
+    void wildcardsAreThoseOfTheSimpleBroker(String pattern, String heard) {
+        AtomicInteger subscriptions = instances.get(2).getBean(App.class).subscriptions;
+        int expected = subscriptions.get() + 1;
+        clients.get(2).session.subscribe(pattern, clients.get(2));
+        eventually(() -> assertThat(subscriptions).hasValue(expected));
+        template(0).convertAndSend("/topic/price.eu.gold", "gold");
+        assertHeard("end", "end", heard);
+    }
+
+    @Test
+    void messageInAnUncommittedTransactionIsDelivered() {
+        StompHeaders headers = new StompHeaders();
+        headers.setDestination("/topic/news");
+        headers.set("transaction", "never-committed");
+        clients.get(0).session.send(headers, "early");
+        eventually(() -> assertThat(clients).allMatch(client -> client.heard.contains("early")));
     }
 
     @Test

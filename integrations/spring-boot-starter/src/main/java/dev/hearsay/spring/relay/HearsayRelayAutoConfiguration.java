@@ -19,6 +19,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.messaging.converter.MessageConverter;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 import org.springframework.messaging.simp.user.UserDestinationMessageHandler;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.ClassUtils;
 
 /** Adds the relays that {@code hearsay.stomp.enabled} and {@code hearsay.bus.enabled} ask for, or fails the start. */
@@ -32,6 +33,9 @@ public final class HearsayRelayAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @Conditional(StompEnabled.class)
     static class Stomp {
+        /** Keeps proxies from cutting idle sockets. Clients need send none, because browsers slow the timers of hidden tabs. */
+        private static final long HEARTBEAT_MILLIS = 10_000;
+
         @Bean
         OpenSockets hearsayOpenSockets() {
             return new OpenSockets();
@@ -49,6 +53,11 @@ public final class HearsayRelayAutoConfiguration {
                 throw new IllegalStateException(
                         "hearsay.stomp.enabled needs @EnableWebSocketMessageBroker, with enableSimpleBroker in place of enableStompBrokerRelay");
             }
+            if (broker.getHeartbeatValue() == null) {
+                broker.setHeartbeatValue(new long[] {HEARTBEAT_MILLIS, 0});
+                broker.setTaskScheduler(context.getBean("messageBrokerTaskScheduler", TaskScheduler.class));
+            }
+            RelayWarnings.STOMP.log(cluster, context);
             return new StompRelay(
                     cluster, application, broker, context.getBean(UserDestinationMessageHandler.class), sockets);
         }
@@ -64,6 +73,7 @@ public final class HearsayRelayAutoConfiguration {
                 HearsayCodecs codecs,
                 @Qualifier("busJsonConverter") MessageConverter converter,
                 ConfigurableApplicationContext context) {
+            RelayWarnings.BUS.log(cluster, context);
             return new BusRelay(cluster, codecs, converter, context);
         }
     }
