@@ -15,16 +15,12 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.StringUtils;
 
 /** Starts the node that the properties describe. It has no seeds yet: see {@link SeedJoin}. */
 final class ClusterFactory {
-    private static final Logger log = LoggerFactory.getLogger(ClusterFactory.class);
-
     /** Counts from the close. The deadlines of a shutdown that began earlier still apply. */
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(25);
 
@@ -44,7 +40,6 @@ final class ClusterFactory {
         try {
             Cluster cluster = bind(builder);
             GracefulLeave.of(cluster).budget(properties.leaveBudget());
-            log.info("Started member {}", cluster);
             return cluster;
         } catch (HearsayException | IllegalArgumentException e) {
             String property = propertyOf(String.valueOf(e.getMessage()));
