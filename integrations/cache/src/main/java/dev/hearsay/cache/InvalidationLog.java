@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This instance's invalidations within the staleness bound. The most recent ones go into the {@link Heartbeat}, which has to fit
@@ -19,6 +20,9 @@ final class InvalidationLog {
 
     /** One page less than the ring holds, because the log may begin and end in the middle of a page. */
     static final int MAX_KEPT = (Pages.SLOTS - 1) * Pages.SIZE;
+
+    /** If the log overflows within this time, it keeps no keys for pages for as long. That limits their share of the state's rate. */
+    private static final long FLOOD_NANOS = 1_000_000_000;
 
     private record Logged(Invalidation invalidation, long number, long nanos) {}
 
@@ -32,6 +36,7 @@ final class InvalidationLog {
     private long sequence;
     private long forgotten;
     private long expiredNanos;
+    private @Nullable Long floodedNanos;
 
     InvalidationLog(long session, long keepNanos) {
         this.session = session;
@@ -43,6 +48,9 @@ final class InvalidationLog {
         kept.add(logged);
         if (kept.size() > MAX_KEPT) {
             expiredNanos = kept.removeFirst().nanos();
+            if (now - expiredNanos < FLOOD_NANOS) {
+                floodedNanos = now;
+            }
         }
         recent.add(logged);
         if (recent.size() > MAX_RECENT) {
@@ -60,7 +68,8 @@ final class InvalidationLog {
     }
 
     void expire(long now) {
-        while (!kept.isEmpty() && now - kept.getFirst().nanos() > keepNanos) {
+        int limit = floodedNanos != null && now - floodedNanos < FLOOD_NANOS ? MAX_RECENT : MAX_KEPT;
+        while (kept.size() > limit || (!kept.isEmpty() && now - kept.getFirst().nanos() > keepNanos)) {
             expiredNanos = kept.removeFirst().nanos();
         }
         while (recent.size() > kept.size()) {

@@ -162,7 +162,8 @@ class FaultsTest {
             app.read(1, key);
             app.change(0, key);
         });
-        sim.run(ofMillis(200));
+        sim.run(ofMillis(50));
+        assertEquals(1, sim.cluster(0).state().snapshot().facts("n0").size(), "a flood writes no pages");
         assertEquals(0, app.rows(1).estimatedSize());
         assertEquals(7, other.getIfPresent(1));
     }
