@@ -76,7 +76,7 @@ class HealthyOperationsTest {
         app.sim.run(ofMillis(millis));
         for (int rank = 0; rank < 4; rank++) {
             var unused = app.sim.cluster(ranked.get(rank)).leave();
-            app.sim.run(ofMillis(rank % 2 * 1900));
+            app.sim.run(ofMillis(rank % 2 * 1900L));
         }
         app.sim.run(ofSeconds(7));
         ranked.subList(4, 7).forEach(node -> assertKept(app, node));

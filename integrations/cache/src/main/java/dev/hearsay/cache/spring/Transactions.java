@@ -11,6 +11,7 @@ final class Transactions {
             "org.springframework.transaction.support.TransactionSynchronizationManager",
             Transactions.class.getClassLoader());
 
+    @SuppressWarnings("UnnecessaryLambda") // Registrations are equal only if they share this instance.
     private static final Runnable NOTHING = () -> {};
 
     private Transactions() {}
