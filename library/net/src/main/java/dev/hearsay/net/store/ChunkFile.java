@@ -36,6 +36,12 @@ final class ChunkFile extends SingleFileStore {
     /** Few pages are read twice, because all entries are in memory anyway. */
     private static final int CACHE_MEGABYTES = 4;
 
+    /**
+     * Half of MVStore's default, because a commit compresses and writes each changed page in full. Still smaller pages
+     * deepen the tree and slow the start down. The file does not record this number, and may mix sizes.
+     */
+    private static final int KEYS_PER_PAGE = 24;
+
     private static final int BLOCK_BYTES = FileHeader.HEADER_BYTES;
     private static final int HEADER_BLOCKS = 2;
 
@@ -58,6 +64,7 @@ final class ChunkFile extends SingleFileStore {
                     .adoptFileStore(this)
                     .autoCommitDisabled()
                     .compress()
+                    .keysPerPage(KEYS_PER_PAGE)
                     .open();
         } catch (RuntimeException | Error e) {
             close();

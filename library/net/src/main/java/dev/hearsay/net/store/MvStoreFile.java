@@ -64,6 +64,9 @@ final class MvStoreFile implements EntryStore {
     /** How much the file may grow before it is synced, so that replaced pages can be reused. */
     private static final long UNSYNCED_BYTES = 32 << 20;
 
+    /** The most commits between two syncs. MVStore keeps every version since the last sync, and walks them all at each commit. */
+    static final int UNSYNCED_COMMITS = 256;
+
     private final Path file;
     private final boolean sync;
     private final boolean wentBack;
@@ -265,13 +268,17 @@ final class MvStoreFile implements EntryStore {
             });
             beside.put(FILLED_MARK, entries.isEmpty() ? "0" : "1");
             open.commit();
-            if (sync || bytes() > bytesOnDisk + UNSYNCED_BYTES) {
+            if (sync || isSyncDue(open)) {
                 onDisk(open);
             }
         } catch (RuntimeException e) {
             abandon();
             throw new IOException("the state store " + file + " could not be written: " + DiskFault.describe(e), e);
         }
+    }
+
+    private boolean isSyncDue(MVStore open) {
+        return open.getCurrentVersion() - versionOnDisk >= UNSYNCED_COMMITS || bytes() > bytesOnDisk + UNSYNCED_BYTES;
     }
 
     /**

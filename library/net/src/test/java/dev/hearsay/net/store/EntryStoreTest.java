@@ -76,6 +76,21 @@ class EntryStoreTest {
     }
 
     @Test
+    void fastWriterReusesSpaceBetweenCompactions() throws IOException {
+        Path file = directory.resolve("state");
+        MvStoreFile store = new MvStoreFile(file, false);
+        int commits = 8 * MvStoreFile.UNSYNCED_COMMITS;
+        for (int stamp = 1; stamp <= commits; stamp++) {
+            store.write(changes(0, 1, stamp), MARKS);
+        }
+        store.abandon();
+
+        long withoutReuse = commits * 4096L;
+        assertTrue(store.bytes() < withoutReuse / 2, store.bytes() + " bytes");
+        assertEquals(List.of(entry(0, commits)), reopened(file).entries());
+    }
+
+    @Test
     void what_was_written_is_there_when_it_is_opened_again_and_what_was_dropped_is_not() throws IOException {
         Path file = written("a.store", 1000);
         EntryStore store = StoreFiles.open(file, true).store();
@@ -219,8 +234,8 @@ class EntryStoreTest {
         for (boolean idle : new boolean[] {true, false}) {
             Path file = directory.resolve("h.store" + idle);
             EntryStore store = StoreFiles.open(file, false).store();
-            for (int i = 1; i <= 3000; i++) {
-                store.write(changes(i % 40 * 10, i % 40 * 10 + 10, i), MARKS);
+            for (int i = 1; i <= 600; i++) {
+                store.write(changes(0, 400, i), MARKS);
             }
             long grown = store.bytes();
             assertTrue(grown > 5_000_000, grown + " bytes");
