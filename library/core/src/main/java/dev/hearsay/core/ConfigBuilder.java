@@ -204,7 +204,8 @@ public final class ConfigBuilder {
      * About how many members probe a suspect as soon as they hear of the suspicion (memberlist: none, each waits for
      * the suspect's turn). Members that find it silent confirm within about a second. Members that find it alive tell
      * it, so that it refutes at once. Each costs a ping and a stream. 0: nobody probes early, and suspects get no
-     * reminder. Default 3.
+     * reminder. It also switches off the roll call after many failures, and the shorter suspicion among the last
+     * survivors. Default 3.
      */
     public ConfigBuilder secondOpinions(int value) {
         secondOpinions = range("secondOpinions", value, 0, 64);

@@ -77,6 +77,11 @@ public final class LocalHealth {
         return Math.max(inferred, floor);
     }
 
+    /** Returns whether the driver has recently measured a lag or unsent bytes. */
+    public boolean isOverloaded() {
+        return floor > 0;
+    }
+
     /** Adds evidence for (positive) or against (negative) being slow. */
     public void add(int evidence) {
         inferred = Math.max(0, Math.min(config.healthMax() - 1, inferred + evidence));

@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("16dfbea2f86cc816", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("b44493939a023ffe", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test

@@ -45,7 +45,7 @@ class TraceTest {
     void a_fixed_story_has_the_expected_hash_on_every_jvm() {
         Simulation sim = story(Simulation.of(8).seed(5));
         assertEquals(
-                "64795b3bb6569f01",
+                "ffb41da329fd8b26",
                 Long.toHexString(sim.traceHash()),
                 () -> sim.totals().toString());
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>{@link ProbeTargets} decides whose turn it is. Members that are in doubt are also probed out of turn, with ping
- * and stream at once ({@link #probe}).
+ * and stream at once ({@link #probe}). Many suspects at a time start a {@link RollCall}.
  */
 public final class FailureDetector implements Suspicions.Prober {
     /** Marks the numbers of the detector's streams. */
@@ -61,6 +61,7 @@ public final class FailureDetector implements Suspicions.Prober {
     private final HelperSelection helpers;
     private final ProbeTargets targets;
     private final ReachMonitor reach;
+    private final RollCall rollCall;
 
     /** Creates a detector; {@link #start} begins probing. Members that are judged by heartbeats get no turn. */
     public FailureDetector(
@@ -84,12 +85,14 @@ public final class FailureDetector implements Suspicions.Prober {
         this.helpers = new HelperSelection(node, coordinates);
         this.targets = new ProbeTargets(node, membership.restarts(), probes, heartbeats::judges);
         this.reach = new ReachMonitor(node, membership, targets);
+        this.rollCall = new RollCall(node);
     }
 
     /** Schedules the first period at a random phase. */
     public void start(long now, Outbox out) {
         targets.start(now);
         reach.start(now);
+        rollCall.start(now);
         out.schedule(node.random().delayBelow(config.protocolPeriodNanos()), new Timer.ProtocolPeriod());
     }
 
@@ -132,19 +135,35 @@ public final class FailureDetector implements Suspicions.Prober {
                 && known.claimed().live()
                 && !node.isSelf(known)
                 && !membership.restarts().awaited(known, now)) {
-            Probe probe = new Probe(known, responder.nextPing(), Probe.Reason.DOUBT, now);
-            if (probes.begin(probe)) {
-                out.schedule(0, new Timer.Verification(probe.number()));
+            scheduleProbe(known, Probe.Reason.DOUBT, now, out);
+        }
+    }
+
+    /** Begins a roll call if one is due. */
+    @Override
+    public void onNewSuspect(long now, Outbox out) {
+        if (rollCall.isDue(suspicions.size(), now)) {
+            for (Member member : rollCall.begin(each -> targets.isEligible(each, now), now)) {
+                scheduleProbe(member, Probe.Reason.ROLL_CALL, now, out);
             }
         }
     }
 
-    /** Sends a probe that {@link #probe} has scheduled. */
+    private void scheduleProbe(Member target, Probe.Reason reason, long now, Outbox out) {
+        Probe probe = new Probe(target, responder.nextPing(), reason, now);
+        if (probes.begin(probe)) {
+            out.schedule(0, new Timer.Verification(probe.number()));
+        }
+    }
+
+    /** Sends a probe that was scheduled out of turn. */
     public void onVerification(Timer.Verification timer, long now, Outbox out) {
         Probe probe = probes.find(timer.sequence());
         if (probe != null) {
             send(probe, now, out);
-            openStream(probe, out);
+            if (probe.reason() == Probe.Reason.DOUBT) {
+                openStream(probe, out);
+            }
         }
     }
 
@@ -159,7 +178,7 @@ public final class FailureDetector implements Suspicions.Prober {
 
     private void send(Probe probe, long now, Outbox out) {
         Member target = probe.target();
-        int slowness = health.score() + 1;
+        int slowness = probe.reason() == Probe.Reason.ROLL_CALL ? 1 : health.score() + 1;
         probe.begin(now, config.protocolPeriodNanos() * slowness, roundTrips.timeout(target) * slowness);
         Message.Ping ping = responder.payloads().shorten(pingOf(probe), target);
         if (config.buddySystem() && target.claimed() == MemberState.SUSPECT) {
@@ -167,6 +186,9 @@ public final class FailureDetector implements Suspicions.Prober {
             Message.Suspect accusation = new Message.Suspect(
                     target.name(), target.incarnation(), membership.self().name());
             out.send(target.address(), new Message.Compound(List.of(ping, accusation)));
+        } else if (probe.reason() == Probe.Reason.ROLL_CALL) {
+            // News is sent only a few times, and would be wasted on the dead.
+            out.send(target.address(), ping);
         } else {
             gossip.sendWithNews(target.address(), ping, out);
         }
@@ -223,7 +245,9 @@ public final class FailureDetector implements Suspicions.Prober {
         Member target = probe.target();
         Member self = membership.self();
         probe.askHelpers();
-        for (Member helper : helpers.choose(target)) {
+        List<Member> chosen =
+                probe.reason() == Probe.Reason.ROLL_CALL ? rollCall.nextHelpers() : helpers.choose(target);
+        for (Member helper : chosen) {
             boolean nack = helper.versions().protocolMax() >= NACK_SINCE_PROTOCOL;
             probe.expectHelper(nack);
             gossip.sendWithNews(
@@ -256,6 +280,10 @@ public final class FailureDetector implements Suspicions.Prober {
                 && (!probe.helpersAsked() || from.equals(probe.target().address()))) {
             roundTrips.answered(probe.target(), now - probe.begun());
             coordinates.observe(probe.target(), ack.coordinate(), now - probe.begun());
+            if (probe.reason() == Probe.Reason.ROLL_CALL) {
+                rollCall.onAnswer(probe.target());
+                targets.postponeBursts(now);
+            }
         }
         answered(ack.sequence(), now, out);
     }
@@ -351,14 +379,21 @@ public final class FailureDetector implements Suspicions.Prober {
     /** Accuses nobody if this node was away itself: the answers may be among the packets it has not read yet. */
     private void concludeUnanswered(Probe probe, long now, Outbox out) {
         probes.end(probe.number());
-        if (probe.reason() == Probe.Reason.REMINDER) {
+        if (!probe.silenceCounts() || withheld(probe.due(), now, out)) {
             return;
         }
-        if (withheld(probe.due(), now, out)) {
-            return;
+        if (probe.reason() == Probe.Reason.ROLL_CALL) {
+            mailAccusation(probe.target(), out);
+        } else {
+            health.add(probe.evidenceAgainstSelf());
         }
-        health.add(probe.evidenceAgainstSelf());
         report(probe, false, now, out);
+    }
+
+    /** Tells a few members that have answered the roll call, because gossip may reach only the dead. */
+    private void mailAccusation(Member target, Outbox out) {
+        Message.Suspect accusation = new Message.Suspect(target.name(), target.incarnation(), node.name());
+        rollCall.nextHelpers().forEach(helper -> out.send(helper.address(), accusation));
     }
 
     /**

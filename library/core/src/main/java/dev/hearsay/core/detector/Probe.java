@@ -12,7 +12,9 @@ final class Probe {
         /** There is reason to doubt that it is alive: ping and stream at once. */
         DOUBT,
         /** It is about to be given up on other members' word, and one ping reminds it. Silence is no evidence. */
-        REMINDER
+        REMINDER,
+        /** Many members are suspect ({@link RollCall}). Silence is evidence only together with a helper's nack. */
+        ROLL_CALL
     }
 
     private final Member target;
@@ -100,6 +102,15 @@ final class Probe {
 
     void nack() {
         nacksReceived++;
+    }
+
+    /** Returns whether the lack of an answer counts against the target. */
+    boolean silenceCounts() {
+        return switch (reason) {
+            case ROUND, DOUBT -> true;
+            case REMINDER -> false;
+            case ROLL_CALL -> nacksReceived > 0;
+        };
     }
 
     void openStream() {

@@ -50,7 +50,7 @@ final class ProbeTargets {
 
     private long answeredAt;
 
-    /** No burst begins before this time, because one has just ended with an answer. */
+    /** No burst begins before this time. */
     private long restsUntil;
 
     /** @param watched selects the members that heartbeats cover, which get no turn */
@@ -74,8 +74,13 @@ final class ProbeTargets {
         answeredAt = now;
         if (bursting) {
             bursting = false;
-            restsUntil = now + BURST * period;
+            postponeBursts(now);
         }
+    }
+
+    /** Allows no burst for {@value #BURST} periods, because a burst or a {@link RollCall} has been answered. */
+    void postponeBursts(long now) {
+        restsUntil = now + BURST * period;
     }
 
     /**
@@ -98,7 +103,7 @@ final class ProbeTargets {
      * restart is skipped until its time is over.
      */
     List<Member> next(long now) {
-        Predicate<Member> due = member -> !watched.test(member) && !restarts.awaited(member, now);
+        Predicate<Member> due = member -> isEligible(member, now);
         bursting = severalSilent() && now - restsUntil >= 0 && table.live() - 1 > FEW;
         if (!bursting) {
             return turn(due);
@@ -116,6 +121,11 @@ final class ProbeTargets {
             several.add(next);
         }
         return several.isEmpty() ? turn(unasked) : several;
+    }
+
+    /** Returns whether probes judge the member: heartbeats do not cover it, and it has announced no restart. */
+    boolean isEligible(Member member, long now) {
+        return !watched.test(member) && !restarts.awaited(member, now);
     }
 
     private List<Member> turn(Predicate<Member> wanted) {

@@ -29,7 +29,7 @@ final class Probes {
 
     /** Adds a probe. Returns false for a probe out of turn that is redundant or has no room. */
     boolean begin(Probe probe) {
-        if (probe.reason() != Probe.Reason.ROUND) {
+        if (isDoubt(probe)) {
             if (redundant(probe)) {
                 return false;
             }
@@ -49,6 +49,11 @@ final class Probes {
             last.next = probe;
         }
         return true;
+    }
+
+    /** Returns whether the probe counts towards {@link #MAX_DOUBTS}. Rounds and roll calls have their own bounds. */
+    private static boolean isDoubt(Probe probe) {
+        return probe.reason() == Probe.Reason.DOUBT || probe.reason() == Probe.Reason.REMINDER;
     }
 
     /** Returns the predecessor of that probe, or the last probe for null; null if there is none. */
@@ -83,7 +88,7 @@ final class Probes {
         } else {
             before.next = probe.next;
         }
-        if (probe.reason() != Probe.Reason.ROUND) {
+        if (isDoubt(probe)) {
             doubts--;
         }
         return probe;

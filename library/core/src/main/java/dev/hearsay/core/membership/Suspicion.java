@@ -28,7 +28,7 @@ final class Suspicion {
     private final long since;
     private final long min;
     private final long max;
-    private final int wanted;
+    private int wanted;
 
     /** The first is the accuser, who cannot confirm itself. */
     private final List<String> accusers = new ArrayList<>(1);
@@ -148,6 +148,16 @@ final class Suspicion {
         }
         noteEvidence(now);
         accusers.add(accuser);
+        return true;
+    }
+
+    /** Stops waiting for further confirmations. Returns whether any were missing. */
+    boolean waiveConfirmations(long now) {
+        if (accusers.size() - 1 >= wanted) {
+            return false;
+        }
+        noteEvidence(now);
+        wanted = accusers.size() - 1;
         return true;
     }
 

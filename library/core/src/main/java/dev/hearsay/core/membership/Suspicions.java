@@ -9,6 +9,7 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.Timer;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ public final class Suspicions {
     private Prober prober;
 
     /** The current suspicions, by the name of the member. */
-    private final Map<String, Suspicion> suspicions = new HashMap<>();
+    private final Map<String, Suspicion> suspicions = new LinkedHashMap<>();
 
     /** Deaths of members that were never suspect here, one a member at most. */
     private final Map<String, Death> unsuspected = new HashMap<>();
@@ -70,6 +71,9 @@ public final class Suspicions {
 
         /** Reminds the member that it is accused. An answer shows that it is alive, but silence is no evidence. */
         void remind(Member member, long now, Outbox out);
+
+        /** Reports a new suspicion, so that the prober can look for members that have failed at the same time. */
+        default void onNewSuspect(long now, Outbox out) {}
     }
 
     Suspicions(NodeContext node, Membership membership, FlapDamping damping, Restarts restarts, Rumors rumors) {
@@ -223,6 +227,35 @@ public final class Suspicions {
         if (!news.accuser().equals(node.name()) && givesOpinion(n) && !health.away(now, now, out)) {
             probeIn(node.random().delayBelow(OPINION_SPREAD_NANOS), news.node(), suspicion, now, out);
         }
+        shortenUnanimous(now, out);
+        if (config.secondOpinions() > 0) {
+            prober.onNewSuspect(now, out);
+        }
+    }
+
+    /**
+     * Treats a suspicion as fully confirmed once all unsuspected members accuse, because nobody else can confirm it.
+     * That takes at least two members: a single one may be cut off.
+     */
+    private void shortenUnanimous(long now, Outbox out) {
+        int survivors = table.live() - suspicions.size();
+        if (config.secondOpinions() == 0 || survivors < 2 || survivors > config.confirmations()) {
+            return;
+        }
+        suspicions.forEach((member, suspicion) -> {
+            if (aliveAccusers(suspicion) >= survivors && suspicion.waiveConfirmations(now)) {
+                schedule(member, suspicion, now, out);
+            }
+        });
+    }
+
+    private int aliveAccusers(Suspicion suspicion) {
+        int alive = 0;
+        for (String name : suspicion.accusers()) {
+            Member accuser = table.find(name);
+            alive += accuser != null && accuser.claimed() == MemberState.ALIVE ? 1 : 0;
+        }
+        return alive;
     }
 
     /**
@@ -254,6 +287,7 @@ public final class Suspicions {
         if (suspicion != null && suspicion.confirm(news.accuser(), now)) {
             schedule(news.node(), suspicion, now, out);
             rumors.spread(news);
+            shortenUnanimous(now, out);
         } else {
             counters.count(Counter.NEWS_STALE);
         }

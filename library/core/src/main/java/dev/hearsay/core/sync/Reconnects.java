@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>About {@value #CALLERS} members of a side take part in a round, each with at most {@value #MAX_PINGS} pings and one
  * push/pull. So the traffic grows neither with the cluster nor with the number of failed members.
+ *
+ * <p>A node also takes part if most of its failed members have returned since the last round. It has probably missed the
+ * refutations of the rest, and may be the only member that still lists them as failed.
  */
 public final class Reconnects {
     private static final int CALLERS = 4;
@@ -54,6 +57,8 @@ public final class Reconnects {
     /** How many members were told of their verdict since the last round. */
     private int told;
 
+    private int failedAtLastRound;
+
     public Reconnects(NodeContext node, Membership membership, AntiEntropy antiEntropy) {
         this.node = node;
         this.table = node.table();
@@ -77,6 +82,8 @@ public final class Reconnects {
     public void onTimer(long now, Outbox out) {
         pinged.clear();
         told = 0;
+        boolean mostReturned = 2 * table.failed() < failedAtLastRound;
+        failedAtLastRound = table.failed();
         ticking = isNeeded();
         if (!ticking) {
             return;
@@ -89,7 +96,7 @@ public final class Reconnects {
                 period * Math.min(MAX_PAUSE_PERIODS, 1 + age / period / BACKOFF_PERIODS), new Timer.ReconnectPing());
         // A node that is cut off suspects most of those that it lists as live.
         int side = Math.max(1, table.live() - membership.suspicions().size());
-        if (node.random().below(side) >= CALLERS) {
+        if (node.random().below(side) >= CALLERS && !mostReturned) {
             return;
         }
         for (int i = 0; i < MAX_PINGS && !failed.isEmpty(); i++) {
