@@ -1,4 +1,4 @@
-# Alert rules for a Hearsay cluster that Prometheus scrapes as one job. docs/troubleshooting.md has the remedies.
+# Alert rules for a Hearsay cluster that Prometheus scrapes as one job. docs/run/troubleshooting.md has the remedies.
 groups:
   - name: hearsay-members
     rules:
@@ -152,7 +152,7 @@ groups:
           summary: "{{ $labels.job }} has services whose instances are all critical: {{ $value }}"
           description: "`hearsay services` names them."
 
-      # A service without instances is not listed at all. docs/metrics.md shows how to watch a service by name.
+      # A service without instances is not listed at all. docs/reference/metrics.md shows how to watch a service by name.
       - alert: HearsayServiceGone
         expr: max by (job) (hearsay_services) < max by (job) (max_over_time(hearsay_services[1h]))
         for: 5m

@@ -1,4 +1,4 @@
-# The test appends the container's command, and the variables of docs/kubernetes.md.
+# The test appends the container's command, and the variables of docs/run/kubernetes.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: orders}

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Types the commands of docs/tutorial.md into one shell. Each must succeed. A block of text is what the command before it
+ * Types the commands of docs/get-started/tutorial.md into one shell. Each must succeed. A block of text is what the command before it
  * prints; as the page advises, that command is repeated until it does. {@code ReadmeExamplesTest} runs the page's Java.
  */
 @Tag("slow")
@@ -42,7 +42,8 @@ class TutorialTest {
 
     @Test
     void itsCommandsPrintWhatItShows(@TempDir Path folder) throws Exception {
-        String page = Files.readString(Path.of("../../docs/tutorial.md")).replace("127.0.0.1", HOST);
+        String page =
+                Files.readString(Path.of("../../docs/get-started/tutorial.md")).replace("127.0.0.1", HOST);
         List<MatchResult> steps = STEP.matcher(page).results().toList();
         assertTrue(steps.size() > 5, "the page has only " + steps.size() + " steps");
         try (Shell shell = new Shell(folder)) {

@@ -76,15 +76,15 @@ public class ReadmeExamplesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/library.md",
-                "docs/serf-compatibility.md",
-                "docs/state.md",
-                "docs/services.md",
-                "docs/requests.md",
-                "docs/topics.md",
-                "docs/gossipsub.md",
-                "docs/partitions.md",
-                "docs/testing.md"
+                "docs/build/library.md",
+                "docs/migrate/serf-compatibility.md",
+                "docs/build/state.md",
+                "docs/build/services.md",
+                "docs/build/requests.md",
+                "docs/build/topics.md",
+                "docs/modules/gossipsub.md",
+                "docs/build/partitions.md",
+                "docs/build/testing.md"
             })
     void the_examples_print_what_the_page_shows(String page) throws Exception {
         int programs = 0;

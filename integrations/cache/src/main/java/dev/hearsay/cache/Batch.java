@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consecutive invalidations of one session. docs/wire.md has the format.
+ * Consecutive invalidations of one session. docs/internals/wire.md has the format.
  *
  * @param start the position before the first invalidation
  */

@@ -28,7 +28,7 @@ import java.time.Duration;
  * @param acceptablePause how much longer than usual a member may be silent before phi begins to rise. Raising it delays
  *     detection as much, and lets longer garbage collections pass. 0: none. Default 3 s (Akka, Pekko)
  * @param timeout a fixed silence after which a member is suspected, instead of by phi. Choose well above what
- *     {@code docs/configuration.md} says of the time from heartbeat to heartbeat. 0: by phi, the default
+ *     {@code docs/reference/configuration.md} says of the time from heartbeat to heartbeat. 0: by phi, the default
  */
 public record HeartbeatConfig(
         Detector detector,

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the promises of docs/learning.md on slow links, while members crash, freeze and are cut off. All values of a posted model are
+ * Checks the promises of docs/modules/learning.md on slow links, while members crash, freeze and are cut off. All values of a posted model are
  * equal, so a result that mixes two versions, or has a peer in only some blocks, has two different values.
  */
 @Tag("slow")

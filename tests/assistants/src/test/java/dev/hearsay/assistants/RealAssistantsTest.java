@@ -32,7 +32,8 @@ class RealAssistantsTest {
 
     /** The namespace of processes ends tmux and Codex's daemon with the test. */
     private void run(String assistant, String name) throws Exception {
-        String page = Path.of("../../docs/assistants.md").toAbsolutePath().toString();
+        String page =
+                Path.of("../../docs/modules/assistants.md").toAbsolutePath().toString();
         Isolated.run(
                 NodePackage.install("cli"),
                 work,

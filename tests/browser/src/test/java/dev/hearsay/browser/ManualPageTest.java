@@ -17,7 +17,7 @@ import org.openqa.selenium.Keys;
 /** The manual, as {@code hearsay docs --export} writes it, behind any web server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ManualPageTest {
-    private static final String GUIDE = "docs/state.html";
+    private static final String GUIDE = "docs/build/state.html";
 
     private FileServer server;
     private Chromium browser;

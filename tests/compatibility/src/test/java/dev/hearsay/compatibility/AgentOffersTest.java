@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class AgentOffersTest {
     private static final String KEEP =
-            " Scripts, files and dashboards of users depend on it, and docs/compatibility.md promises that it "
+            " Scripts, files and dashboards of users depend on it, and docs/migrate/compatibility.md promises that it "
                     + "stays. Keep the old one beside the new one:";
 
     private final Path root = Repository.here().root();

@@ -51,9 +51,9 @@ class RecordComponentsTest {
         Map<String, String> broken =
                 changed(Baseline.signatures(folder.resolve("95988f6")), Baseline.signatures(folder.resolve("b96d25d")));
         assertEquals(BROKEN_AFTER_95988F6, broken.keySet());
-        String page = repository.read("docs/compatibility.md");
+        String page = repository.read("docs/migrate/compatibility.md");
         Baseline.none(
-                "docs/compatibility.md does not name:",
+                "docs/migrate/compatibility.md does not name:",
                 broken.keySet().stream()
                         .filter(name ->
                                 !page.contains("`" + name.replaceAll(".*/", "").replace('$', '.') + "`"))

@@ -36,7 +36,7 @@ class SignaturesTest {
                     Baseline.none(
                             "Programs that were written for " + release.getFileName()
                                     + " do not compile, or fail when they run, since these have changed. "
-                                    + "docs/compatibility.md promises that they go on:",
+                                    + "docs/migrate/compatibility.md promises that they go on:",
                             new SignatureComparison(types).missing(before, now));
                 }))
                 .toList();

@@ -109,7 +109,7 @@ class StrangerTest {
         }
     }
 
-    /** With the option that docs/dependencies.md names for the Netty of Spring Boot 3 on newer JDKs. */
+    /** With the option that docs/reference/dependencies.md names for the Netty of Spring Boot 3 on newer JDKs. */
     @Test
     void a_service_with_spring_boot_starts_a_member() throws Exception {
         for (String java : javas()) {
@@ -182,7 +182,7 @@ class StrangerTest {
                         .toList());
     }
 
-    /** The table of docs/dependencies.md: the jars by name, and about how long they are. */
+    /** The table of docs/reference/dependencies.md: the jars by name, and about how long they are. */
     @Test
     void an_application_gets_the_libraries_that_the_page_lists() throws Exception {
         Map<String, Long> bytes = new TreeMap<>();
@@ -193,7 +193,7 @@ class StrangerTest {
         }
         bytes.remove("slf4j-simple"); // The application's own choice.
         Set<String> listed = new TreeSet<>();
-        Matcher row = LIBRARIES.matcher(repository.read("docs/dependencies.md"));
+        Matcher row = LIBRARIES.matcher(repository.read("docs/reference/dependencies.md"));
         while (row.find()) {
             List<String> names = List.of(row.group(1).replace("`", "").split(", "));
             listed.addAll(names);
@@ -203,7 +203,7 @@ class StrangerTest {
             long said = Long.parseLong(row.group(2).replace(",", "")) * 1000;
             assertTrue(
                     Math.abs(found - said) <= said / 4,
-                    () -> names + " have " + found + " bytes, docs/dependencies.md says " + said);
+                    () -> names + " have " + found + " bytes, docs/reference/dependencies.md says " + said);
         }
         assertEquals(bytes.keySet(), listed);
     }

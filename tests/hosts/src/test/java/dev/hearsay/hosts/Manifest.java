@@ -87,7 +87,7 @@ record Manifest(List<HasMetadata> objects) {
     }
 
     private static String documented(int block) throws IOException {
-        String page = Files.readString(Path.of("../../docs/kubernetes.md"));
+        String page = Files.readString(Path.of("../../docs/run/kubernetes.md"));
         return Pattern.compile("(?s)```yaml(.*?)```")
                 .matcher(page)
                 .results()

@@ -63,7 +63,7 @@ class ManualRulesTest {
     @Test
     void onlyTheTableOfFormatsNamesCommits() {
         none(DOCUMENTS.stream()
-                .filter(page -> !page.path().equals("docs/compatibility.md"))
+                .filter(page -> !page.path().equals("docs/migrate/compatibility.md"))
                 .flatMap(page -> page.lines().stream()
                         .filter(line -> line.matches(".*`(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,10}[`/].*"))
                         .map(line -> page.path() + " should name a release by its number: " + line)));
@@ -73,10 +73,11 @@ class ManualRulesTest {
     void onlyThePerformancePageSaysWhatAnIdleNodeCosts() {
         none(Stream.of("docs/", "bench/", "ARCHITECTURE.md")
                 .flatMap(ManualRulesTest::under)
-                .filter(page -> !page.path().equals("docs/performance.md"))
+                .filter(page -> !page.path().equals("docs/reference/performance.md"))
                 .flatMap(page -> page.lines().stream()
                         .filter(Documents::statesIdleCost)
-                        .map(line -> page.path() + " should link to docs/performance.md instead of: " + line)));
+                        .map(line ->
+                                page.path() + " should link to docs/reference/performance.md instead of: " + line)));
     }
 
     @ParameterizedTest
@@ -89,7 +90,8 @@ class ManualRulesTest {
     })
     void theReadmeRepeatsTheMeasuredComparison(String readmeRow, String measuredColumn) {
         List<List<String>> readme = Documents.table(REPOSITORY.read("README.md"), "How it compares");
-        List<List<String>> measured = Documents.table(REPOSITORY.read("docs/performance.md"), "Beside other systems");
+        List<List<String>> measured =
+                Documents.table(REPOSITORY.read("docs/reference/performance.md"), "Beside other systems");
         int column = measured.get(0).indexOf(measuredColumn);
         for (int i = 1; i < readme.get(0).size(); i++) {
             String system = readme.get(0).get(i);
@@ -102,8 +104,9 @@ class ManualRulesTest {
 
     @Test
     void theRatiosOfTheAlternativesFollowFromTheMeasuredComparison() {
-        List<List<String>> ratios = Documents.table(REPOSITORY.read("docs/compared.md"), "Measured");
-        List<List<String>> measured = Documents.table(REPOSITORY.read("docs/performance.md"), "Beside other systems");
+        List<List<String>> ratios = Documents.table(REPOSITORY.read("docs/get-started/compared.md"), "Measured");
+        List<List<String>> measured =
+                Documents.table(REPOSITORY.read("docs/reference/performance.md"), "Beside other systems");
         for (List<String> stated : ratios.subList(1, ratios.size())) {
             for (int i = 1; i < stated.size(); i++) {
                 int column = measured.get(0).indexOf(ratios.get(0).get(i));

@@ -25,7 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes the table of the agent's settings in docs/configuration.md, and holds the other tables against the code. */
+/** Writes the table of the agent's settings in docs/reference/configuration.md, and holds the other tables against the code. */
 final class ConfigurationPage {
     private static final String SETTINGS = "\n## Settings of the agent\n";
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** docs/configuration.md has each setting of the agent, of the protocol and of shared state, as the code has it. */
+/** docs/reference/configuration.md has each setting of the agent, of the protocol and of shared state, as the code has it. */
 class ConfigurationPageTest {
-    private static final Path PAGE = Path.of("../../docs/configuration.md");
+    private static final Path PAGE = Path.of("../../docs/reference/configuration.md");
 
     @Test
     void thePageAgreesWithTheCode() throws Exception {

@@ -121,7 +121,7 @@ class ProxiesTest {
 
     private static String fromManual(String language) throws IOException {
         Matcher block = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../../docs/dns.md")));
+                .matcher(Files.readString(Path.of("../../docs/reference/dns.md")));
         assertTrue(block.find(), "the manual has a configuration for " + language);
         return block.group(1).replace("127.0.0.1", GATEWAY);
     }

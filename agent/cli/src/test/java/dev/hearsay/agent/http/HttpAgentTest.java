@@ -46,7 +46,7 @@ class HttpAgentTest {
     @Test
     @EnabledIf("curlInstalled")
     void theExamplesOfThePageForOperatorsDoWhatItSays() throws Exception {
-        String page = Files.readString(docs().resolve("http-api.md")).replace("127.0.0.1:7947", NET + 2);
+        String page = Files.readString(docs().resolve("reference/http-api.md")).replace("127.0.0.1:7947", NET + 2);
         Matcher block = Pattern.compile("(?ms)^```sh\\n(.*?)^```").matcher(page);
         List<String> commands = new ArrayList<>();
         while (block.find()) {

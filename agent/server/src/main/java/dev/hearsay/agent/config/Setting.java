@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The table of an agent's settings. A row has the key, the flag, the default, the rule and the help text. Keys and flags are
- * Serf's, where Serf has them. Help, man pages, completion, the example file and the table in {@code docs/configuration.md} are
+ * Serf's, where Serf has them. Help, man pages, completion, the example file and the table in {@code docs/reference/configuration.md} are
  * generated from these rows.
  *
  * <p>To add a setting, add a row here and read it from {@link AgentSettings}.

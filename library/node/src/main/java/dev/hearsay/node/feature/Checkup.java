@@ -1,6 +1,6 @@
 package dev.hearsay.node.feature;
 
-/** Takes what a {@link Feature} tells the doctor. Names and keys are public: docs/conditions.md lists them. */
+/** Takes what a {@link Feature} tells the doctor. Names and keys are public: docs/reference/conditions.md lists them. */
 public interface Checkup {
     /** Adds a setting that must be equal on all members that have it. An empty value is left out. */
     void setting(String key, String value);

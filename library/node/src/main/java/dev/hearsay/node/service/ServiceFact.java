@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member tells the others about one service, or about itself as a whole. docs/wire.md has the format.
+ * What a member tells the others about one service, or about itself as a whole. docs/internals/wire.md has the format.
  *
  * @param service null for the member as a whole
  * @param checks as of their last change of status

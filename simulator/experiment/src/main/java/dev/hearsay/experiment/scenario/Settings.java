@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The protocol's settings in a scenario, by the names that {@code docs/configuration.md} gives them for programs. The names are
+ * The protocol's settings in a scenario, by the names that {@code docs/reference/configuration.md} gives them for programs. The names are
  * looked up in the classes themselves, so that a setting cannot be forgotten here.
  */
 final class Settings {

@@ -8,7 +8,7 @@ import dev.hearsay.experiment.survivable.Script.Trait;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The conditions of docs/guarantees.md and docs/lifecycle.md, as conditions on a script. Times are in milliseconds. */
+/** The conditions of docs/reference/guarantees.md and docs/run/lifecycle.md, as conditions on a script. Times are in milliseconds. */
 final class Limits {
     /** The longest pause or isolation: less than {@code failoverDelay}. */
     static final int OUTAGE = 12_000;

@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/scenarios.md against the code. */
+/** Holds docs/modules/scenarios.md against the code. */
 class ScenariosPageTest {
     private static String page() throws IOException {
-        return Files.readString(Path.of("../../docs/scenarios.md"));
+        return Files.readString(Path.of("../../docs/modules/scenarios.md"));
     }
 
     @Test

@@ -30,7 +30,7 @@ class ConformanceTest {
 
     @Test
     void theDocumentExplainsEachDifferenceAndNoOther() throws IOException {
-        Path page = Path.of("../../docs/serf-compatibility.md");
+        Path page = Path.of("../../docs/migrate/serf-compatibility.md");
         Matcher rows = LISTED.matcher(Files.readString(page, StandardCharsets.UTF_8));
         Set<String> explained =
                 new TreeSet<>(rows.results().map(row -> row.group(1)).toList());

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Where our commands or our agent deliberately do something else than Serf's.
  *
- * @param id under which docs/serf-compatibility.md explains it
+ * @param id under which docs/migrate/serf-compatibility.md explains it
  * @param side whose doing it is
  * @param shown what ours shows in these steps
  * @param steps where it shows

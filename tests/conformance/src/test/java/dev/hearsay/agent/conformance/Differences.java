@@ -5,7 +5,7 @@ import static dev.hearsay.agent.conformance.Difference.commands;
 
 import java.util.List;
 
-/** All differences that the steps show; docs/serf-compatibility.md says why each is there. */
+/** All differences that the steps show; docs/migrate/serf-compatibility.md says why each is there. */
 final class Differences {
     static final List<Difference> ALL = List.of(
             commands(

@@ -19,7 +19,7 @@ public record FigureSample(
         @Field("The agent itself") LocalFigures local,
         @Field("What waits") QueueFigures queues,
 
-        @Field("What happened, each per second: see docs/http-api.md")
+        @Field("What happened, each per second: see docs/reference/http-api.md")
         Map<String, Double> rates,
 
         @Field("How many events about members this agent heard, by kind; none of a kind that did not happen")

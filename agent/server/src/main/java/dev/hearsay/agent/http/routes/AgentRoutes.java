@@ -63,7 +63,7 @@ final class AgentRoutes {
             @Field("Settings, without secrets") ConfigBody config,
             @Field("The metrics of 'hearsay info', by name") Map<String, String> stats) {}
 
-    /** The agent's settings, without secrets; see docs/configuration.md. */
+    /** The agent's settings, without secrets; see docs/reference/configuration.md. */
     record ConfigBody(
             String bind,
             String advertise,
@@ -104,7 +104,7 @@ final class AgentRoutes {
             @Field("What is wrong between others and this agent, and what to do; else empty")
             String advice,
 
-            @Field("All that is wrong with this agent, the gravest first; see docs/conditions.md")
+            @Field("All that is wrong with this agent, the gravest first; see docs/reference/conditions.md")
             List<ConditionBody> conditions) {}
 
     /** Something that is wrong with the agent. */

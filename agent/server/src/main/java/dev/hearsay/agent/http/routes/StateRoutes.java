@@ -39,7 +39,7 @@ final class StateRoutes {
     record StateBody(
             @Field("fact, map, set, counter and register") List<TypeBody> types,
 
-            @Field("The metrics of shared state, by name; see docs/metrics.md")
+            @Field("The metrics of shared state, by name; see docs/reference/metrics.md")
             Map<String, String> stats,
 
             @Field("What there may be") StateLimits limits) {}
@@ -100,7 +100,8 @@ final class StateRoutes {
 
             @Field("Where it belongs") String collection,
 
-            @Field(value = "The key, if it is UTF-8", optional = true) @Nullable String key,
+            @Field(value = "The key, if it is UTF-8", optional = true) @Nullable
+            String key,
 
             @Field("The key in Base64") String keyBase64,
 

@@ -83,10 +83,10 @@ class OpenApiTest {
         while (!Files.isDirectory(root.resolve("docs"))) {
             root = root.getParent();
         }
-        String page = Files.readString(root.resolve("docs/http-api.md"));
+        String page = Files.readString(root.resolve("docs/reference/http-api.md"));
         try (Site site = new Site()) {
             for (String route : paths(site)) {
-                assertTrue(page.contains("`" + route + "`"), route + " is not in docs/http-api.md");
+                assertTrue(page.contains("`" + route + "`"), route + " is not in docs/reference/http-api.md");
             }
         }
     }

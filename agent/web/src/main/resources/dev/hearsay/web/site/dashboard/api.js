@@ -1,5 +1,5 @@
 /**
- * The agent's HTTP interface (docs/http-api.md). Every refusal becomes an ApiError with what the agent says; the token, once the
+ * The agent's HTTP interface (docs/reference/http-api.md). Every refusal becomes an ApiError with what the agent says; the token, once the
  * reader has given it, is kept for this tab alone, and never in an address.
  */
 const TOKEN = "hearsay.token";

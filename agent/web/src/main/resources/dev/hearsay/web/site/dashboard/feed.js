@@ -43,7 +43,7 @@ export class Feed {
   #wake = () => {};
 
   /**
-   * @param kinds which events, as in docs/http-api.md
+   * @param kinds which events, as in docs/reference/http-api.md
    * @param listener {opened(), took(events, id), lost(error, retryAt)}: the stream stands; events came (perhaps none: a sign
    *     of life); it broke, or could not be had, and is tried again at that time (ms since 1970)
    */
