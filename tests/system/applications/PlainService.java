@@ -3,6 +3,7 @@ package system;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.hearsay.Hearsay;
+import dev.hearsay.HearsayException;
 import dev.hearsay.TlsConfig;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.lease.Leases;
@@ -19,7 +20,14 @@ public final class PlainService {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.INFO);
-        Cluster cluster = Release.open(configure());
+        Cluster cluster;
+        try {
+            cluster = Release.open(configure());
+        } catch (HearsayException neverReady) {
+            // An operator stops such a process. The checkers notice one that ends by itself.
+            System.out.println(neverReady.getMessage());
+            return;
+        }
         cluster.onRequest("echo", Callbacks::echo);
         Callbacks.subscribe(cluster);
         Routes routes = new Routes(cluster, Callbacks.partitions(cluster));
