@@ -633,9 +633,9 @@ public final class Hearsay {
         }
 
         /**
-         * Starts the node and waits until its ports are bound. Unlike {@link #open}, this call neither waits until the
+         * Starts the member and waits until its ports are bound. Unlike {@link #open}, this call neither waits until the
          * member is ready nor arranges a graceful shutdown. Must not be called on an event loop of the runtime. The
-         * node is alone until it joins others.
+         * member is alone until it joins others.
          *
          * @throws HearsayException if an address cannot be resolved or bound, or a file cannot be used; the message is
          *     one line for people
@@ -660,7 +660,7 @@ public final class Hearsay {
             }
             if (settings.stateStore != null && !settings.state.enabled()) {
                 throw new IllegalArgumentException("stateStore is " + settings.stateStore
-                        + ": must not be set for a node that takes no part in shared state");
+                        + ": must not be set for a member that takes no part in shared state");
             }
             NodeSettings node = settings(Versions.SERF);
             Bytes meta = node.voters.announce(
@@ -745,7 +745,7 @@ public final class Hearsay {
             try {
                 return HostName.get();
             } catch (UnknownHostException e) {
-                throw new HearsayException("cannot find out the name of this host: give the node a name", e);
+                throw new HearsayException("cannot find out the name of this host: give the member a name", e);
             }
         }
 

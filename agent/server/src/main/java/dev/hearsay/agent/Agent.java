@@ -194,8 +194,8 @@ public final class Agent {
         LOG.info("Hearsay agent starting");
         cluster.listen(this::stopIfNameLost);
         var unused = cluster.closed()
-                .whenComplete((ok, broken) ->
-                        lifecycle.failed("The node has stopped" + (broken == null ? "" : ": " + broken.getMessage())));
+                .whenComplete((ok, broken) -> lifecycle.failed(
+                        "The member has stopped" + (broken == null ? "" : ": " + broken.getMessage())));
     }
 
     private void stopIfNameLost(MemberEvent event) {

@@ -96,7 +96,7 @@ final class JoinGate {
 
     /** Returns why a rolling update must not go on; empty if it may. A voter answers requests before it votes. */
     String notReady() {
-        return node.awaitsVote() ? "this voter abstains for 5 s after its start" : reason();
+        return node.awaitsVote() ? "this voter does not vote for 5 s after its start" : reason();
     }
 
     /** Returns whether the agent can answer for the cluster. Does not block. */

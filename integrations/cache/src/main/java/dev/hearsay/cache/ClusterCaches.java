@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * {@linkplain Builder#giveUpAfter given up}, until the sender begins to leave.
  */
 public final class ClusterCaches implements AutoCloseable {
-    /** The groups that each node has opened, and whether they still are. Two instances of one would overwrite each other's heartbeats. */
+    /** The groups that each member has opened, and whether they still are. Two instances of one would overwrite each other's heartbeats. */
     private static final Cache<Cluster, Map<String, Boolean>> OPEN =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
@@ -104,8 +104,8 @@ public final class ClusterCaches implements AutoCloseable {
         Cluster cluster = group.cluster();
         Map<String, Boolean> open = groupsOf(cluster);
         if (Boolean.TRUE.equals(open.put(group.name(), true))) {
-            throw new IllegalStateException(
-                    "cache group " + group.name() + " is already open on this node: share it, or choose another group");
+            throw new IllegalStateException("cache group " + group.name()
+                    + " is already open on this member: share it, or choose another group");
         }
         onClose.push(() -> open.put(group.name(), false));
         startReporter();
@@ -211,7 +211,7 @@ public final class ClusterCaches implements AutoCloseable {
 
     /**
      * Completes when all live instances that this one has heard from have applied its invalidations so far. It costs
-     * one request to each instance, and does not block. Dependent actions run on the node's executor.
+     * one request to each instance, and does not block. Dependent actions run on the member's executor.
      *
      * @param timeout positive, and at most a day
      * @return fails with {@link UnconfirmedInvalidationException} if an instance does not answer in time, or runs a

@@ -42,7 +42,7 @@ final class Confirmer {
         this.type = RequestType.of("hearsay.cache-confirm/" + group.name());
     }
 
-    /** Answers other instances until the subscription is closed. Clearing a large cache takes too long for the node's thread. */
+    /** Answers other instances until the subscription is closed. Clearing a large cache takes too long for the member's thread. */
     Cluster.Subscription serve(Executor executor) {
         ProtocolHandler<byte[], byte[]> handler = request -> CompletableFuture.supplyAsync(
                 () -> {

@@ -16,11 +16,11 @@ import org.springframework.util.unit.DataSize;
 /**
  * The properties under {@code hearsay}. Editors show these descriptions as plain text.
  *
- * @param enabled Whether the application runs a node.
+ * @param enabled Whether the application runs a member.
  * @param name Name of the member, unique in the cluster. Defaults to the application's name with a random suffix.
  * @param bind Address for gossip over UDP and TCP, as host or host:port. Port 0 picks a free one.
  * @param advertise Address at which other members reach this one, as host or host:port.
- * @param seeds Addresses or DNS names of other members, or jdbc for a table in the application's database. The node keeps asking them.
+ * @param seeds Addresses or DNS names of other members, or jdbc for a table in the application's database. The member keeps asking them.
  * @param prefer Which instances look-ups prefer, by the members' tags zone and region.
  * @param voters Names of the members that vote on leases, usually three. The same on all members.
  * @param leaseGroup Group whose leases this member takes. Each group has its own voters and lock names.

@@ -19,10 +19,10 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * Holds the shutdown until the node has drained and locked work has ended, while the node renews its leases and all beans still work.
+ * Holds the shutdown until the member has drained and locked work has ended, while the member renews its leases and all beans still work.
  *
  * <p>The web server before this step waits 30 s for an open long poll, and a scheduler after it as long for a task. That is all of
- * Kubernetes' grace period, so the node's shutdown {@linkplain GracefulLeave#begin begins} with the context's, and keeps its own deadlines.
+ * Kubernetes' grace period, so the member's shutdown {@linkplain GracefulLeave#begin begins} with the context's, and keeps its own deadlines.
  */
 final class JobShutdown extends LifecycleStep implements ApplicationListener<ContextClosedEvent> {
     private static final Logger log = LoggerFactory.getLogger(JobShutdown.class);

@@ -115,7 +115,7 @@ final class ServiceRegistration extends LifecycleStep
         registered = offered;
     }
 
-    /** Has the node begin its shutdown, with the drain period that this application needs. */
+    /** Has the member begin its shutdown, with the drain period that this application needs. */
     void beginShutdown(GracefulLeave leave, GracefulLeave.WhenLate whenLate) {
         if (hasCallers()) {
             leave.drainPeriod(drain);

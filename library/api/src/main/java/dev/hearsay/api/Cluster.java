@@ -247,9 +247,9 @@ public interface Cluster extends AutoCloseable {
     CompletableFuture<Void> leave();
 
     /**
-     * Shuts down gracefully without blocking: drains, {@linkplain #leave leaves} and closes the node. The future completes
+     * Shuts down gracefully without blocking: drains, {@linkplain #leave leaves} and closes the member. The future completes
      * normally even if data was lost, so check {@link ShutdownReport#lostData}. It fails with
-     * {@link IllegalStateException} if the node is closed before it has left.
+     * {@link IllegalStateException} if the member is closed before it has left.
      */
     default CompletableFuture<ShutdownReport> shutdown() {
         GracefulLeave controls = gracefulLeave();
@@ -344,10 +344,10 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Looks up a capability of the node by its interface, and starts it on first use. Methods such as
+     * Looks up a capability of the member by its interface, and starts it on first use. Methods such as
      * {@link #leases} call this one. A class that wraps a cluster forwards this call.
      *
-     * @throws UnsupportedOperationException if the node has no such capability
+     * @throws UnsupportedOperationException if the member has no such capability
      * @throws IllegalStateException on bare memberlist
      */
     default <T> T feature(Class<T> type) {
@@ -557,11 +557,11 @@ public interface Cluster extends AutoCloseable {
     CompletableFuture<Void> closed();
 
     /**
-     * Stops the node. A member from {@code open()} or with {@code leaveOnClose} {@linkplain #leave leaves} first. Any
+     * Stops the member. A member from {@code open()} or with {@code leaveOnClose} {@linkplain #leave leaves} first. Any
      * other member finishes its own requests and publishes, and hands its unconfirmed writes over. The others then see
      * it as failed, unless it has left or {@linkplain #announceRestart announced a restart}.
-     * Returns when the node's ports and files are free, so that another node can use them. It waits at most 10 seconds
-     * for that, besides the time for leaving. On a thread that runs nodes, such as in a listener on a direct executor,
+     * Returns when the member's ports and files are free, so that another member can use them. It waits at most 10 seconds
+     * for that, besides the time for leaving. On a thread that runs members, such as in a listener on a direct executor,
      * it returns at once. Repeating the call has no effect.
      */
     @Override

@@ -26,6 +26,7 @@ public interface Conditions {
      * @return fails with {@link IllegalStateException} if the node is closed
      */
     default CompletableFuture<PoolReport> examinePool() {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("these conditions belong to no node"));
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("these conditions belong to no member"));
     }
 }

@@ -28,7 +28,7 @@ public interface GracefulLeave {
         WAIT,
         /** The member hands its partitions over in time, but accepts writes until it is closed. */
         HAND_OVER,
-        /** The member takes all steps in time, including the goodbye. */
+        /** The member takes all steps in time, including the leave message. */
         LEAVE
     }
 
@@ -75,7 +75,7 @@ public interface GracefulLeave {
     }
 
     /**
-     * Like {@link #timeout}, but the time counts from the end of the drain period. If it runs out, the node logs what it abandons, and still says goodbye.
+     * Like {@link #timeout}, but the time counts from the end of the drain period. If it runs out, the member logs what it abandons, and still sends its leave message.
      * The time between the end of {@link #drain} and the rest of the leave does not count.
      *
      * @param time zero, the default, for no budget

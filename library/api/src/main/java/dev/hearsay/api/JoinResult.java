@@ -34,7 +34,7 @@ public record JoinResult(List<Seed> seeds) {
 
         /** Makes the result of a seed that is this node. */
         public static Seed self(String seed, String address) {
-            return new Seed(seed, address, false, 0, "is this node itself", true);
+            return new Seed(seed, address, false, 0, "is this member itself", true);
         }
     }
 

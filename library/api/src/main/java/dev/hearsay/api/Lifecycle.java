@@ -74,7 +74,7 @@ public interface Lifecycle {
      * Sets whether the member may start a new cluster. Call it before the member gets its seeds, or later to release a
      * member that waits. With {@link Bootstrap#NEVER}, a member without seeds waits until another member joins it.
      *
-     * @throws UnsupportedOperationException if this life cycle is not a node's own
+     * @throws UnsupportedOperationException if this life cycle is not a member's own
      */
     default void bootstrap(Bootstrap mode) {
         throw new UnsupportedOperationException("this life cycle has no bootstrap setting");

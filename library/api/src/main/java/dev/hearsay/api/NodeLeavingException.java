@@ -6,6 +6,6 @@ public final class NodeLeavingException extends IllegalStateException {
 
     /** Creates the refusal of the node with this name. */
     public NodeLeavingException(String node) {
-        super("node '" + node + "' is leaving, and accepts no more writes: use another member");
+        super("member '" + node + "' is leaving, and accepts no more writes: use another member");
     }
 }

@@ -19,7 +19,7 @@ public record Seeds(List<String> addresses, Duration retry, boolean replay, Cons
     /** The time between attempts while the node is alone. */
     public static final Duration WHILE_ALONE = Duration.ofSeconds(5);
 
-    /** The time between attempts while the node is not alone. It is shorter after a start that may have missed members. */
+    /** The time between attempts while the member is not alone. It is shorter after a start that may have missed members. */
     public static final Duration IN_COMPANY = Duration.ofSeconds(60);
 
     /** Checks the values and copies the list. */

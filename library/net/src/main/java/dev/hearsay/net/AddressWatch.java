@@ -122,7 +122,7 @@ final class AddressWatch {
                 threads.execute(this::look);
             } catch (RejectedExecutionException e) {
                 looking = false;
-                log.debug("node '{}' is gone, and its threads too", settings.name);
+                log.debug("member '{}' is gone, and its threads too", settings.name);
             }
         }
     }
@@ -163,7 +163,7 @@ final class AddressWatch {
                                 "restart it, or bind it to 0.0.0.0 or [::] so that it follows address changes");
             } else {
                 driver.conditions().clear(ConditionKind.ADDRESS_LOST);
-                log.info("node '{}' listens on {}, which this machine has again", settings.name, address);
+                log.info("member '{}' listens on {}, which this machine has again", settings.name, address);
             }
         }
     }
@@ -178,14 +178,14 @@ final class AddressWatch {
                 found.getAddress(), driver.snapshot().self().address().port());
         if (!settings.rules.reaches(next)) {
             log.warn(
-                    "node '{}' still announces {}: this machine has {}, which is in no allowed network",
+                    "member '{}' still announces {}: this machine has {}, which is in no allowed network",
                     settings.name,
                     NetUtil.toAddressString(announced),
                     next.host());
             return;
         }
         log.info(
-                "node '{}' announces {} from now on, instead of {}",
+                "member '{}' announces {} from now on, instead of {}",
                 settings.name,
                 next.host(),
                 NetUtil.toAddressString(announced));

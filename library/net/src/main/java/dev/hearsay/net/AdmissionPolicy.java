@@ -41,7 +41,7 @@ final class AdmissionPolicy implements Admission {
         String reason = rules.refuse(claim);
         if (reason != null && refusedMembers.pass(System.nanoTime())) {
             log.warn(
-                    "node '{}' does not admit the member at {}: {}{}",
+                    "member '{}' does not admit the member at {}: {}{}",
                     node,
                     claim.address(),
                     reason,
@@ -55,7 +55,7 @@ final class AdmissionPolicy implements Admission {
         String reason = rules.refuseMerge(claims);
         if (reason != null && refusedMerges.pass(System.nanoTime())) {
             log.warn(
-                    "node '{}' does not merge with {} members: {}{}",
+                    "member '{}' does not merge with {} members: {}{}",
                     node,
                     claims.size(),
                     reason,
@@ -95,7 +95,7 @@ final class AdmissionPolicy implements Admission {
                 traffic.count(Traffic.Kind.VETOES_FAILED);
                 if (failures.pass(System.nanoTime())) {
                     log.error(
-                            "the application of node '{}' failed to decide about a member, who is refused{}",
+                            "the application of member '{}' failed to decide about another member, which is refused{}",
                             node,
                             failures.takeHeldBack(),
                             e);

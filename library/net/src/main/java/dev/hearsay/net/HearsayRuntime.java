@@ -118,7 +118,7 @@ public final class HearsayRuntime implements AutoCloseable {
     HearsayRuntime acquire() {
         synchronized (LOCK) {
             if (closed) {
-                throw new IllegalStateException("the runtime is closed: no further node can start on it");
+                throw new IllegalStateException("the runtime is closed: no further member can start on it");
             }
             users++;
             return this;

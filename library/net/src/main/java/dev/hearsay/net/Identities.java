@@ -26,7 +26,7 @@ final class Identities {
                 host == null ? OwnAddress.of(settings, sockets.local().getAddress()) : resolve("advertise", host);
         if (ip.isAnyLocalAddress()) {
             throw new IllegalArgumentException("advertise address " + NetUtil.toAddressString(ip)
-                    + " is a wildcard: must be an address at which others reach this node");
+                    + " is a wildcard: must be an address at which others reach this member");
         }
         int port = settings.advertisePort != 0
                 ? settings.advertisePort

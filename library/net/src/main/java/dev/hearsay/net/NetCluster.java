@@ -223,8 +223,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                     conditionList()
                             .raiseAnew(
                                     ConditionKind.CUT_OFF,
-                                    "another process answers at " + own + ", the address that this node announces",
-                                    "announce this node's own address and port (-advertise)");
+                                    "another process answers at " + own + ", the address that this member announces",
+                                    "announce this member's own address and port (-advertise)");
                 }
             }));
         }
@@ -293,7 +293,10 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException | ExecutionException e) {
-                log.warn("node '{}' still has its ports and files {} s after it was closed", nodeName(), CLOSE_SECONDS);
+                log.warn(
+                        "member '{}' still has its ports and files {} s after it was closed",
+                        nodeName(),
+                        CLOSE_SECONDS);
             }
         }
     }

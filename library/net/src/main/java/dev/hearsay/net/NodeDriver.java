@@ -183,7 +183,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         try {
             loop.execute(() -> runGuarded(action));
         } catch (RejectedExecutionException e) {
-            log.debug("node '{}' is gone, and its loop too", name);
+            log.debug("member '{}' is gone, and its loop too", name);
         }
     }
 
@@ -268,9 +268,9 @@ final class NodeDriver implements NodeLoop, Outbox {
     /** Stops a node that cannot go on. */
     void fail(Throwable broken) {
         try {
-            log.error("node '{}' is broken and stops", name, broken);
+            log.error("member '{}' is broken and stops", name, broken);
             publisher.discardEvents();
-            stop(new IllegalStateException("node '" + name + "' is broken: " + broken, broken));
+            stop(new IllegalStateException("member '" + name + "' is broken: " + broken, broken));
         } finally {
             if (broken instanceof OutOfMemoryError) {
                 // Without memory the stop may never complete, so the application hears of it as from any other thread.
@@ -283,12 +283,12 @@ final class NodeDriver implements NodeLoop, Outbox {
     /** Stops the node from another thread, because its loop has died and runs nothing any more. */
     private void onLoopEnded() {
         stopped = true;
-        log.error("node '{}' has lost its event loop and stops", name);
+        log.error("member '{}' has lost its event loop and stops", name);
         // A loop that had time to clean up has closed both, and their descriptors may be in use again.
         if (server.isOpen()) {
             sockets.close();
         }
-        host.onStopped(new IllegalStateException("node '" + name + "' is broken: its event loop has ended"));
+        host.onStopped(new IllegalStateException("member '" + name + "' is broken: its event loop has ended"));
     }
 
     @Override

@@ -29,7 +29,7 @@ final class OwnAddress {
         if (found != null) {
             return found;
         }
-        log.info("node '{}' announces loopback until this machine has another address", settings.name);
+        log.info("member '{}' announces loopback until this machine has another address", settings.name);
         return bound instanceof Inet6Address ? NetUtil.LOCALHOST6 : NetUtil.LOCALHOST4;
     }
 
@@ -53,7 +53,7 @@ final class OwnAddress {
         LocalAddress chosen = choice.chosen();
         if (chosen != null && !choice.others().isEmpty()) {
             log.info(
-                    "node '{}' announces {}, {}; this machine also has {}. If others must use one of those, advertise it",
+                    "member '{}' announces {}, {}; this machine also has {}. If others must use one of those, advertise it",
                     settings.name,
                     chosen,
                     choice.reason(),

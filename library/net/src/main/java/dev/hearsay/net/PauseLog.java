@@ -16,7 +16,7 @@ final class PauseLog {
         if (now - toldAt >= TELL_NANOS) {
             toldAt = now;
             log.warn(
-                    "node '{}' was away for {} ms, {} ms of it collecting garbage: it suspects no other member for now",
+                    "member '{}' was paused for {} ms, {} ms of it collecting garbage: it suspects no other member for now",
                     node,
                     TimeUnit.NANOSECONDS.toMillis(pause.nanos()),
                     TimeUnit.NANOSECONDS.toMillis(pause.collectionNanos()));

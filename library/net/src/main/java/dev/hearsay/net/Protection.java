@@ -32,7 +32,7 @@ final class Protection {
                 && settings.wire.keyring() == null
                 && !bound.getAddress().isLoopbackAddress()) {
             log.warn(
-                    "node '{}' listens on {} without a key or TLS. Anyone who can reach that port can join the cluster, read and change its data, and send it messages."
+                    "member '{}' listens on {} without a key or TLS. Anyone who can reach that port can join the cluster, read and change its data, and send it messages."
                             + " Set 'encrypt' to a key from 'hearsay keygen', or set 'bind' to 127.0.0.1 if all members run on this machine",
                     settings.name,
                     HostPort.of(bound));

@@ -92,7 +92,7 @@ final class SnapshotKeeper {
         }
         int to = Math.min(known.size(), from + TRIED_AT_ONCE);
         List<String> tried = known.subList(from, to);
-        log.info("node '{}' attempts to re-join members that it remembers: {}", cluster.nodeName(), tried);
+        log.info("member '{}' attempts to re-join members that it remembers: {}", cluster.nodeName(), tried);
         var unused = cluster.rejoin(tried)
                 .whenComplete((result, failure) -> cluster.execute(() -> {
                     if (!joined(cluster, result)) {
@@ -115,7 +115,7 @@ final class SnapshotKeeper {
         if (result == null || result.contacted() == 0) {
             return false;
         }
-        log.info("node '{}' has re-joined through {} members", cluster.nodeName(), result.contacted());
+        log.info("member '{}' has re-joined through {} members", cluster.nodeName(), result.contacted());
         return true;
     }
 

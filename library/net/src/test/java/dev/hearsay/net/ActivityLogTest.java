@@ -73,11 +73,11 @@ class ActivityLogTest {
         try (Cluster a = member("a").label("shop").encrypt(key).start();
                 Cluster b =
                         member("b").label("shop").encrypt(key).seeds(address(a)).start()) {
-            awaitLine("node 'b' has started at " + address(b) + " (seeds: [" + address(a)
+            awaitLine("member 'b' has started at " + address(b) + " (seeds: [" + address(a)
                     + "]; label: 'shop'; transport: udp; encryption: gossip key)");
-            awaitLine("node 'b' is ready, and has joined a running cluster (live members: 2)");
+            awaitLine("member 'b' is ready, and has joined a running cluster (live members: 2)");
             b.leave().join();
-            awaitLine("node 'b' is draining");
+            awaitLine("member 'b' is draining");
             awaitLine("EventMemberLeave: b 127.0.0.1");
             assertEquals(2, count("EventMemberJoin: b 127.0.0.1"));
             assertEquals(0, count(key));
@@ -88,7 +88,7 @@ class ActivityLogTest {
     void seedWithoutAPortThatIsTheMemberItselfShowsAsANewCluster() {
         try (Cluster a = member("a").seeds("127.0.0.1").start()) {
             awaitLine(address(a) + " (seeds: [127.0.0.1]");
-            awaitLine("node 'a' is ready, and has bootstrapped a new cluster (live members: 1)");
+            awaitLine("member 'a' is ready, and has bootstrapped a new cluster (live members: 1)");
         }
     }
 
@@ -97,7 +97,7 @@ class ActivityLogTest {
         try (Cluster a = member("a").encrypt("AAAAAAAAAAAAAAAAAAAAAA==").start();
                 Cluster b = member("b").start()) {
             Pool.of(b).seeds(Seeds.of(address(a)), List.of());
-            awaitLine("node 'b' has the seeds [" + address(a));
+            awaitLine("member 'b' has the seeds [" + address(a));
             awaitLine("[join_refused]");
             assertEquals(1, count("this one has no key, so give it the key"), heard.list::toString);
         }
@@ -125,9 +125,9 @@ class ActivityLogTest {
         try (Cluster a = member("a").voters("a").start()) {
             Leases.of(a).hold("lock").join().close();
             try (Lease lease = Leases.of(a).hold("leader").join()) {
-                awaitLine("node 'a' holds the " + lease);
+                awaitLine("member 'a' holds the " + lease);
             }
-            awaitLine("node 'a' no longer holds the lease 'leader'");
+            awaitLine("member 'a' no longer holds the lease 'leader'");
             assertEquals(0, count("'lock'"));
         }
     }

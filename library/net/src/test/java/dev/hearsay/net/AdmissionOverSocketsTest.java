@@ -147,7 +147,7 @@ class AdmissionOverSocketsTest {
     @Test
     void a_node_that_breaks_its_own_rules_does_not_start_and_says_which() {
         assertEquals(
-                "allowed networks are [10.0.0.0/8]: one must contain this node's own address 127.0.0.1, "
+                "allowed networks are [10.0.0.0/8]: one must contain this member's own address 127.0.0.1, "
                         + "the one it listens on or advertises",
                 error(Nodes.builder("a").allow("10.0.0.0/8")));
         assertTrue(error(Nodes.builder("a").allow()).startsWith("allowed networks are []: "));

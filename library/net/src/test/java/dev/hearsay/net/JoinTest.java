@@ -203,7 +203,7 @@ class JoinTest {
             node.close();
 
             Throwable failure = join.handle((result, thrown) -> thrown).get(20, TimeUnit.SECONDS);
-            assertEquals("node 'closing' is closed", failure.getMessage());
+            assertEquals("member 'closing' is closed", failure.getMessage());
             assertFalse(node.leave().handle((left, thrown) -> thrown == null).get(20, TimeUnit.SECONDS));
         }
     }

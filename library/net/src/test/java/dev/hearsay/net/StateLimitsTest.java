@@ -177,7 +177,7 @@ class StateLimitsTest {
         Nodes.join(nodes.start(Nodes.builder("b").state(small)), again);
 
         assertEquals(20, map(again).size());
-        awaitWarning("node 'b': has no room for 'k");
+        awaitWarning("member 'b': has no room for 'k");
     }
 
     @Test
@@ -195,7 +195,7 @@ class StateLimitsTest {
 
         Nodes.join(nodes.start("b"), node);
 
-        awaitWarning("node 'a' drops 1 entries of shared state (damaged in memory): 'k' in map 'm'");
+        awaitWarning("member 'a' drops 1 entries of shared state (damaged in memory): 'k' in map 'm'");
         try (Stream<Path> files = Files.list(directory)) {
             Path saved = files.filter(file -> file.getFileName().toString().startsWith("state.set-aside-"))
                     .findAny()

@@ -269,6 +269,6 @@ class WaitingCallbacksTest {
 
         Throwable said = refused.get(SECONDS, TimeUnit.SECONDS);
         assertInstanceOf(IllegalStateException.class, said);
-        assertTrue(said.getMessage().contains("runs the node itself"), said::getMessage);
+        assertTrue(said.getMessage().contains("runs the member itself"), said::getMessage);
     }
 }

@@ -21,7 +21,7 @@ final class Deadlines {
     /** The drain period of {@code open()} and Spring. The default timeout includes this much. */
     private static final long DEFAULT_DRAIN = 2_000_000_000;
 
-    /** Reserved for the goodbye, or a quarter of the time if that is less. On a LAN the goodbye takes 0.3 s. */
+    /** Reserved for the leave message, or a quarter of the time if that is less. On a LAN the leave message takes 0.3 s. */
     private static final long GOODBYE = 1_000_000_000;
 
     private static final long UNSET = -1;

@@ -347,7 +347,7 @@ final class Departure implements GracefulLeave, Feature {
                 : deadline;
     }
 
-    /** Returns whether the step has a timeout of its own, or protects what is worth more than a punctual goodbye. */
+    /** Returns whether the step has a timeout of its own, or protects what is worth more than a punctual leave message. */
     private boolean mayEndLate() {
         return switch (step) {
             case FINISH_WORK -> workNanos != null;
@@ -377,14 +377,14 @@ final class Departure implements GracefulLeave, Feature {
         switch (step) {
             case STOP_SERVERS ->
                 log.warn(
-                        "node '{}' still waits for the application's server to stop, and hands its partitions over meanwhile",
+                        "member '{}' still waits for the application's server to stop, and hands its partitions over meanwhile",
                         context.name());
             case FINISH_WORK -> {
                 if (elapsed >= workDeadline()) {
                     losses.abandon(running, elapsed);
                 } else {
                     log.info(
-                            "node '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
+                            "member '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
                             context.name());
                 }
             }
@@ -397,7 +397,7 @@ final class Departure implements GracefulLeave, Feature {
             }
             case AWAIT_FRAMEWORK ->
                 log.warn(
-                        "node '{}' leaves although the application is still shutting down, so later writes fail. To make the member wait, raise the shutdown timeout",
+                        "member '{}' leaves although the application is still shutting down, so later writes fail. To make the member wait, raise the shutdown timeout",
                         context.name());
             case DRAIN, LAST_WRITES, HAND_OFF, GOODBYE -> {}
         }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * that is cut off, which loses data, from the last member of its cluster.
  */
 final class Handoff {
-    /** How long a newcomer waits for its join. A silent seed takes 10 s, but a failing seed source never answers. */
+    /** How long a new member waits for its join. A silent seed takes 10 s, but a failing seed source never answers. */
     private static final long JOIN_NANOS = 15_000_000_000L;
 
     /** How long the core tries before the search begins: many round trips on a LAN. */

@@ -84,7 +84,7 @@ final class Losses implements Feature {
         }
         if (!counts.isEmpty()) {
             log.warn(
-                    "node '{}' has run out of time to leave after {} ms, and abandons {}. Shorten that work, or raise the shutdown timeout",
+                    "member '{}' has run out of time to leave after {} ms, and abandons {}. Shorten that work, or raise the shutdown timeout",
                     context.name(),
                     elapsedNanos / 1_000_000,
                     counts.entrySet().stream()
@@ -108,18 +108,18 @@ final class Losses implements Feature {
         report = outcome;
         if (outcome.lostData) {
             log.error(
-                    "node '{}' has failed to hand over its data, so whatever only this member had is lost ({}). Check that a ready member is reachable and has room, or raise the shutdown timeout",
+                    "member '{}' has failed to hand over its data, so whatever only this member had is lost ({}). Check that a ready member is reachable and has room, or raise the shutdown timeout",
                     context.name(),
                     outcome);
             new OwnMetadata(context).announceShutdown(Trailer.LOST_DATA);
         } else if (stored && writes > 0 && !last) {
             log.warn(
-                    "node '{}' stops while {} own writes are unconfirmed. Its store keeps them, and they spread when it returns",
+                    "member '{}' stops while {} own writes are unconfirmed. Its store keeps them, and they spread when it returns",
                     context.name(),
                     writes);
         } else if (!stored && entries > 0) {
             log.warn(
-                    "node '{}' leaves with the only copy of the shared state: no member stays, and it has no store. {} entries are lost, unless another member has stored them",
+                    "member '{}' leaves with the only copy of the shared state: no member stays, and it has no store. {} entries are lost, unless another member has stored them",
                     context.name(),
                     entries);
         }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Closes a node. The node leaves first if it was asked to. Otherwise it only finishes what would be lost in silence: its
+ * Closes a member. The member leaves first if it was asked to. Otherwise it only finishes what would be lost in silence: its
  * own calls and its unconfirmed writes. Private methods run on the loop, others on any thread.
  */
 final class Shutdown {
@@ -36,12 +36,12 @@ final class Shutdown {
         this.servers = servers;
     }
 
-    /** Sets how long a closing node may take to leave. With zero only a {@linkplain #beGraceful graceful} node leaves. */
+    /** Sets how long a closing member may take to leave. With zero only a {@linkplain #beGraceful graceful} member leaves. */
     void goodbyeWithin(Duration time) {
         goodbyeNanos = Deadlines.toNanos("leaveOnClose", time);
     }
 
-    /** Makes a closing node leave by the usual deadlines. */
+    /** Makes a closing member leave by the usual deadlines. */
     void beGraceful() {
         graceful = true;
     }
@@ -74,7 +74,7 @@ final class Shutdown {
         }
     }
 
-    /** With nothing to finish, the node stops within this call. */
+    /** With nothing to finish, the member stops within this call. */
     private void closeWithoutLeave(Departure departure, Features features) {
         began = loop.nanoTime();
         timeout = Math.min(CLOSE_NANOS, departure.cancel());

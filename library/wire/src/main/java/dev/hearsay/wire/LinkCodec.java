@@ -179,7 +179,7 @@ public final class LinkCodec {
             return record;
         }
         if (keyring == null) {
-            throw new WireException(DropReason.ENCRYPTED, "the link is encrypted, and this node has no key");
+            throw new WireException(DropReason.ENCRYPTED, "the link is encrypted, and this member has no key");
         }
         return requireNonNull(in).decrypt(keyring, number, record);
     }

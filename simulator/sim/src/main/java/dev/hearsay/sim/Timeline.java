@@ -114,7 +114,7 @@ public final class Timeline {
     /** The reply on a stream, and whether the process that opened the stream has sent it itself. */
     public record Reply(StreamMessage message, boolean own) {}
 
-    /** Returns the reply that the machine's node is taking in this turn, or null. */
+    /** Returns the reply that the machine's member is taking in this turn, or null. */
     public @Nullable Reply reply(SimNode node) {
         SimProcess process = node.process();
         return process == null ? null : process.reply;

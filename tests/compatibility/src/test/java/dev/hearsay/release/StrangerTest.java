@@ -38,7 +38,7 @@ class StrangerTest {
     private static final Pattern LIBRARIES = Pattern.compile("(?m)^\\| (`[^|]+`) \\| ([\\d,]+) \\|");
 
     /** What a busy machine has to say of itself is not about the release. */
-    private static final Pattern WARNING = Pattern.compile("(?i)\\bwarn(?!.* was away for )|SLF4J|Exception");
+    private static final Pattern WARNING = Pattern.compile("(?i)\\bwarn(?!.* was paused for )|SLF4J|Exception");
 
     @TempDir
     private static Path folder;

@@ -57,7 +57,7 @@ class MismatchInteropTest {
                 AgentProcess.hearsay(here[0], here[1], here[2], here[3], "-allow-cidr=10.0.0.0/8,fd00::/8", "-node=a"));
         assertTrue(
                 outside.contains("==> Failed to start the Hearsay agent: allowed networks are [10.0.0.0/8,fd00::/8]: "
-                        + "one must contain this node's own address " + NET + "5"),
+                        + "one must contain this member's own address " + NET + "5"),
                 outside);
         String named =
                 run(1, AgentProcess.hearsay(here[0], here[1], here[2], here[3], "-validate-node-names", "-node=a_b"));

@@ -16,10 +16,10 @@ class LostAddressTest {
             a.run("ip", "address", "del", "10.1.0.1/24", "dev", "eth0");
             a.run("ip", "address", "add", "10.1.0.9/24", "dev", "eth0");
             agent.process()
-                    .awaitLog("[WARN] hearsay: node 'a': listens on 10.1.0.1 only, which this machine has no longer");
+                    .awaitLog("[WARN] hearsay: member 'a': listens on 10.1.0.1 only, which this machine has no longer");
 
             a.run("ip", "address", "add", "10.1.0.1/24", "dev", "eth0");
-            agent.process().awaitLog("node 'a' listens on 10.1.0.1, which this machine has again");
+            agent.process().awaitLog("member 'a' listens on 10.1.0.1, which this machine has again");
         }
     }
 }

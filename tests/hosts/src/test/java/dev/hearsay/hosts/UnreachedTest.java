@@ -27,7 +27,7 @@ class UnreachedTest {
             assertEquals("10.1.0.99:7946", health(second).path("address").asText());
             String advice = health(second).path("advice").asText();
             assertTrue(advice.contains("10.1.0.99:7946") && advice.contains("-advertise"), advice);
-            second.process().awaitLog("[WARN] hearsay: node 'b': " + advice);
+            second.process().awaitLog("[WARN] hearsay: member 'b': " + advice);
             assertTrue(second.get("/metrics").contains("hearsay_reached 0.0"));
             assertTrue(health(first).path("reached").asBoolean(), "the fault is not a's");
 
@@ -35,7 +35,7 @@ class UnreachedTest {
             b.run("ip", "address", "add", "10.1.0.99/24", "dev", "eth0");
             second.await(
                     "b notices that too", () -> health(second).path("reached").asBoolean());
-            second.process().awaitLog("other members reach this node at 10.1.0.99:7946 again");
+            second.process().awaitLog("other members reach this member at 10.1.0.99:7946 again");
         }
     }
 
@@ -74,14 +74,14 @@ class UnreachedTest {
             b.unplug("eth0");
             second.await("b notices", () -> !health(second).path("reached").asBoolean());
             String advice = health(second).path("advice").asText();
-            assertTrue(advice.startsWith("no other member answers this node"), advice);
-            second.process().awaitLog("[WARN] hearsay: node 'b': " + advice);
+            assertTrue(advice.startsWith("no other member answers this member"), advice);
+            second.process().awaitLog("[WARN] hearsay: member 'b': " + advice);
             assertTrue(health(second).path("ready").asBoolean(), "to end it would mend nothing");
 
             b.replug("eth0");
             second.await(
                     "b notices that too", () -> health(second).path("reached").asBoolean());
-            second.process().awaitLog("other members reach this node at 10.1.0.2:7946 again");
+            second.process().awaitLog("other members reach this member at 10.1.0.2:7946 again");
             second.awaitStatus("a", "alive");
             assertEquals("", health(second).path("advice").asText());
         }

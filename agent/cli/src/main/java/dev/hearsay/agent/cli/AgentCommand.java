@@ -32,7 +32,7 @@ import picocli.CommandLine.Unmatched;
         description = {
             "",
             // One paragraph, one string: picocli breaks the lines.
-            "Runs an agent: one member of a cluster. It finds the others through any member given with -join, reports when they join, fail or leave, and serves the other commands. Ctrl-C leaves the cluster. SIGTERM announces a restart and stops. SIGHUP reloads the log level, tags, services and event handlers from the configuration files.",
+            "Runs an agent: one member of a cluster. It finds the others through any member given with -join, reports when they join, fail or leave, and serves the other commands. Ctrl-C shuts down gracefully and leaves the cluster. SIGTERM announces a restart and stops. SIGHUP reloads the log level, tags, services and event handlers from the configuration files.",
             ""
         },
         footer = {

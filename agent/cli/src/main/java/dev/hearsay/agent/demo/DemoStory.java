@@ -142,7 +142,7 @@ final class DemoStory {
             throws IOException, RpcException, InterruptedException, DemoFailure {
         screen.line("");
         screen.line(holder.name() + " asks the voters " + String.join(", ", DemoAgent.VOTERS) + " for the lease "
-                + LEASE + ". A new voter abstains for " + Leases.TERM.toSeconds() + " s.");
+                + LEASE + ". A new voter does not vote for " + Leases.TERM.toSeconds() + " s.");
         long began = System.nanoTime();
         DemoApplication.compete(holder, view);
         DemoView.Grant grant = awaitGrant(List.of(holder));
@@ -194,7 +194,8 @@ final class DemoStory {
     private void depart(DemoAgent leaver) throws IOException, RpcException, InterruptedException, DemoFailure {
         List<DemoAgent> rest = others(leaver);
         screen.line("");
-        screen.line("hearsay leave -rpc-addr=" + leaver.rpcAddress() + ": " + leaver.name() + " says goodbye.");
+        screen.line(
+                "hearsay leave -rpc-addr=" + leaver.rpcAddress() + ": " + leaver.name() + " shuts down gracefully.");
         long began = System.nanoTime();
         leaver.leave();
         await("all to see " + leaver.name() + " left", v -> agree(v, rest, List.of(leaver), "left"));

@@ -73,7 +73,7 @@ class DemoTest {
                 "All 3 see 3 alive again.",
                 "n2 has dark-mode=on back from the others.",
                 "All 3 list 3 instances of web: n2 has registered again.",
-                "n3 says goodbye",
+                "n3 shuts down gracefully",
                 "All 2 others see n3 left.",
                 "All 2 list 2 instances of web.")) {
             from = story.indexOf(part, from);

@@ -83,7 +83,7 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
                 tls auto_encrypt auto_config ca_path tls_cipher_suites
                 tls_prefer_server_cipher_suites enable_agent_tls_for_checks""");
         add(Use.REFUSED, "Hearsay has no service mesh", "connect config_entries");
-        add(Use.REFUSED, "a cluster is one datacenter and one pool", """
+        add(Use.REFUSED, "a cluster is one datacenter, without WAN gossip or segments", """
                 retry_join_wan start_join_wan primary_gateways peering segment segments partition cloud""");
         add(Use.REFUSED, "run 'consul watch' against the agent, or use event_handlers", "watches");
         add(

@@ -104,7 +104,7 @@ public enum Setting {
     BOOTSTRAP(choice("bootstrap", "auto", "auto|never|always")
             .flag(
                     "-bootstrap",
-                    "Whether to start a new cluster if no ready member is found. auto: unless one may exist.")),
+                    "Whether to bootstrap a new cluster if no ready member is found. auto: unless one may exist.")),
     VOTERS(list("voters", RawValue::voters)
             .flag("-voters", "NAME,...", "The members that vote on leases, usually three. The same on all members.")
             .example("[web-1, web-2, web-3]")),
@@ -451,7 +451,7 @@ public enum Setting {
             .flag(
                     "-drain",
                     "TIME",
-                    "How long to keep serving after INT or TERM while not ready, so that load balancers notice. A second "
+                    "How long to keep serving after SIGINT or SIGTERM while not ready, so that load balancers notice. A second "
                             + "signal ends that.")),
     SHUTDOWN_TIMEOUT(time("shutdown_timeout", "0s")
             .zeroCounts()
@@ -474,9 +474,9 @@ public enum Setting {
                             "How long the others wait before declaring this agent failed when it stops without leaving. At most 1h; 0: no wait.")),
     LEAVE_ON_TERMINATE(onOff("leave_on_terminate", false)
             .reloaded()
-            .flag("-leave-on-terminate", "Leaves the cluster on TERM, too, before it stops.")),
+            .flag("-leave-on-terminate", "Leaves the cluster on SIGTERM, too, before it stops.")),
     SKIP_LEAVE_ON_INTERRUPT(
-            onOff("skip_leave_on_interrupt", false).reloaded().key("Stops on INT without leaving the cluster.")),
+            onOff("skip_leave_on_interrupt", false).reloaded().key("Stops on SIGINT without leaving the cluster.")),
     DISABLE_NAME_RESOLUTION(onOff("disable_name_resolution", false)
             .reloaded()
             .key("Keeps running when most members say that its name belongs to another process.")),

@@ -82,7 +82,7 @@ class ConsulRefusalsTest {
             PUT    | agent/service/deregister/w           | 404 | Unknown service ID "w"
             PUT    | agent/check/deregister/c             | 404 | Unknown check ID "c"
             PUT    | agent/join/127.0.0.1:1               | 500 | Failed to join 127.0.0.1:1
-            PUT    | agent/join/127.0.0.1:1?wan=1         | 501 | one pool
+            PUT    | agent/join/127.0.0.1:1?wan=1         | 501 | no WAN gossip
             PUT    | agent/force-leave/nobody             | 500 | No node found
             PUT    | event/fire/deploy?service=web        | 501 | reaches every member
             GET    | /session//list                       | 501 | needs consensus

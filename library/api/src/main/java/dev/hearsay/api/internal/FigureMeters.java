@@ -117,7 +117,7 @@ public final class FigureMeters {
                     .register(registry);
         } else if (name.startsWith(CONDITION)) {
             Gauge.builder(OURS + "condition", values, from -> value(from, name))
-                    .description("1 while the node has the condition")
+                    .description("1 while the member has the condition")
                     .tag("name", name.substring(CONDITION.length()))
                     .register(registry);
         } else if (name.startsWith(DROPPED)) {

@@ -17,7 +17,7 @@ public final class MemberMeters {
     public static void register(MeterRegistry registry, Cluster cluster) {
         for (ClusterMember.Status status : ClusterMember.Status.values()) {
             Gauge.builder("hearsay.members", cluster, from -> count(from, status))
-                    .description("Members by status, as this node sees them")
+                    .description("Members by status, as this member sees them")
                     .tag("status", status.text())
                     .register(registry);
         }
@@ -26,7 +26,7 @@ public final class MemberMeters {
             events.put(
                     kind,
                     Counter.builder("hearsay.member.events")
-                            .description("Member events that this node received")
+                            .description("Member events that this member received")
                             .tag("kind", kind.name().toLowerCase(Locale.ROOT))
                             .register(registry));
         }

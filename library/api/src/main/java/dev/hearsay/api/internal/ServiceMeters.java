@@ -21,11 +21,11 @@ public final class ServiceMeters {
                 .register(registry);
         for (HealthStatus status : HealthStatus.values()) {
             Gauge.builder("hearsay.service.instances", () -> count(all(cluster.services()), status))
-                    .description("Instances on all members by status, as this node sees them")
+                    .description("Instances on all members by status, as this member sees them")
                     .tag("status", status.text())
                     .register(registry);
             Gauge.builder("hearsay.service.local.instances", () -> count(local(cluster), status))
-                    .description("Instances on this node by status")
+                    .description("Instances on this member by status")
                     .tag("status", status.text())
                     .register(registry);
         }

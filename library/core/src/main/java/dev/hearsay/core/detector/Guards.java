@@ -209,7 +209,7 @@ public final class Guards {
         } else {
             closeWard(guard.node(), out);
             if (streams.size() - own() >= MAX_WARDS) {
-                objection = "this node guards " + MAX_WARDS + " others";
+                objection = "this member guards " + MAX_WARDS + " others";
             }
         }
         if (objection == null) {

@@ -11,12 +11,12 @@ import java.util.function.Predicate;
  * Finds the members that have failed together, as when a zone loses power. Regular probes find them one by one, and
  * ever more slowly: many helpers are dead too, and their missing nacks lower the prober's health.
  *
- * <p>So a node that sees many suspects pings up to {@value #MAX_MEMBERS} members at once. The members that answer become
- * the helpers for the silent ones. A silent member is accused only after a helper's nack, so a node that is cut off or
- * loses packets accuses nobody. For the same reason, these probes neither lower the node's health nor wait longer in
+ * <p>So a member that sees many suspects pings up to {@value #MAX_MEMBERS} members at once. The members that answer become
+ * the helpers for the silent ones. A silent member is accused only after a helper's nack, so a member that is cut off or
+ * loses packets accuses nobody. For the same reason, these probes neither lower the member's health nor wait longer in
  * poor health.
  *
- * <p>The next roll call waits one period for each member pinged, so roll calls at most double a node's pings.
+ * <p>The next roll call waits one period for each member pinged, so roll calls at most double a member's pings.
  */
 final class RollCall {
     /** Enough that each failed member gets several accusers, even if only a third of a large cluster survives. */
@@ -43,7 +43,7 @@ final class RollCall {
         nextAt = now;
     }
 
-    /** Returns whether that many suspects call for a roll call. An overloaded node does not add to its load. */
+    /** Returns whether that many suspects call for a roll call. An overloaded member does not add to its load. */
     boolean isDue(int suspects, long now) {
         int members = node.table().live();
         return suspects >= Math.max(MIN_SUSPECTS, members / MEMBERS_PER_SUSPECT)

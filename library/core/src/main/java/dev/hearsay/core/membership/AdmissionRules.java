@@ -53,7 +53,7 @@ public final class AdmissionRules implements Admission {
     public void check(Identity self) {
         if (allowed != null && !allowed.contains(self.address())) {
             throw new IllegalArgumentException("allowed networks are [" + allowed
-                    + "]: one must contain this node's own address "
+                    + "]: one must contain this member's own address "
                     + self.address().host()
                     + ", the one it listens on or advertises");
         }

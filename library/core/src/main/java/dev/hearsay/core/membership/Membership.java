@@ -282,7 +282,7 @@ public final class Membership {
     }
 
     /**
-     * Takes what a seed says about itself. A holder that answers keeps its name, but a young node may have heard of a
+     * Takes what a seed says about itself. A holder that answers keeps its name, but a young member may have heard of a
      * second process with that name first. It then lists the holder, as the other members do, and the later claim waits.
      */
     public void onSeedAnswered(Claim seed, long now, Outbox out) {

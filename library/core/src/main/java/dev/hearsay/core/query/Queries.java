@@ -99,7 +99,7 @@ public final class Queries {
     public Message.Query ask(long number, Question question, Outbox out) {
         if (open.size() >= MAX_OPEN) {
             throw new IllegalStateException(
-                    MAX_OPEN + " queries of this node are waiting for answers, which is the limit");
+                    MAX_OPEN + " queries of this member are waiting for answers, which is the limit");
         }
         Member self = membership.self();
         Message.Query query = new Message.Query(

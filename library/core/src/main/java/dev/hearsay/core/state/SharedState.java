@@ -183,7 +183,7 @@ public final class SharedState {
      */
     public List<Entry> write(Write write, long now, Outbox out) {
         if (!config.enabled()) {
-            throw new IllegalStateException("this node takes no part in shared state");
+            throw new IllegalStateException("this member takes no part in shared state");
         }
         spreading.admit(now);
         DeltaMutator mutator = mutator(now);
@@ -249,7 +249,7 @@ public final class SharedState {
     }
 
     /**
-     * Merges an entry that has come outside of gossip. Returns false if this node has to refuse it.
+     * Merges an entry that has come outside of gossip. Returns false if this member has to refuse it.
      *
      * @param announce whether to tell other members of it, if it is new
      */
@@ -489,7 +489,7 @@ public final class SharedState {
         return tombstones.futureTombstones();
     }
 
-    /** Returns this node's writes that no other member is known to have, the oldest first. The caller must not change the set. */
+    /** Returns this member's writes that no other member is known to have, the oldest first. The caller must not change the set. */
     public NavigableSet<Entry> unreplicated() {
         return unreplicated.entries();
     }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Finds out within seconds that a failed member answers again, as after a split.
  *
  * <pre>
- *   this node               a failed member
+ *   this member             a failed member
  *    |--- ping ------------&gt;|   each protocol period after a fresh verdict, later each third
- *    |&lt;------- suspect -----|   if it lists this node as failed, too. This node refutes
+ *    |&lt;------- suspect -----|   if it lists this member as failed, too. This member refutes
  *    |&lt;----------- ack -----|
  *    |=== push/pull =======&gt;|   it sees its verdict, and refutes
  * </pre>
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>About {@value #CALLERS} members of a side take part in a round, each with at most {@value #MAX_PINGS} pings and one
  * push/pull. So the traffic grows neither with the cluster nor with the number of failed members.
  *
- * <p>A node also takes part if most of its failed members have returned since the last round. It has probably missed the
+ * <p>A member also takes part if most of its failed members have returned since the last round. It has probably missed the
  * refutations of the rest, and may be the only member that still lists them as failed.
  */
 public final class Reconnects {

@@ -109,7 +109,7 @@ class AdmissionRulesTest {
         assertDoesNotThrow(() -> BOTH.check(identity("a", 10)));
         assertDoesNotThrow(() -> AdmissionRules.NONE.check(identity("a_b", 11)));
         assertEquals(
-                "allowed networks are [10.0.0.0/8]: one must contain this node's own address 11.0.0.1, "
+                "allowed networks are [10.0.0.0/8]: one must contain this member's own address 11.0.0.1, "
                         + "the one it listens on or advertises",
                 error(identity("a", 11)));
         assertEquals(

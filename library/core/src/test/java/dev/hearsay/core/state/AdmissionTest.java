@@ -194,7 +194,7 @@ public class AdmissionTest {
         SharedState state = state(StateConfig.OFF);
         IllegalStateException refused = assertThrows(
                 IllegalStateException.class, () -> state.write(new Write.Fact(KEY, VALUE), 0, new Silent()));
-        assertEquals("this node takes no part in shared state", refused.getMessage());
+        assertEquals("this member takes no part in shared state", refused.getMessage());
     }
 
     @Test

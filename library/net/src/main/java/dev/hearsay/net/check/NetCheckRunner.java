@@ -63,7 +63,7 @@ public final class NetCheckRunner implements CheckRunner {
     @Override
     public synchronized CompletableFuture<Result> run(CheckTarget target, Duration timeout) {
         if (closed) {
-            return CompletableFuture.failedFuture(new IllegalStateException("the node has stopped"));
+            return CompletableFuture.failedFuture(new IllegalStateException("the member has stopped"));
         }
         if (target instanceof CheckTarget.Script script) {
             if (scripts == null) {

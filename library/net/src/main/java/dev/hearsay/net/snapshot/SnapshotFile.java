@@ -87,7 +87,7 @@ public final class SnapshotFile {
             }
             if (!disk.claim()) {
                 log.warn(
-                        "snapshot file {}: another node writes it, too, and overwrites this node's entries; give each a file of its own",
+                        "snapshot file {}: another member writes it, too, and overwrites this member's entries; give each a file of its own",
                         file);
             }
             SnapshotFile snapshot = new SnapshotFile(file, remembered, disk);

@@ -118,7 +118,7 @@ final class SnapshotReader {
         }
         if (length > 0) {
             torn = true;
-            onIgnored.accept("does not end: it was torn when the node stopped", number + 1);
+            onIgnored.accept("does not end: it was torn when the member stopped", number + 1);
         }
     }
 

@@ -89,7 +89,8 @@ final class StoreFiles {
     /** Throws unless the failure is due to damaged content. */
     private static void requireDamage(Path file, boolean there, Throwable e) {
         if (MvStoreFile.inUse(e)) {
-            throw new HearsayException("the state store " + file + " is in use: each node needs a file of its own", e);
+            throw new HearsayException(
+                    "the state store " + file + " is in use: each member needs a file of its own", e);
         }
         if (MvStoreFile.newer(e)) {
             throw new HearsayException(
@@ -154,7 +155,7 @@ final class StoreFiles {
             Path aside = keepAside(file);
             if (kept.entries().isEmpty()) {
                 log.error(
-                        "state store {}: nothing in it can be read; it is kept as {}, and this node starts empty and fetches the state from others",
+                        "state store {}: nothing in it can be read; it is kept as {}, and this member starts empty and fetches the state from others",
                         file,
                         aside);
             } else {

@@ -164,7 +164,7 @@ public final class StoreWriter implements StateStore {
             conditions.raise(
                     ConditionKind.STORE_MISSING,
                     "the state store " + name + " was deleted or replaced, so nothing is saved",
-                    "export the state unless another member has it, and then restart this node");
+                    "export the state unless another member has it, and then restart this member");
         } else {
             conditions.clear(ConditionKind.STORE_MISSING);
         }
@@ -220,7 +220,7 @@ public final class StoreWriter implements StateStore {
         synchronized (lock) {
             if (waiting.size() >= MAX_WAITING) {
                 throw new StoreOverrun(waiting.size() + " writes wait for the state store " + name
-                        + ": try again later, the disk is slower than this node writes");
+                        + ": try again later, the disk is slower than this member writes");
             }
         }
     }
@@ -430,7 +430,7 @@ public final class StoreWriter implements StateStore {
         conditions.raise(
                 ConditionKind.STORE_FAILING,
                 batch.changes.size() + " changes wait, as the disk refuses them (" + lastFailure + ")",
-                "free some space, or repair the disk. The node keeps trying");
+                "free some space, or repair the disk. The member keeps trying");
         synchronized (lock) {
             Map<EntryId, Optional<Entry>> all = new LinkedHashMap<>(batch.changes);
             refused.addAll(batch.changes.keySet());

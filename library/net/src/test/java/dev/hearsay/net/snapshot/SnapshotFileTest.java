@@ -205,7 +205,7 @@ class SnapshotFileTest {
             end(SnapshotFile.open(file, false, Thread::new));
             assertEquals(1, lines.list.size());
             String said = lines.list.get(0).getFormattedMessage();
-            assertTrue(said.contains(file + ": another node writes it, too"), said);
+            assertTrue(said.contains(file + ": another member writes it, too"), said);
         } finally {
             logger.detachAppender(lines);
             end(first);

@@ -75,7 +75,7 @@ class SnapshotReaderTest {
     void aLineThatDoesNotEndIsNotBelieved() {
         SnapshotContent remembered = read(false, "alive: a 10.0.0.1:7946\nalive: b 10.0.0.2:79");
         assertEquals(new SnapshotContent(List.of(new Known("a", A)), 0, 0, 0, 0, true), remembered);
-        assertEquals(List.of("2 does not end: it was torn when the node stopped"), ignored);
+        assertEquals(List.of("2 does not end: it was torn when the member stopped"), ignored);
     }
 
     @ParameterizedTest

@@ -94,7 +94,7 @@ final class Search {
         if (age >= logAfterNanos) {
             logAfterNanos = 2 * age;
             log.info(
-                    "node '{}' is not ready after {} s: {}",
+                    "member '{}' is not ready after {} s: {}",
                     context.name(),
                     TimeUnit.NANOSECONDS.toSeconds(age),
                     readiness.reason().replaceAll("\\p{Cc}+", " "));
@@ -163,7 +163,7 @@ final class Search {
             case BOOTSTRAP -> {
                 if (merge.slowest(survey.members()) == Fetch.RUNNING) {
                     log.warn(
-                            "node '{}' goes on with the state that it has: its fetch has made no progress for a minute",
+                            "member '{}' goes on with the state that it has: its fetch has made no progress for a minute",
                             context.name());
                 }
                 lifecycle.onBootstrapped();

@@ -152,7 +152,7 @@ public final class FallbackExecutor implements Executor {
     private void useSpare() {
         if (told.compareAndSet(false, true)) {
             log.warn(
-                    "node '{}': a callback waits, and the application's executor has no other thread for functions chained to futures. They run on another "
+                    "member '{}': a callback waits, and the application's executor has no other thread for functions chained to futures. They run on another "
                             + "executor meanwhile. To avoid that, give the executor more threads, or use the default one",
                     node);
         }

@@ -80,7 +80,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
         if (!outcome.isDone() && loop.onLoop()) {
             throw new IllegalStateException("waiting here would deadlock: this thread, "
                     + Thread.currentThread().getName()
-                    + ", runs the node itself; use whenComplete, or wait on another one");
+                    + ", runs the member itself; use whenComplete, or wait on another one");
         }
         waiter.compareAndSet(Waiter.NONE, Waiter.WAITS);
         strategy.beforeSleep(outcome);

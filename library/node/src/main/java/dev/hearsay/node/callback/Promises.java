@@ -163,7 +163,7 @@ public final class Promises {
         writes.values()
                 .forEach(promise -> fail(
                         promise,
-                        new IllegalStateException("node '" + node + "' is closed: the write may have been applied")));
+                        new IllegalStateException("member '" + node + "' is closed: the write may have been applied")));
     }
 
     /** Completes a future. Waiting threads go on at once, and chained functions run on the application's executor. */
@@ -209,6 +209,6 @@ public final class Promises {
     }
 
     private IllegalStateException closedFailure() {
-        return new IllegalStateException("node '" + node + "' is closed");
+        return new IllegalStateException("member '" + node + "' is closed");
     }
 }

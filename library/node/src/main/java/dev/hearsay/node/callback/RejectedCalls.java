@@ -44,7 +44,9 @@ public final class RejectedCalls implements Callbacks.Rejections {
         }
         attempts.add(attempt);
         if (retryLines.pass(loop.nanoTime())) {
-            log.warn("node '{}': the application's executor rejects tasks. Callbacks wait until it accepts them", node);
+            log.warn(
+                    "member '{}': the application's executor rejects tasks. Callbacks wait until it accepts them",
+                    node);
         }
         return true;
     }
@@ -84,8 +86,8 @@ public final class RejectedCalls implements Callbacks.Rejections {
     private void report() {
         if (unreported > 0) {
             log.warn(
-                    "node '{}': the application's executor is shut down. Callbacks dropped: {}. "
-                            + "Close the node before its executor",
+                    "member '{}': the application's executor is shut down. Callbacks dropped: {}. "
+                            + "Close the member before its executor",
                     node,
                     unreported);
             unreported = 0;

@@ -142,7 +142,7 @@ public final class NodeConditions implements Conditions, Feature {
                     && conflict.member().name().equals(context.name())) {
                 list.observe(
                         ConditionKind.NAME_CONFLICT,
-                        "the process at " + conflict.claimant() + " claims this node's name",
+                        "the process at " + conflict.claimant() + " claims this member's name",
                         "give each member its own name");
             }
         }
@@ -192,7 +192,7 @@ public final class NodeConditions implements Conditions, Feature {
                 list.raise(
                         ConditionKind.DATACENTERS_MIXED,
                         "member '" + member.name() + "' of datacenter '" + other
-                                + "' shares keys and services with this node of '" + own + "'",
+                                + "' shares keys and services with this member of '" + own + "'",
                         "give all members one datacenter, or set allow_mixed_datacenters on all");
                 return;
             }

@@ -35,7 +35,7 @@ public interface HandsOver extends Feature {
         return false;
     }
 
-    /** On the loop: returns how many partition states the feature has discarded since the node's start. */
+    /** On the loop: returns how many partition states the feature has discarded since the member's start. */
     default long discardedStates() {
         return 0;
     }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     +------------- gets seeds, joins, or is held -----------+
  * </pre>
  *
- * <p>A node begins ready, as a cluster of one. A departure can begin in any phase, and is final. The package {@code arrival}
+ * <p>A member begins ready, as a cluster of one. A departure can begin in any phase, and is final. The package {@code arrival}
  * drives the left half, and {@code Departure} the right.
  */
 public final class NodeLifecycle implements Lifecycle, Feature {
@@ -319,7 +319,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
         }
     }
 
-    /** Tells a part of the node of each new phase, on the thread that enters the phase. The observer must not block. */
+    /** Tells a part of the member of each new phase, on the thread that enters the phase. The observer must not block. */
     public void observe(Consumer<Phase> observer) {
         observers.add(observer);
     }

@@ -76,7 +76,7 @@ public record NodeSetup(
         return all;
     }
 
-    /** Returns the metadata with the id of the node's process and its shutdown flags, if there is room. Bare metadata stays as it is. */
+    /** Returns the metadata with the id of the member's process and its shutdown flags, if there is room. Bare metadata stays as it is. */
     public Bytes withProcess(Bytes meta, Node node) {
         return bare
                 ? meta

@@ -322,7 +322,7 @@ final class RetryJoin {
         int now = loop.snapshot().live();
         if (result.contacted() > 0 && now > before) {
             log.info(
-                    "node '{}' has joined through its seeds: {}. It sees {} live members",
+                    "member '{}' has joined through its seeds: {}. It sees {} live members",
                     name,
                     result.seeds().stream()
                             .filter(JoinResult.Seed::joined)

@@ -68,7 +68,7 @@ final class SeedRound {
                 .toList());
     }
 
-    /** Returns the seeds that have let this node in so far, or have shown that its name is taken. */
+    /** Returns the seeds that have let this member in so far, or have shown that its name is taken. */
     List<SeedOutcome> answered() {
         return joins.stream()
                 .flatMap(join -> join.outcomes().stream())

@@ -100,7 +100,7 @@ final class SeedSources {
                     .raise(
                             ConditionKind.SEED_SOURCE_FAILING,
                             detail,
-                            "repair the source. The node keeps asking, and members that have met are not affected");
+                            "repair the source. The member keeps asking, and members that have met are not affected");
         }
     }
 

@@ -151,7 +151,7 @@ final class SourceCaller {
             try {
                 source.withdraw(self);
             } catch (Exception e) {
-                log.info("node '{}' stays listed in {}: {}", self.name(), name, e.toString());
+                log.info("member '{}' stays listed in {}: {}", self.name(), name, e.toString());
             }
             loop.command(() -> done.complete(null));
         }));

@@ -54,7 +54,7 @@ final class SplitWatch {
                 outsider.renewedAt = now;
             }
             if (renewer != null && known != null) {
-                outsider.description = "'" + renewer + "' at " + (rival ? "this node's own address " : "") + address;
+                outsider.description = "'" + renewer + "' at " + (rival ? "this member's own address " : "") + address;
             } else if (outsider.description.isEmpty() && now - outsider.since >= PATIENCE_NANOS) {
                 outsider.description = address;
             }

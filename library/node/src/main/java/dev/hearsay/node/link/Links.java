@@ -194,7 +194,7 @@ public final class Links {
     private Address addressOf(String name) {
         Member member = loop.member(name);
         if (loop.stopped()) {
-            throw unreachable(name, "this node is closed");
+            throw unreachable(name, "this member is closed");
         }
         if (member == null) {
             throw unreachable(name, "no member has that name");

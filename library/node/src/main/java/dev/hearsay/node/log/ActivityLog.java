@@ -53,10 +53,10 @@ public final class ActivityLog implements Feature {
                 context.loop(),
                 LEASES_PER_MINUTE,
                 (kind, count) ->
-                        log.info("node '{}' has acquired {} more leases in the last minute", context.name(), count));
+                        log.info("member '{}' has acquired {} more leases in the last minute", context.name(), count));
     }
 
-    /** Begins to log, before the node starts. The driver describes its transport and encryption for the first line. */
+    /** Begins to log, before the member starts. The driver describes its transport and encryption for the first line. */
     public void begin(String transportAndEncryption) {
         transport = transportAndEncryption;
         context.promises().reportFailuresTo(calls::onFailure);
@@ -80,7 +80,7 @@ public final class ActivityLog implements Feature {
         if (loggedSeeds == null) {
             logStart(all.isEmpty() ? "none yet" : seeds);
         } else if (!seeds.equals(loggedSeeds)) {
-            log.info("node '{}' has the seeds {}", context.name(), seeds);
+            log.info("member '{}' has the seeds {}", context.name(), seeds);
         }
         loggedSeeds = seeds;
     }
@@ -89,7 +89,7 @@ public final class ActivityLog implements Feature {
         ClusterMember self = context.members().self();
         String label = new String(context.loop().wire().label().toArray(), StandardCharsets.UTF_8);
         log.info(
-                "node '{}' has started at {} (seeds: {}; label: {}; {})",
+                "member '{}' has started at {} (seeds: {}; label: {}; {})",
                 context.name(),
                 HostPort.of(self.address()),
                 seeds,
@@ -101,7 +101,7 @@ public final class ActivityLog implements Feature {
 
     private void onPhase(Lifecycle.Phase phase) {
         log.info(
-                "node '{}' {}",
+                "member '{}' {}",
                 context.name(),
                 switch (phase) {
                     case SEARCHING -> "is looking for its cluster";
@@ -127,9 +127,9 @@ public final class ActivityLog implements Feature {
     private void logIfHeld(Lease lease) {
         if (lease.isHeld() && leases.admits("lease")) {
             String text = ControlCharacters.escape(lease.toString());
-            log.info("node '{}' holds the {}", context.name(), text);
+            log.info("member '{}' holds the {}", context.name(), text);
             var unused = Promises.outcome(lease.ended())
-                    .thenRun(() -> log.info("node '{}' no longer holds the {}", context.name(), text));
+                    .thenRun(() -> log.info("member '{}' no longer holds the {}", context.name(), text));
         }
     }
 

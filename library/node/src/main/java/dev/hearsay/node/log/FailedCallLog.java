@@ -18,7 +18,7 @@ final class FailedCallLog {
         this.quota = new LineQuota(
                 loop,
                 1,
-                (kind, count) -> log.warn("node '{}': {} {} more times in the last minute", node, kind, count));
+                (kind, count) -> log.warn("member '{}': {} {} more times in the last minute", node, kind, count));
     }
 
     void onFailure(String call, Throwable failure) {
@@ -26,7 +26,7 @@ final class FailedCallLog {
             String kind = call + " failed with " + failure.getClass().getSimpleName();
             if (quota.admits(kind)) {
                 log.warn(
-                        "node '{}': {} ({}). The call's future reports each failure, and this log only one a minute",
+                        "member '{}': {} ({}). The call's future reports each failure, and this log only one a minute",
                         node,
                         kind,
                         ControlCharacters.escape(String.valueOf(failure.getMessage())));

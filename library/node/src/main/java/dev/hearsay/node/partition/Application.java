@@ -30,7 +30,7 @@ final class Application {
     /** The partitions from their arrival until {@code onRelease} has returned. */
     private final Map<Integer, Work> work = new ConcurrentSkipListMap<>();
 
-    /** At most one load and one release wait for each partition. The node's limits on requests bound the rest. */
+    /** At most one load and one release wait for each partition. The member's limits on requests bound the rest. */
     private final CallQueue queue;
 
     private final CallRunner runner;

@@ -28,7 +28,7 @@ final class HandoverLog {
         PARTITION_STATES_MERGED
     }
 
-    /** The present work of all handovers of a node. */
+    /** The present work of all handovers of a member. */
     enum Gauge {
         PARTITIONS_HELD,
         PARTITIONS_LOADING,

@@ -37,8 +37,8 @@ interface HandoverOutbox {
         RELEASE_FAILED("onRelease has failed"),
         NO_HEIR("no other member takes part"),
         LEAVE_TIMEOUT(
-                "nobody took them within the leave's time. Check the other members, or raise leaveTimeout and the leave's budget"),
-        STOPPED("this node has stopped without a handover");
+                "nobody took them during the graceful shutdown. Check the other members, or raise leaveTimeout and the shutdown timeout"),
+        STOPPED("this member has stopped without a handover");
 
         final String reason;
 

@@ -36,7 +36,7 @@ record Inventory(
     /**
      * A member that may hold partitions.
      *
-     * @param until when to stop waiting for it, on this node's monotonic clock
+     * @param until when to stop waiting for it, on this member's monotonic clock
      */
     record Holder(String name, @Nullable Address address, long until) {}
 

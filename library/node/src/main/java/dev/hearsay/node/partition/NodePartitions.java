@@ -86,7 +86,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         synchronized (registered) {
             if (handover != null && open.stream().anyMatch(other -> other.handsOver(name))) {
                 throw new IllegalStateException("partitions named '" + name
-                        + "' hand over on this node already: each map must have its own name(...)");
+                        + "' hand over on this member already: each map must have its own name(...)");
             }
             partitions.followService();
             open.add(partitions);

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells whether this node may have missed a replacement. To a member that returns from a pause or a network outage, a
+ * Tells whether this member may have missed a replacement. To a member that returns from a pause or a network outage, a
  * peer that has handed its partitions to a new member looks like one that has crashed. A remaining peer would name the new
  * member. If none remains, the two need a moment to find each other.
  */
@@ -26,7 +26,7 @@ final class Outages {
 
     private final long searchNanos;
 
-    /** When each member last stopped answering. The fault may have been this node's own. */
+    /** When each member last stopped answering. The fault may have been this member's own. */
     private final Map<String, Long> unresponsiveAt = new TreeMap<>();
 
     private Set<String> unresponsive = new TreeSet<>();

@@ -376,7 +376,7 @@ final class PartitionHandover {
         if (theirs.keyspace() != Inventory.keyspace(map)) {
             onUnanswered(question, member + " has another count or keyHash: all members must have the same settings");
         } else if (unknown.isPresent() && question.purpose() == Purpose.SURVEY) {
-            onUnanswered(question, member + " sees " + unknown.get() + " running, and this node does not");
+            onUnanswered(question, member + " sees " + unknown.get() + " running, and this member does not");
         } else {
             theirs.peers().forEach(roster::add);
             theirs.silent().forEach(roster::add);

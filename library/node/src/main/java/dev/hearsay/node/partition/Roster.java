@@ -215,7 +215,7 @@ final class Roster {
 
     // ---- conclusions
 
-    /** A node that saw the member fail or leave knows best how long to wait. */
+    /** A peer that saw the member fail or leave knows best how long to wait. */
     private boolean isUnseen(String name) {
         return !peers.containsKey(name) && (isFailed(name) || !members.containsKey(name));
     }
@@ -246,7 +246,7 @@ final class Roster {
         return holders;
     }
 
-    /** Returns the members that may hold partitions when this node stops. */
+    /** Returns the members that may hold partitions when this member stops. */
     List<Holder> successors(long now) {
         List<Holder> holders = unresponsive(now);
         in(State.PRESENT).stream()
@@ -262,7 +262,7 @@ final class Roster {
                 since + settings.failoverDelay().toNanos());
     }
 
-    /** Returns whether the last peers may have handed over to members that this node has yet to meet. */
+    /** Returns whether the last peers may have handed over to members that this member has yet to meet. */
     boolean mayHaveMissedSuccessor(long now) {
         return outages.mayHaveMissedSuccessor(now) && in(State.PRESENT).isEmpty();
     }
@@ -283,7 +283,7 @@ final class Roster {
                         && each.getValue().lastMap.owns(each.getKey(), partition));
     }
 
-    /** Returns the members that a peer sees running, and that this node cannot ask. */
+    /** Returns the members that a peer sees running, and that this member cannot ask. */
     List<String> outOfReach(Inventory answer) {
         if (settings.failoverDelay().isZero()) {
             return List.of();

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the states that are on their way to this node. Each source has a queue, so a slow one delays only its own.
+ * Limits the states that are on their way to this member. Each source has a queue, so a slow one delays only its own.
  *
  * <p><b>Bytes.</b> A state's size is unknown until its release. So each take reserves an allowance, which follows the sizes
  * that the source has sent. A holder whose state is larger replies with the size, and is asked again when there is room.

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The possible holders that this node knows only from its peers. A joining member does not learn of suspected or failed
+ * The possible holders that this member knows only from its peers. A joining member does not learn of suspected or failed
  * members, and the peer that has named one may leave. So each report is kept until the holder's failover delay ends.
  */
 final class UnseenHolders {
@@ -39,7 +39,7 @@ final class UnseenHolders {
         }
     }
 
-    /** Forgets the holders whose delay is over, and those that this node can judge by itself. */
+    /** Forgets the holders whose delay is over, and those that this member can judge by itself. */
     void prune(Predicate<String> isUnseen, long now) {
         for (Map<String, Holder> report : reports.values()) {
             report.values().removeIf(holder -> holder.until() - now <= 0 || !isUnseen.test(holder.name()));

@@ -2,7 +2,7 @@ package dev.hearsay.node.runtime;
 
 import java.util.Locale;
 
-/** What can be wrong with a node, the gravest first. The names are public: docs/reference/conditions.md describes each. */
+/** What can be wrong with a member, the gravest first. The names are public: docs/reference/conditions.md describes each. */
 public enum ConditionKind {
     BROKEN,
     KEY_REFUSED,

@@ -86,7 +86,7 @@ public final class ConditionList {
         Slot slot = slots.get(kind);
         if (slot != null) {
             if (slot.logged) {
-                log.info("node '{}': the condition {} has ended", node, kind.text());
+                log.info("member '{}': the condition {} has ended", node, kind.text());
             }
             slot.condition = null;
             slot.logged = false;
@@ -125,7 +125,7 @@ public final class ConditionList {
     private void warn(Slot slot, String suffix) {
         Condition condition = Objects.requireNonNull(slot.condition);
         log.warn(
-                "node '{}': {}. Remedy: {} [{}]{}",
+                "member '{}': {}. Remedy: {} [{}]{}",
                 node,
                 condition.detail().replaceAll("\\p{Cc}+", " "),
                 condition.remedy(),

@@ -112,7 +112,7 @@ public interface NodeLoop {
     static WireConfig changed(WireConfig wire, UnaryOperator<WireConfig> change) {
         WireConfig next = change.apply(wire);
         if (next.serf() != wire.serf()) {
-            throw new IllegalArgumentException("serf is " + wire.serf() + ": must stay so while the node runs");
+            throw new IllegalArgumentException("serf is " + wire.serf() + ": must stay so while the member runs");
         }
         return next;
     }

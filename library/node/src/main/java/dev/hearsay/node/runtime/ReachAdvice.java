@@ -28,14 +28,15 @@ public final class ReachAdvice {
             case UNREACHED ->
                 new Advice(
                         ConditionKind.UNREACHABLE,
-                        "other members do not reach this node at " + announced
+                        "other members do not reach this member at " + announced
                                 + ", the address it announces, and consider it failed",
                         "announce one that they reach (-advertise), and let " + ports + " in through every firewall");
             case SUSPECTED ->
                 new Advice(
                         ConditionKind.OFTEN_SUSPECTED,
-                        "other members keep suspecting this node, and it refutes that each time: packets"
-                                + " between them and this node get lost, or only some of them reach it at " + announced
+                        "other members keep suspecting this member, and it refutes that each time: packets"
+                                + " between them and this member get lost, or only some of them reach it at "
+                                + announced
                                 + ", the address it announces",
                         "let " + ports
                                 + " in from every member, or announce an address that all of them reach (-advertise)");
@@ -43,12 +44,12 @@ public final class ReachAdvice {
                 new Advice(
                         ConditionKind.NO_UDP,
                         "packets of other members do not arrive at " + announced
-                                + ", the address this node announces, only connections do",
+                                + ", the address this member announces, only connections do",
                         "let UDP port " + announced.port() + " in through every firewall");
             case ALONE ->
                 new Advice(
                         ConditionKind.CUT_OFF,
-                        "no other member answers this node: it is cut off from them, or they are all gone, so its member list is stale",
+                        "no other member answers this member: it is cut off from them, or they are all gone, so its member list is stale",
                         "check its network, and whether the others are running");
         };
     }
@@ -69,9 +70,9 @@ public final class ReachAdvice {
             }
         }
         if (changed.reach() == Reach.REACHED && live < 2) {
-            log.info("node '{}': no other member is missing any more", node);
+            log.info("member '{}': no other member is missing any more", node);
         } else if (changed.reach() == Reach.REACHED) {
-            log.info("node '{}': other members reach this node at {} again", node, announced);
+            log.info("member '{}': other members reach this member at {} again", node, announced);
         }
     }
 }

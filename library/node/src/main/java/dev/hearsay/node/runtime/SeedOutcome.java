@@ -44,12 +44,12 @@ public record SeedOutcome(JoinResult.Seed result, Kind kind, boolean tried) {
             this.remedy = remedy;
         }
 
-        /** Returns whether a cluster may be there that this node has not joined. */
+        /** Returns whether a cluster may be there that this member has not joined. */
         public boolean clusterMayExist() {
             return !problem.isEmpty();
         }
 
-        /** Returns whether a cluster is there that does not admit this node. */
+        /** Returns whether a cluster is there that does not admit this member. */
         public boolean refused() {
             return clusterMayExist() && !unanswered() && this != NAME_TAKEN;
         }

@@ -40,7 +40,7 @@ public final class ViewPublisher {
 
     /** Returns the latest view. Any thread. */
     public PublishedView view() {
-        return Objects.requireNonNull(view, "the node has not begun");
+        return Objects.requireNonNull(view, "the member has not begun");
     }
 
     /** Renews the view if the members have changed or the figures are old. Returns whether the members have. */

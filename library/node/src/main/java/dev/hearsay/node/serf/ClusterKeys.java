@@ -151,12 +151,12 @@ final class ClusterKeys implements Keys {
         try {
             answer = answer(query);
         } catch (WireException | IOException | RuntimeException e) {
-            log.warn("node '{}' could not do what {} wants: {}", context.name(), query, e.getMessage());
+            log.warn("member '{}' could not do what {} wants: {}", context.name(), query, e.getMessage());
             answer = failed(String.valueOf(e.getMessage()));
         }
         var unused = query.respond(KeyMessages.answer(answer).toArray()).whenComplete((done, failure) -> {
             if (failure != null) {
-                log.warn("node '{}' did not answer {}: {}", context.name(), query, failure.getMessage());
+                log.warn("member '{}' did not answer {}: {}", context.name(), query, failure.getMessage());
             }
         });
     }
@@ -186,7 +186,7 @@ final class ClusterKeys implements Keys {
                 return failed("Unknown query '" + query.name() + "'");
             }
         }
-        log.info("node '{}' has done what {} wants", context.name(), query);
+        log.info("member '{}' has done what {} wants", context.name(), query);
         return new KeyMessages.Answer(List.of(), store == null ? NOT_KEPT : "", "", true);
     }
 

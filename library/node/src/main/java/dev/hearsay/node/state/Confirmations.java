@@ -41,7 +41,7 @@ final class Confirmations {
     /**
      * Starts a round, which may end before this returns.
      *
-     * @param wanted a key whose latest version in the quorum this node gets in return; null for none
+     * @param wanted a key whose latest version in the quorum this member gets in return; null for none
      * @param deadline on the loop's clock
      */
     void start(Quorum quorum, List<Entry> entries, @Nullable EntryId wanted, long deadline, Outcome outcome) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A view of a node's shared state that writes through a writer with a {@link Confirmation}. */
+/** A view of a member's shared state that writes through a writer with a {@link Confirmation}. */
 record ConfirmedState(NodeSharedState state, StateWriter writer) implements State {
     @Override
     public State confirmedBy(int members, Duration timeout) {

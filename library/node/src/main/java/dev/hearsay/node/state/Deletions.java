@@ -35,7 +35,7 @@ final class Deletions implements Iterator<List<Write>> {
     public List<Write> next() {
         if (rest == null) {
             if (!state.config().enabled()) {
-                throw new IllegalStateException("this node takes no part in shared state");
+                throw new IllegalStateException("this member takes no part in shared state");
             }
             rest = Views.collection(state.published(), kind, name).iterator();
         }

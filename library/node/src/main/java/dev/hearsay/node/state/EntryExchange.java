@@ -102,7 +102,7 @@ final class EntryExchange {
                 version == null ? List.of() : List.of(version));
     }
 
-    /** Merges entries in one turn, after which readers see them. Returns false if this node has to refuse any. */
+    /** Merges entries in one turn, after which readers see them. Returns false if this member has to refuse any. */
     private boolean merge(List<Entry> entries, boolean isRead) {
         int[] missing = {entries.size()};
         if (!entries.isEmpty()) {
@@ -118,7 +118,7 @@ final class EntryExchange {
         return missing[0] == 0;
     }
 
-    /** Merges the version that a reply carries. Returns false if this node has to refuse it. */
+    /** Merges the version that a reply carries. Returns false if this member has to refuse it. */
     boolean merge(ConfirmReply reply) {
         return merge(reply.entries(), true);
     }

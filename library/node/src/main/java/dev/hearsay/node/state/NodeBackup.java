@@ -98,7 +98,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             importing.set(false);
             if (failure == null) {
                 log.info(
-                        "node '{}' has imported a backup of {}: {} entries written, {} unchanged, {} expired",
+                        "member '{}' has imported a backup of {}: {} entries written, {} unchanged, {} expired",
                         context.name(),
                         imported.taken(),
                         imported.written(),
@@ -107,7 +107,9 @@ final class NodeBackup implements StateBackup, StateImport.Target {
                 context.promises().complete(result, imported);
             } else {
                 log.warn(
-                        "node '{}': {}", context.name(), Promises.cause(failure).getMessage());
+                        "member '{}': {}",
+                        context.name(),
+                        Promises.cause(failure).getMessage());
                 context.promises().fail(result, Promises.cause(failure));
             }
         });
@@ -122,10 +124,10 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     private void checkReady() {
         if (context.loop().onLoop()) {
             throw new IllegalStateException(
-                    "a backup would block this thread, which runs the node itself: use another one");
+                    "a backup would block this thread, which runs the member itself: use another one");
         }
         if (!config().enabled()) {
-            throw new IllegalStateException("this node takes no part in shared state");
+            throw new IllegalStateException("this member takes no part in shared state");
         }
         if ("1".equals(state.stats().get("fetching"))) {
             throw new BackupNotNow("this member is still fetching the shared state: try again when it has caught up");

@@ -56,7 +56,8 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     @Override
     public CompletableFuture<Void> start(String name, Duration time) {
         if (!state.config().enabled()) {
-            return CompletableFuture.failedFuture(new IllegalStateException("this node takes no part in shared state"));
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("this member takes no part in shared state"));
         }
         CompletableFuture<Void> result = context.promises().makeForWrite();
         // Reading first keeps a caller that is cut off from replacing a cooldown that it has not seen.

@@ -142,7 +142,7 @@ public final class NodeSharedState implements State, Feature {
         setAside = saver;
     }
 
-    /** Lets the node confirm the writes and cooldowns of other members. */
+    /** Lets the member confirm the writes and cooldowns of other members. */
     public static void answer(FeatureContext context, Requests requests) {
         Supplier<EntryExchange> exchange =
                 () -> context.feature(NodeSharedState.class).confirmations().exchange;
@@ -189,7 +189,7 @@ public final class NodeSharedState implements State, Feature {
             int refused = state.restore(kept, store.synced(), writers, now, out);
             if (refused > 0) {
                 log.warn(
-                        "node '{}' does not use {} of the {} entries of its state store: they do not match their checksums, or break a rule of their type",
+                        "member '{}' does not use {} of the {} entries of its state store: they do not match their checksums, or break a rule of their type",
                         context.name(),
                         refused,
                         kept.size());
@@ -293,7 +293,7 @@ public final class NodeSharedState implements State, Feature {
                                 promise,
                                 new IllegalStateException(
                                         "cannot catch up with '" + compared.member()
-                                                + "': it is not a live member that shares state, or this node had to refuse some of its entries"));
+                                                + "': it is not a live member that shares state, or this member had to refuse some of its entries"));
             }
         }
         comparisons.remove(compared.member());
@@ -320,7 +320,7 @@ public final class NodeSharedState implements State, Feature {
         if (quarantineLines.pass(context.loop().nanoTime())) {
             EntryId id = what.entry().id();
             log.warn(
-                    "node '{}' has an entry of shared state that {}: {} '{}'; it is not used{}",
+                    "member '{}' has an entry of shared state that {}: {} '{}'; it is not used{}",
                     context.name(),
                     what.reason().text(),
                     StateKind.text(id.kind()),

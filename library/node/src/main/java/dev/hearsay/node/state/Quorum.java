@@ -49,7 +49,7 @@ interface Quorum {
     }
 
     /**
-     * All other live members. A newcomer may be ready before the writer has heard of it. But the member from which it has
+     * All other live members. A new member may be ready before the writer has heard of it. But the member from which it has
      * fetched the state knows it, so the write waits until the writer knows all whom the others know.
      */
     record All() implements Quorum {

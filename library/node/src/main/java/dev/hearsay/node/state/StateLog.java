@@ -74,7 +74,7 @@ public final class StateLog {
         } else if (event instanceof Event.StateTombstonesCut cut) {
             if (cutLines.pass(now)) {
                 log.warn(
-                        "node '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. A member that is away for longer can bring deleted keys back: raise maxEntries, maxBytes or the heap{}",
+                        "member '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. A member that is away for longer can bring deleted keys back: raise maxEntries, maxBytes or the heap{}",
                         node,
                         Duration.ofMillis(cut.ageMillis()).toMinutes(),
                         cutLines.takeHeldBack());
@@ -132,7 +132,7 @@ public final class StateLog {
     synchronized void elementEncodesDifferently(String set) {
         if (warnedSets.size() < NAMED && warnedSets.add(set)) {
             log.warn(
-                    "node '{}': an element of the set '{}' encodes to other bytes than are stored, so contains and remove do not find it. Its class or codec has probably changed: remove it through Codec.BYTES, and keep such values in a map by id",
+                    "member '{}': an element of the set '{}' encodes to other bytes than are stored, so contains and remove do not find it. Its class or codec has probably changed: remove it through Codec.BYTES, and keep such values in a map by id",
                     node,
                     set);
         }
@@ -146,7 +146,7 @@ public final class StateLog {
     public void endTurn() {
         if (!returned.isEmpty()) {
             log.warn(
-                    "node '{}' has received {} entries that are older than its tombstones, from a member or store that was away for long. Any that were deleted meanwhile are back: {}",
+                    "member '{}' has received {} entries that are older than its tombstones, from a member or store that was away for long. Any that were deleted meanwhile are back: {}",
                     node,
                     returned.size(),
                     names(returned));
@@ -157,7 +157,7 @@ public final class StateLog {
     /** Logs that entries were dropped, and where they can be found. */
     public void setAside(List<Entry> entries, String reason, String where) {
         log.warn(
-                "node '{}' drops {} entries of shared state ({}): {}. {}",
+                "member '{}' drops {} entries of shared state ({}): {}. {}",
                 node,
                 entries.size(),
                 reason,
@@ -170,7 +170,7 @@ public final class StateLog {
         if (entries.size() <= NAMED) {
             return first;
         }
-        entries.subList(NAMED, entries.size()).forEach(entry -> log.debug("node '{}': also {}", node, name(entry)));
+        entries.subList(NAMED, entries.size()).forEach(entry -> log.debug("member '{}': also {}", node, name(entry)));
         return first + ", and " + (entries.size() - NAMED) + " more that the debug level names";
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the changes that a reader would see: those that writes make, and those that time makes. One timer serves all
- * expiries. A node has this from its first watcher on. On the loop.
+ * expiries. A member has this from its first watcher on. On the loop.
  */
 final class VisibleChanges {
     /** Expiries in one turn, so that many at once do not hold up the loop. A guess. */

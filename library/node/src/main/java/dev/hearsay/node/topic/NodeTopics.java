@@ -91,7 +91,7 @@ public final class NodeTopics implements HandsOver {
             throw new IllegalArgumentException("topic name has an unpaired surrogate: must be valid Unicode");
         }
         if (!context.members().self().capabilities().contains(Capability.STATE)) {
-            throw new IllegalStateException("topics need shared state, which this node runs without");
+            throw new IllegalStateException("topics need shared state, which this member runs without");
         }
         return new Typed<>(name, codec);
     }
@@ -161,11 +161,11 @@ public final class NodeTopics implements HandsOver {
             Bounds.range("last", last, 0, MAX_HISTORY);
             Inbox inbox = topics.inbox(decoding(requireNonNull(listener, "listener is null")), context.callbacks());
             if (context.closed()) {
-                throw new IllegalStateException("node '" + context.name() + "' is closed");
+                throw new IllegalStateException("member '" + context.name() + "' is closed");
             }
             if (!subscriptions.tryAcquire()) {
                 throw new IllegalStateException(
-                        "a node may have at most " + MAX_SUBSCRIPTIONS + " subscriptions to topics: close one");
+                        "a member may have at most " + MAX_SUBSCRIPTIONS + " subscriptions to topics: close one");
             }
             long now = context.loop().nanoTime();
             context.loop().command(() -> topics.subscribe(name, inbox, last, now));

@@ -55,12 +55,12 @@ class MismatchTest {
         mismatch.onDropped("packet", FROM, otherKey);
 
         String other =
-                "node 'n': dropped a packet from 127.9.8.7:65: No installed keys could decrypt the message. Remedy: "
+                "member 'n': dropped a packet from 127.9.8.7:65: No installed keys could decrypt the message. Remedy: "
                         + "the keys differ, so compare the keys of both sides, or give separate applications each its own label (hearsay.label) [key_mismatch]";
         assertEquals(
                 List.of(
                         other,
-                        "node 'n': dropped a stream from 127.9.8.7:65: the label of another cluster. Remedy: "
+                        "member 'n': dropped a stream from 127.9.8.7:65: the label of another cluster. Remedy: "
                                 + "the labels differ, so compare the labels of both sides [label_mismatch]",
                         other + " (and 999 more like it since the last such line)"),
                 warnings());

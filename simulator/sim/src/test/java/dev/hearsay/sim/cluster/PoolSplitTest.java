@@ -60,7 +60,7 @@ class PoolSplitTest {
     @Test
     void memberThatKeepsTakingTheOwnRowIsNamedUntilItStops() {
         renewed.put(pool.address(0), "twin");
-        assertEquals("'twin' at this node's own address " + pool.address(0), splitAfter(2));
+        assertEquals("'twin' at this member's own address " + pool.address(0), splitAfter(2));
         renewed.clear();
         assertEquals("", splitAfter(5));
     }

@@ -66,7 +66,7 @@ class SimulatedClustersTest {
         Exception e = assertThrows(
                 java.util.concurrent.CompletionException.class,
                 () -> clusters.await(victim.event("x", new byte[0]), MINUTE));
-        assertEquals("node 'n1' is closed", e.getCause().getMessage());
+        assertEquals("member 'n1' is closed", e.getCause().getMessage());
     }
 
     @Test

@@ -278,7 +278,7 @@ class ClusterConformanceTest {
                 nodes.get(2).suspicions(),
                 nodes.get(2).coordinates(),
                 nodes.get(2).phi())) {
-            assertEquals("node 'n2' is closed", failure(late).getMessage());
+            assertEquals("member 'n2' is closed", failure(late).getMessage());
         }
         assertEquals(4, nodes.get(2).members().size(), "what it knew can still be read");
     }

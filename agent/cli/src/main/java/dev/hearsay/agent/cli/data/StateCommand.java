@@ -155,13 +155,13 @@ public final class StateCommand extends ValueCommand {
             case "get" -> get(key, state.fact(memberFlag, key));
             case "put" -> {
                 state.say(key, value);
-                yield done("The agent's member now says '" + ValueText.cell(key) + "'");
+                yield done("Set this member's fact '" + ValueText.cell(key) + "'");
             }
             case "delete" ->
                 gone(
-                        "The agent's member no longer says '" + ValueText.cell(key) + "'",
+                        "Deleted this member's fact '" + ValueText.cell(key) + "'",
                         state.unsay(key).changed(),
-                        "the agent's member did not say '" + ValueText.cell(key) + "'");
+                        "this member has no fact '" + ValueText.cell(key) + "'");
             case "watch" -> new StateWatch(out, err, json, base64Flag).run(agent, type, nameFlag);
             case "export" -> new BackupTransfer(out, err, json, arg(0)).export(state, forceFlag);
             case "import" ->

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
                     + "needs agents with -voters.",
             "",
             "The command gets the fencing token in HEARSAY_LEASE_TOKEN. If the lease cannot be renewed or the agent "
-                    + "hangs, the command and its children get TERM, and then KILL, before anybody else can "
+                    + "hangs, the command and its children get SIGTERM, and then SIGKILL, before anybody else can "
                     + "have the lease. Children that outlive the command are ended in the same way.",
             "",
             "HUP, INT, TERM, USR1, USR2 and ALRM are passed on. A second INT or TERM kills the command. QUIT reaches it only through the process group.",
@@ -110,7 +110,7 @@ public final class LockCommand extends ClientCommand {
             names = "-grace",
             paramLabel = "TIME",
             description =
-                    "The time between TERM and KILL. If renewals fail, it is at most a fifth of the term. Default: 10s.")
+                    "The time between SIGTERM and SIGKILL. If renewals fail, it is at most a fifth of the term. Default: 10s.")
     private String graceFlag = "";
 
     @Parameters(

@@ -60,7 +60,7 @@ public final class ControlRoutes {
 
     private static void refuseWan(Request request) {
         if (request.flag("wan")) {
-            throw new Refusal(501, "Hearsay has one pool: leave out wan");
+            throw new Refusal(501, "Hearsay has no WAN gossip: leave out wan");
         }
     }
 }

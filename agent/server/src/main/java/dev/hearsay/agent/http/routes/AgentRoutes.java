@@ -79,7 +79,7 @@ final class AgentRoutes {
 
     /** The agent's health. */
     record Health(
-            @Field("Whether the node's event loop responds, as /livez says")
+            @Field("Whether the member's event loop responds, as /livez says")
             boolean live,
 
             @Field("Whether it is ready, as /readyz says") boolean ready,

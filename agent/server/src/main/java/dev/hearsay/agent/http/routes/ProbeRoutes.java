@@ -44,7 +44,7 @@ public final class ProbeRoutes {
     /** Returns the two routes. */
     public List<Route> routes() {
         return List.of(
-                Route.of(GET, "/livez", "Whether the node's event loop responds", call -> answer(call, notLive()))
+                Route.of(GET, "/livez", "Whether the member's event loop responds", call -> answer(call, notLive()))
                         .open()
                         .answersWhether(Probed.class),
                 Route.of(
@@ -62,15 +62,15 @@ public final class ProbeRoutes {
      */
     String notLive() {
         if (cluster.closed().isDone()) {
-            return "the node has stopped";
+            return "the member has stopped";
         }
         try {
             ask().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
             return "";
         } catch (TimeoutException e) {
-            return "the node's loop has not answered within " + PATIENCE.toMillis() + " ms";
+            return "the member's loop has not answered within " + PATIENCE.toMillis() + " ms";
         } catch (ExecutionException e) {
-            return "the node's loop cannot answer: " + Call.refusal(e).getMessage();
+            return "the member's loop cannot answer: " + Call.refusal(e).getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "the agent is shutting down";

@@ -81,7 +81,7 @@ class ProbesTest {
         for (String path : List.of("/livez", "/readyz")) {
             HttpResponse<String> answer = ask(path, "GET");
             assertEquals(503, answer.statusCode());
-            assertEquals("the node's loop has not answered within 800 ms\n", answer.body());
+            assertEquals("the member's loop has not answered within 800 ms\n", answer.body());
         }
     }
 
@@ -97,7 +97,7 @@ class ProbesTest {
     @Test
     void aNodeThatHasStoppedIsNotLive() throws Exception {
         site.cluster.close();
-        assertEquals("the node has stopped\n", ask("/livez", "GET").body());
+        assertEquals("the member has stopped\n", ask("/livez", "GET").body());
         assertEquals(503, ask("/readyz", "GET").statusCode());
     }
 
@@ -153,7 +153,7 @@ class ProbesTest {
             try {
                 HttpResponse<String> answer = ask(server.address(), "/livez", "GET", "*/*");
                 assertEquals(503, answer.statusCode());
-                assertTrue(answer.body().startsWith("the node's loop has not answered"), answer.body());
+                assertTrue(answer.body().startsWith("the member's loop has not answered"), answer.body());
             } finally {
                 answered.countDown();
             }

@@ -193,7 +193,7 @@ public final class StateHandoff {
         }
     }
 
-    /** Returns how many of the application's writes on this node no other member has confirmed. */
+    /** Returns how many of the application's writes on this member no other member has confirmed. */
     public int unconfirmedWrites() {
         return (int) unreplicated.entries().stream()
                 .filter(entry -> StateKind.isData(entry.id().kind()))
