@@ -41,9 +41,9 @@ final class Handoff {
 
     private final FeatureContext context;
     private final NodeLoop loop;
-    private final Set<Process> offered = new HashSet<>();
-    private final Set<Process> dialed = new HashSet<>();
-    private final Set<Process> gone = new HashSet<>();
+    private final Set<Candidate> offered = new HashSet<>();
+    private final Set<Candidate> dialed = new HashSet<>();
+    private final Set<Candidate> gone = new HashSet<>();
     private final long began;
 
     private boolean attempted;
@@ -56,8 +56,8 @@ final class Handoff {
     private long searchBegan;
     private long dialedAt;
 
-    private record Process(String name, int id) {
-        Process(ClusterMember member) {
+    private record Candidate(String name, int id) {
+        Candidate(ClusterMember member) {
             this(member.name(), Trailer.process(member.meta()));
         }
     }
@@ -132,7 +132,8 @@ final class Handoff {
             dialedAt = now;
             dialed.clear();
         }
-        for (Process process : candidates().limit(MAX_DIALS).map(Process::new).toList()) {
+        for (Candidate process :
+                candidates().limit(MAX_DIALS).map(Candidate::new).toList()) {
             if (dialed.add(process)) {
                 context.links().checkGone(process.name, () -> {
                     gone.add(process);
@@ -149,13 +150,13 @@ final class Handoff {
                         && member.capabilities().contains(Capability.STATE)
                         && member.status() != Status.LEAVING
                         && member.status() != Status.LEFT
-                        && !gone.contains(new Process(member)));
+                        && !gone.contains(new Candidate(member)));
     }
 
-    private List<Process> running() {
+    private List<Candidate> running() {
         return candidates()
                 .filter(member -> member.status().live() || member.damped())
-                .map(Process::new)
+                .map(Candidate::new)
                 .toList();
     }
 
