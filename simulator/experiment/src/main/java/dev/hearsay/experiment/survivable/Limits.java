@@ -29,7 +29,15 @@ final class Limits {
     static boolean allow(Script script) {
         return (script.seeding() != Seeding.FIRST_REPLICA || soleSeedSuffices(script))
                 && faultIsSurvivable(script)
-                && loadsKeepUp(script);
+                && loadsKeepUp(script)
+                && cachesSeeNoCrash(script);
+    }
+
+    /** A member that only closes is listed as failed, and a cache must assume that it has missed that member's evictions. */
+    private static boolean cachesSeeNoCrash(Script script) {
+        boolean closes = script.has(Trait.JOBS_ONLY_CLOSE)
+                && !script.machines(Action.RUN_JOB).isEmpty();
+        return !(closes && script.isFaultless() && script.has(Trait.CACHE));
     }
 
     /** Without a fault no request may time out, so the loads that one wave of customers needs must fit into the timeout. */
