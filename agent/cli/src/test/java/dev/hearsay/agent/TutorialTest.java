@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Types the commands of docs/get-started/tutorial.md into one shell. Each must succeed. A block of text is what the command before it
- * prints; as the page advises, that command is repeated until it does. {@code ReadmeExamplesTest} runs the page's Java.
+ * prints; as the page advises, that command is repeated until it does.
  */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
@@ -48,7 +48,8 @@ class TutorialTest {
         assertTrue(steps.size() > 5, "the page has only " + steps.size() + " steps");
         try (Shell shell = new Shell(folder)) {
             for (MatchResult step : steps) {
-                List<String> commands = step.group(1).lines().toList();
+                List<String> commands =
+                        step.group(1).replace("\\\n", "").lines().toList();
                 String shown = step.group(2);
                 for (int i = 0; i < commands.size(); i++) {
                     if (shown != null && i == commands.size() - 1) {
@@ -95,15 +96,14 @@ class TutorialTest {
                     .redirectError(ProcessBuilder.Redirect.DISCARD);
             builder.environment().put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
             builder.environment().put("SERF_RPC_ADDR", HOST + ":7373");
+            builder.environment().put("no_proxy", HOST);
             bash = builder.start();
             keyboard = bash.outputWriter(UTF_8);
             screen = bash.inputReader(UTF_8);
         }
 
         Result type(String command) throws IOException {
-            // A background job would print into the output of later commands.
-            String output = command.endsWith("&") ? ">/dev/null" : "2>&1";
-            keyboard.write(output + " </dev/null " + command + "\necho \"" + DONE + "$?\"\n");
+            keyboard.write("{ " + command + "\n} 2>&1 </dev/null\necho \"" + DONE + "$?\"\n");
             keyboard.flush();
             StringBuilder printed = new StringBuilder();
             for (String line = screen.readLine(); line != null; line = screen.readLine()) {

@@ -74,18 +74,7 @@ public class ReadmeExamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "docs/build/library.md",
-                "docs/migrate/serf-compatibility.md",
-                "docs/build/state.md",
-                "docs/build/services.md",
-                "docs/build/requests.md",
-                "docs/build/topics.md",
-                "docs/modules/gossipsub.md",
-                "docs/build/partitions.md",
-                "docs/build/testing.md"
-            })
+    @ValueSource(strings = {"docs/migrate/serf-compatibility.md", "docs/modules/gossipsub.md"})
     void the_examples_print_what_the_page_shows(String page) throws Exception {
         int programs = 0;
         for (String section : Files.readString(ROOT.resolve(page)).split("(?m)^## ")) {

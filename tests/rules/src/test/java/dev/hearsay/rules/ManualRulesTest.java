@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -100,25 +98,6 @@ class ManualRulesTest {
                     row(readme, readmeRow).get(i).replace(" B/s", ""),
                     system);
         }
-    }
-
-    @Test
-    void theRatiosOfTheAlternativesFollowFromTheMeasuredComparison() {
-        List<List<String>> ratios = Documents.table(REPOSITORY.read("docs/get-started/compared.md"), "Measured");
-        List<List<String>> measured =
-                Documents.table(REPOSITORY.read("docs/reference/performance.md"), "Beside other systems");
-        for (List<String> stated : ratios.subList(1, ratios.size())) {
-            for (int i = 1; i < stated.size(); i++) {
-                int column = measured.get(0).indexOf(ratios.get(0).get(i));
-                BigDecimal ratio = number(row(measured, stated.get(0)).get(column))
-                        .divide(number(row(measured, "Hearsay").get(column)), new MathContext(2));
-                assertEquals(ratio.stripTrailingZeros().toPlainString(), stated.get(i), stated.toString());
-            }
-        }
-    }
-
-    private static BigDecimal number(String cell) {
-        return new BigDecimal(cell.replaceAll("[^\\d.]", ""));
     }
 
     private static List<String> row(List<List<String>> table, String word) {

@@ -32,13 +32,14 @@ public final class Dynamo {
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8100 + number), 0);
         Hearsay.Builder node = Hearsay.builder().name("n" + number).bind("127.0.0.1", 7100 + number);
-        Cluster cluster = node.tag("role", "dynamo").seeds(args[1].split(",")).start();
+        Cluster cluster = node.tag("role", "dynamo").seeds(args[1].split(",")).open();
         Partitions ring = ring(cluster);
         Replica replica = new Replica(cluster, ring);
         replica.serve(new SecureRandom());
         server.createContext("/", new HttpApi(new Coordinator(cluster, ring, R, W), replica));
         server.setExecutor(Executors.newFixedThreadPool(16));
         server.start();
+        cluster.onShutdown(() -> server.stop(1));
         ring.listen(change ->
                 System.out.println("n" + number + " sees " + change.after().members()));
         while (!cluster.closed().isDone()) {

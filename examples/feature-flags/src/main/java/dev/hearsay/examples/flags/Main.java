@@ -19,11 +19,15 @@ public final class Main {
         List<FeatureFlags> instances = new ArrayList<>();
         try {
             for (int i = 1; i <= INSTANCES; i++) {
-                Cluster cluster =
-                        Hearsay.builder().name("web-" + i).bind("127.0.0.1", 0).start();
+                String[] seeds = clusters.stream()
+                        .map(member -> "127.0.0.1:" + member.self().address().getPort())
+                        .toArray(String[]::new);
+                Cluster cluster = Hearsay.builder()
+                        .name("web-" + i)
+                        .bind("127.0.0.1", 0)
+                        .seeds(seeds)
+                        .open();
                 clusters.add(cluster);
-                int port = clusters.get(0).self().address().getPort();
-                cluster.join("127.0.0.1:" + port).get(SECONDS, TimeUnit.SECONDS);
                 instances.add(new FeatureFlags(cluster, System.out::println));
             }
             instances.get(1).set("dark-mode", true).get(SECONDS, TimeUnit.SECONDS);

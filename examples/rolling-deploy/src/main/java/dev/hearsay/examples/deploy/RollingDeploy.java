@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "member|trigger",
         description = "Deploys a version on all members of a cluster, so many at a time, without a leader.")
 public final class RollingDeploy {
-    private static final long GOODBYE_SECONDS = 5;
 
     @SuppressWarnings("UnusedVariable") // The library reads it.
     @Option(names = "--help", usageHelp = true, scope = CommandLine.ScopeType.INHERIT, description = "Shows this.")
@@ -77,15 +76,15 @@ public final class RollingDeploy {
         @Option(names = "--encrypt", paramLabel = "KEY", description = "The cluster's key, in base64.")
         private @Nullable String key;
 
-        Cluster start() {
+        Cluster open() {
             Hearsay.Builder builder = Hearsay.builder().name(name).bind(bind, port);
             if (key != null) {
                 builder.encrypt(key);
             }
-            return builder.start();
+            return builder.open();
         }
 
-        /** Hears deploys again that came while this member was away. */
+        /** Replays the deploys that this member has missed, which the builder's seeds would not do. */
         void join(Cluster cluster) throws ExecutionException, InterruptedException {
             if (!seeds.isEmpty()) {
                 cluster.join(seeds, true).get().orThrow();
@@ -94,7 +93,10 @@ public final class RollingDeploy {
     }
 
     /** Runs beside a service. */
-    @Command(name = "member", sortOptions = false, description = "Installs what is deployed. Ctrl-C says goodbye.")
+    @Command(
+            name = "member",
+            sortOptions = false,
+            description = "Installs what is deployed. Ctrl-C shuts down gracefully.")
     static final class Member implements Callable<Integer> {
         @Mixin
         private final Place place = new Place();
@@ -124,10 +126,9 @@ public final class RollingDeploy {
             if (!DeployMember.speakable(version)) {
                 return fail(2, "--version '" + version + "': letters, digits and ._+- only, at most 64");
             }
-            try (Cluster cluster = place.start();
+            try (Cluster cluster = place.open();
                     DeployMember member = new DeployMember(
                             cluster, version, atOnce, this::install, line -> System.out.println(line))) {
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> sayGoodbye(cluster)));
                 member.start();
                 place.join(cluster);
                 System.out.println("up: " + cluster.self().name() + " runs " + version + "; Ctrl-C leaves");
@@ -170,29 +171,17 @@ public final class RollingDeploy {
             if (!DeployMember.speakable(version)) {
                 return fail(2, "version '" + version + "': letters, digits and ._+- only, at most 64");
             }
-            try (Cluster cluster = place.start()) {
+            try (Cluster cluster = place.open()) {
                 Rollout rollout = new Rollout(cluster, version, System.out::println);
                 place.join(cluster);
                 rollout.announce();
                 boolean done = rollout.ended().get(seconds, TimeUnit.SECONDS);
-                sayGoodbye(cluster);
                 return done
                         ? 0
                         : fail(1, "a member failed to install " + version + ": its state is failed, the others stop");
             } catch (TimeoutException e) {
                 return fail(1, "not all members run " + version + " after " + seconds + " s");
             }
-        }
-    }
-
-    /** Without it the others would try for hours to reach this member. */
-    private static void sayGoodbye(Cluster cluster) {
-        try {
-            cluster.leave().get(GOODBYE_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException | InterruptedException e) {
-            // It was closed before, or nobody is there to hear it.
-        } finally {
-            cluster.close();
         }
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.Hearsay;
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Service;
 import java.io.IOException;
@@ -19,14 +20,17 @@ public final class ShopInstance {
     public static void main(String[] args) throws Exception {
         String name = args[0];
         int port = Integer.parseInt(args[1]);
-        HttpServer server = serve(name, port);
-        try (Cluster cluster = Hearsay.builder().name(name).bind("127.0.0.1", 0).start()) {
-            cluster.join(args[2]).get().orThrow();
+        try (Cluster cluster = Hearsay.builder()
+                .name(name)
+                .bind("127.0.0.1", 0)
+                .seeds(args[2])
+                .bootstrap(Bootstrap.NEVER)
+                .open()) {
+            HttpServer server = serve(name, port);
+            cluster.onShutdown(() -> server.stop(1));
             // The service ends with this process, so it needs no check to notice a crash.
             cluster.services().register(Service.of("shop", port)).get();
             System.in.transferTo(OutputStream.nullOutputStream());
-        } finally {
-            server.stop(0);
         }
     }
 

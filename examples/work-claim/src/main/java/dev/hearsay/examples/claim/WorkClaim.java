@@ -3,14 +3,11 @@ package dev.hearsay.examples.claim;
 import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.JoinResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,7 +21,6 @@ import picocli.CommandLine.Option;
                 "Divides shards among all members of a cluster and works on its own. Ctrl-C hands them over and ends it.")
 public final class WorkClaim implements Callable<Integer> {
     private static final int MAX_SHARDS = 4096;
-    private static final long GOODBYE_SECONDS = 30;
 
     @Option(names = "--name", required = true, description = "The member's name, unique in the cluster.")
     private String name = "";
@@ -72,49 +68,34 @@ public final class WorkClaim implements Callable<Integer> {
         if (count < 1 || count > MAX_SHARDS || pace < 1) {
             return fail(2, "--shards must be 1 to " + MAX_SHARDS + ", --pace 1 or more");
         }
-        try (Cluster cluster = start();
+        try (Cluster cluster = open();
                 Worker worker = new Worker(
                         cluster,
                         count,
                         (shard, position) -> position + 1,
                         line -> System.out.println(line),
                         Executors.newSingleThreadScheduledExecutor())) {
-            if (!seeds.isEmpty()) {
-                cluster.join(seeds).get().orThrow();
-            }
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> sayGoodbye(cluster)));
             System.out.println("up: " + name + "; Ctrl-C hands over and leaves");
             worker.start(Duration.ofMillis(pace));
             cluster.closed().get();
             return 0;
         } catch (HearsayException | IllegalArgumentException e) {
             return fail(2, e.getMessage());
-        } catch (ExecutionException | JoinResult.JoinException e) {
+        } catch (ExecutionException e) {
             return fail(1, (e.getCause() == null ? e : e.getCause()).getMessage());
         }
     }
 
-    private Cluster start() {
+    private Cluster open() {
         Hearsay.Builder builder = Hearsay.builder().name(name).bind(bind, port).tag(Worker.ROLE, Worker.WORKER);
         if (key != null) {
             builder.encrypt(key);
         }
-        return builder.start();
+        return builder.seeds(seeds.toArray(String[]::new)).open();
     }
 
     private static int fail(int exitCode, @Nullable String why) {
         System.err.println("work-claim: " + why);
         return exitCode;
-    }
-
-    private static void sayGoodbye(Cluster cluster) {
-        try {
-            cluster.leave().get(GOODBYE_SECONDS, TimeUnit.SECONDS);
-            System.out.println("left");
-        } catch (ExecutionException | TimeoutException | InterruptedException e) {
-            // It was closed before, or nobody is there to hear it.
-        } finally {
-            cluster.close();
-        }
     }
 }
