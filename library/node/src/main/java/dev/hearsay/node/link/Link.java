@@ -240,6 +240,11 @@ public final class Link {
         return isOpen() && !needed() && liveness.confirmed();
     }
 
+    /** Returns whether the other side has dialed, so that only its hello says who it is. */
+    boolean isInbound() {
+        return inbound;
+    }
+
     void ping() {
         control(Chunks.IDLE, PING);
     }

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,9 @@ public final class Links {
 
     /** The links of {@link #toLastAddress} to members that were not live. Requests must not wait on those. */
     private final Map<String, Link> insisting = new HashMap<>();
+
+    /** The live members whose name a second process has claimed, and their addresses. Either process may dial this member. */
+    private final Map<String, Address> contested = new LinkedHashMap<>();
 
     private long uses;
 
@@ -176,6 +181,7 @@ public final class Links {
         for (Event event : events) {
             if (event instanceof Event.MemberEvent about) {
                 changed.add(about.member().name());
+                trackNameConflict(about);
             }
         }
         if (!changed.isEmpty()) {
@@ -183,6 +189,17 @@ public final class Links {
                     .filter(link -> changed.contains(link.member()))
                     .toList()
                     .forEach(Link::onMemberChanged);
+        }
+    }
+
+    /** Only a link that this member has dialed is sure to reach the holder of a contested name. */
+    private void trackNameConflict(Event.MemberEvent event) {
+        Member member = event.member();
+        if (event instanceof Event.NameConflict) {
+            contested.put(member.name(), member.address());
+            sending.computeIfPresent(member.name(), (name, link) -> link.isInbound() ? null : link);
+        } else if (!member.claimed().live() || !Objects.equals(member.address(), contested.get(member.name()))) {
+            contested.remove(member.name());
         }
     }
 
@@ -276,6 +293,9 @@ public final class Links {
 
     /** A member dials only when it has no link that answers, so it may have aborted the earlier one unheard. */
     void onAdmitted(Link link) {
+        if (contested.containsKey(link.member())) {
+            return;
+        }
         sending.merge(
                 link.member(),
                 link,
