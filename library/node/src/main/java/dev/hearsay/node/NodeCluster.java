@@ -481,6 +481,12 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
         @Override
         public void onEvents(List<Event> events) {
+            for (Event event : events) {
+                if (event instanceof Event.NameConflict) {
+                    // Links start on first use, and must know of the conflict before the second process connects.
+                    var unused = links();
+                }
+            }
             features.onEvents(events);
             List<ListenerEvent> news = new ArrayList<>(events.size());
             for (Event event : events) {
