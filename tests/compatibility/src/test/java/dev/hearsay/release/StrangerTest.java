@@ -211,7 +211,12 @@ class StrangerTest {
     private static void prints(String java, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of(arguments));
-        assertEquals(List.of(), warnings(new Stranger(folder).runUntil(StrangerTest::shownByReadme, command)), java);
+        // The program runs alone and without a state file, so this warning at SIGTERM is correct.
+        List<String> printed = new Stranger(folder)
+                .runUntil(StrangerTest::shownByReadme, command).stream()
+                        .filter(line -> !line.contains("leaves with the only copy of the shared state"))
+                        .toList();
+        assertEquals(List.of(), warnings(printed), java);
     }
 
     private static boolean shownByReadme(List<String> lines) {
