@@ -43,7 +43,7 @@ final class Opening {
                             + cluster.lifecycle().reason(),
                     e);
         } catch (ExecutionException e) {
-            throw new HearsayException(member + " has stopped before it was ready", e);
+            throw new HearsayException(member + " was shut down before it was ready", e);
         }
     }
 

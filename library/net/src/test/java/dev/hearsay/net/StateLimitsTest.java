@@ -213,7 +213,7 @@ class StateLimitsTest {
             fill(job, 7, 1);
         }
 
-        awaitWarning("no member stays, and it has no store. 7 entries are lost");
+        awaitWarning("The state is lost, unless another member has stored it (entries: 7)");
     }
 
     @Test

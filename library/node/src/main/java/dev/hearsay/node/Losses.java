@@ -114,12 +114,12 @@ final class Losses implements Feature {
             new OwnMetadata(context).announceShutdown(Trailer.LOST_DATA);
         } else if (stored && writes > 0 && !last) {
             log.warn(
-                    "member '{}' stops while {} own writes are unconfirmed. Its store keeps them, and they spread when it returns",
+                    "member '{}' stops while {} own writes are unconfirmed. Its state file keeps them, and they spread when it returns",
                     context.name(),
                     writes);
         } else if (!stored && entries > 0) {
             log.warn(
-                    "member '{}' leaves with the only copy of the shared state: no member stays, and it has no store. {} entries are lost, unless another member has stored them",
+                    "member '{}' leaves with the only copy of the shared state: no member stays, and it has no state file. The state is lost, unless another member has stored it (entries: {})",
                     context.name(),
                     entries);
         }

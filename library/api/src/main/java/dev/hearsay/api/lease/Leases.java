@@ -106,7 +106,7 @@ public interface Leases {
      * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
      * The node renews the lease meanwhile. {@link Cluster#leave} waits 30 s for that, and {@link Cluster#close} half of
      * the builder's {@code leaveOnClose}. The default executor has 256 threads at most.
-     * In virtual time nothing may block: use {@link #every} or {@link #hold} there.
+     * In virtual time a job may block only with {@code callbackThreads()}: otherwise use {@link #every} or {@link #hold}.
      */
     Cluster.Subscription lead(String name, Job job);
 

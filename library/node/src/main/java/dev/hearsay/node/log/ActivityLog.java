@@ -110,7 +110,10 @@ public final class ActivityLog implements Feature {
                         "is ready, and has "
                                 + (context.lifecycle().founded() ? "bootstrapped a new" : "joined a running")
                                 + " cluster (live members: "
-                                + context.loop().snapshot().live() + ")";
+                                + context.loop().snapshot().live() + ")"
+                                + (context.lifecycle().awaitsVote()
+                                        ? ". As a voter, it must still wait until it may vote"
+                                        : "");
                     case DRAINING -> "is draining";
                     case HANDING_OFF -> "is handing off its data";
                     case GONE -> "has stopped";
