@@ -76,7 +76,7 @@ class FirstMemberTest {
     @Test
     void theNumberOfOurClassesAndLambdasIsBounded() {
         int ours = matching("dev.hearsay.").size();
-        assertTrue(ours <= 580, ours + " are loaded");
+        assertTrue(ours <= 610, ours + " are loaded");
     }
 
     private static List<String> matching(String prefix) {

@@ -64,7 +64,7 @@ class GarbageTest {
 
             assertEquals(13, answer[0], "memberlist's err message");
             assertTrue(
-                    new String(answer, StandardCharsets.ISO_8859_1).contains("unknown"),
+                    new String(answer, StandardCharsets.ISO_8859_1).contains("not the gossip protocol"),
                     () -> new String(answer, StandardCharsets.ISO_8859_1));
         }
         Await.until("it is counted", () -> Nodes.stat(node, "hearsay.streams_in_malformed") == 1);
