@@ -6,6 +6,12 @@ public final class NodeLeavingException extends IllegalStateException {
 
     /** Creates the refusal of the node with this name. */
     public NodeLeavingException(String node) {
-        super("member '" + node + "' is leaving, and accepts no more writes: use another member");
+        this(node, false);
+    }
+
+    /** Creates a refusal that may concern only the rest of a bulk write. */
+    public NodeLeavingException(String node, boolean partlyApplied) {
+        super("member '" + node + "' is leaving, and accepts no more writes: use another member"
+                + (partlyApplied ? ". A part of the write may have been applied" : ""));
     }
 }

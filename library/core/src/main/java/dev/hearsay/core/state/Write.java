@@ -17,8 +17,12 @@ public sealed interface Write {
     /** Sets a key of a map. */
     record MapPut(String map, Bytes key, Bytes value, long ttlMillis) implements Write {}
 
-    /** Removes a key from a map. */
-    record MapRemove(String map, Bytes key) implements Write {}
+    /** Removes a key from a map. With {@code evenIfAbsent}, that includes an earlier value that has yet to arrive. */
+    record MapRemove(String map, Bytes key, boolean evenIfAbsent) implements Write {
+        public MapRemove(String map, Bytes key) {
+            this(map, key, false);
+        }
+    }
 
     /** Adds an element to a set. */
     record SetAdd(String set, Bytes element, long ttlMillis) implements Write {}

@@ -23,6 +23,7 @@ public final class RunningWork {
         JOB,
         PUBLISHER,
         REQUEST,
+        WRITE,
         SERVER
     }
 

@@ -201,7 +201,7 @@ final class StateWriter {
                 return;
             }
             if (work == null && (slices.hasNext() || confirmer != null)) {
-                RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.JOB);
+                RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.WRITE);
                 var unused = Promises.outcome(promise).whenComplete((done, failure) -> rest.close());
                 work = rest;
             }
@@ -227,7 +227,7 @@ final class StateWriter {
 
         private void applySlice(Node node, long now, Outbox out) {
             if (context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0) {
-                throw new NodeLeavingException(context.name());
+                throw new NodeLeavingException(context.name(), work != null);
             }
             SharedState state = node.state();
             if (store != null) {
@@ -239,6 +239,10 @@ final class StateWriter {
                 List<Entry> written = state.write(write, now, out);
                 value = result.of(written, state, now);
                 if (confirmer != null) {
+                    if (written.isEmpty() && write instanceof Write.MapRemove remove) {
+                        // The members that confirm may have a value that is still on its way here.
+                        written = state.write(new Write.MapRemove(remove.map(), remove.key(), true), now, out);
+                    }
                     footprint.addAll(WriteFootprint.of(write, written, context.name(), state.entries()));
                 }
                 for (Entry entry : written) {

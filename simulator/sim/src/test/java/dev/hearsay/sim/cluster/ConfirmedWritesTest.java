@@ -274,4 +274,27 @@ class ConfirmedWritesTest {
         assertThrows(IllegalArgumentException.class, () -> at(0).confirmedBy(-1));
         assertThrows(IllegalArgumentException.class, () -> at(0).confirmedByAll(Duration.ZERO));
     }
+
+    @Test
+    void confirmedRemovalCoversAValueThatHasNotArrived() {
+        Duration minute = Duration.ofMinutes(1);
+        SimulatedClusters three = SimulatedClusters.of(3).seed(1).start().joinAll(minute);
+        three.isolate(2)
+                .await(
+                        three.cluster(0)
+                                .state()
+                                .confirmedBy(1)
+                                .map("m", Codec.TEXT)
+                                .put("k", "v"),
+                        minute);
+        three.run(Duration.ofMillis(5)).heal();
+
+        boolean wasHere = three.await(
+                three.cluster(2).state().confirmedByAll().map("m", Codec.TEXT).remove("k"), minute);
+
+        assertFalse(wasHere);
+        three.clusters()
+                .forEach(each ->
+                        assertEquals(0, each.state().map("m", Codec.TEXT).size()));
+    }
 }

@@ -200,12 +200,13 @@ class SharedCollectionsTest {
     @Test
     void closeSaysThatOnlyAPendingWriteMayHaveBeenApplied() {
         start(SimulatedClusters.of(2).seed(1));
-        var pending = map(0).putAll(values(200, 20_000));
+        var pending = map(0).putAll(values(2500, 20_000));
         pool.await(() -> map(0).size() > 0, ofSeconds(1));
         pool.cluster(0).close();
         assertTrue(assertThrows(CompletionException.class, () -> await(pending))
                 .toString()
                 .endsWith("the write may have been applied"));
+        await(pool.cluster(0).closed());
         assertTrue(assertThrows(CompletionException.class, () -> await(map(0).put("late", "v")))
                 .toString()
                 .endsWith("is closed"));

@@ -46,7 +46,8 @@ public final class DeltaMutator {
         } else if (write instanceof Write.MapRemove remove) {
             EntryId id = id(StateKind.MAP, remove.map(), remove.key(), 0);
             Entry known = context.table().find(id);
-            return known == null || !known.holds(wallMillis) ? List.of() : List.of(end(version(id, 0, Bytes.EMPTY)));
+            boolean needed = remove.evenIfAbsent() || (known != null && known.holds(wallMillis));
+            return needed ? List.of(end(version(id, 0, Bytes.EMPTY))) : List.of();
         } else if (write instanceof Write.SetAdd add) {
             return List.of(value(
                     id(StateKind.SET, add.set(), add.element(), context.replica()), Bytes.EMPTY, add.ttlMillis()));
