@@ -2,6 +2,7 @@ package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.SeedSource;
+import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.spring.join.FirstJoin;
 import java.util.List;
@@ -39,9 +40,14 @@ public final class HearsayAutoConfiguration {
             HearsayProperties properties,
             ConfigurableEnvironment environment,
             ObjectProvider<HearsayCustomizer> customizers,
-            ObjectProvider<SslBundles> bundles) {
-        return new ClusterFactory(properties, environment)
+            ObjectProvider<SslBundles> bundles,
+            ObjectProvider<FirstJoin> join) {
+        Cluster cluster = new ClusterFactory(properties, environment)
                 .start(customizers.orderedStream().toList(), bundles.getIfAvailable());
+        cluster.feature(DeferredJoin.class).beforeReady(() -> {
+            var unused = join.getObject().begin();
+        });
+        return cluster;
     }
 
     @Bean

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.ListenerQueue;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A member begins ready, as a cluster of one. A departure can begin in any phase, and is final. The package {@code arrival}
  * drives the left half, and {@code Departure} the right.
  */
-public final class NodeLifecycle implements Lifecycle, Feature {
+public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     /** The reason of a member that searches. */
     public static final String SEARCHES = "this member is still looking for its cluster";
 
@@ -66,6 +68,8 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     private final List<ListenerQueue<Phase>> watchers = new CopyOnWriteArrayList<>();
     private final List<Consumer<Phase>> observers = new CopyOnWriteArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
+    private final AtomicReference<@Nullable Runnable> deferredJoin = new AtomicReference<>();
+
     private volatile Phase phase = Phase.READY;
     private String reason = "";
     private @Nullable Obstacle obstacle;
@@ -109,7 +113,16 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     }
 
     @Override
+    public void beforeReady(Runnable join) {
+        deferredJoin.set(join);
+    }
+
+    @Override
     public CompletableFuture<Void> ready() {
+        Runnable join = deferredJoin.getAndSet(null);
+        if (join != null) {
+            join.run();
+        }
         if (context.setup().voters().names().contains(context.name())) {
             awaitVote(context.feature(Leases.class));
         }
