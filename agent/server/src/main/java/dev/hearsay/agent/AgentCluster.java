@@ -7,12 +7,14 @@ import dev.hearsay.agent.state.TagsFile;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Keys;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
@@ -184,6 +186,16 @@ final class AgentCluster implements Cluster {
     @Override
     public CompletableFuture<Void> leave() {
         return node.leave();
+    }
+
+    @Override
+    public CompletableFuture<ShutdownReport> shutdown() {
+        return node.shutdown();
+    }
+
+    @Override
+    public GracefulLeave gracefulLeave() {
+        return node.gracefulLeave();
     }
 
     @Override

@@ -18,9 +18,9 @@ public interface ShutdownReport {
     /** Returns the number of entries in the shared state if the handoff has failed, and otherwise 0. */
     int entriesNotHandedOver();
 
-    /** Returns how many partition states were discarded during the shutdown. */
+    /** Returns how many partition states no other member has confirmed by the end of the shutdown. Some of them may still have arrived. */
     int lostPartitionStates();
 
-    /** Returns how many handlers, listeners, jobs, requests, publishers and servers were still running at their deadline. */
+    /** Returns how many handlers, listeners, jobs, requests, writes, publishers and servers were still running at their deadline. */
     int abandonedTasks();
 }

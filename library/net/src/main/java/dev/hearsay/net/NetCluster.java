@@ -288,15 +288,20 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     public final void close() {
         super.close();
         if (!TrackedThreads.isNodes()) {
+            // A thread that stops because it was interrupted still needs the handoff.
+            boolean interrupted = Thread.interrupted();
             try {
                 free.get(goodbyeNanos() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+                interrupted = true;
             } catch (TimeoutException | ExecutionException e) {
                 log.warn(
                         "member '{}' still has its ports and files {} s after it was closed",
                         nodeName(),
                         CLOSE_SECONDS);
+            }
+            if (interrupted) {
+                Thread.currentThread().interrupt();
             }
         }
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -165,9 +166,9 @@ final class Handoff {
         return candidates().findAny().isEmpty();
     }
 
-    /** Returns whether a member that stays is listed as running. */
-    boolean seesRunningMember() {
-        return !running().isEmpty();
+    /** Returns whether this member may have the only copy of some writes: its own, or those that it has just taken over. */
+    boolean isNeeded() {
+        return unconfirmedWrites() > 0 || readAt(SharedState::hasInheritedRecently);
     }
 
     boolean hasSuccessor() {
@@ -199,8 +200,12 @@ final class Handoff {
     }
 
     private <T> T read(Function<SharedState, T> question) {
+        return readAt((state, now) -> question.apply(state));
+    }
+
+    private <T> T readAt(BiFunction<SharedState, Long, T> question) {
         List<T> answer = new ArrayList<>(1);
-        loop.turn((node, now, out) -> answer.add(question.apply(node.state())));
+        loop.turn((node, now, out) -> answer.add(question.apply(node.state(), now)));
         return answer.get(0);
     }
 }

@@ -63,7 +63,9 @@ final class Losses implements Feature {
     }
 
     void onHandoverBegun() {
-        discardedBefore = discarded();
+        if (discardedBefore == null) {
+            discardedBefore = discarded();
+        }
     }
 
     /** Notes partitions whose states are lost without being counted as discarded, because {@code onRelease} is late. */
@@ -98,12 +100,12 @@ final class Losses implements Feature {
     void conclude(Handoff handoff) {
         int writes = handoff.unconfirmedWrites();
         int entries = handoff.entriesNotHandedOver();
-        int states = discardedBefore == null ? 0 : (int) Math.max(unreleasedPartitions, discarded() - discardedBefore);
+        int states = lostStates();
         boolean stored = context.feature(NodeSharedState.class).isStored();
         // A member that never became ready has reason to believe in a cluster that it has not reached.
         boolean last = context.lifecycle().hasArrived() && handoff.othersHaveStopped();
-        // Failed members have confirmed all but this member's latest writes. A running member may be a newcomer.
-        boolean lostState = !stored && (writes > 0 || (entries > 0 && handoff.seesRunningMember()));
+        // Members that are listed as failed may be running, and lack what this member has from others.
+        boolean lostState = !stored && (writes > 0 || entries > 0);
         Report outcome = new Report(!last && (lostState || states > 0), last, writes, entries, states, abandonedTasks);
         report = outcome;
         if (outcome.lostData) {
@@ -123,6 +125,25 @@ final class Losses implements Feature {
                     context.name(),
                     entries);
         }
+    }
+
+    /** Any thread: adds the states that the last {@code onRelease} calls have returned. The partitions log those themselves. */
+    void onStopped() {
+        ShutdownReport before = report;
+        int states = lostStates();
+        if (before != null && states > before.lostPartitionStates()) {
+            report = new Report(
+                    !before.lastMember(),
+                    before.lastMember(),
+                    before.unconfirmedWrites(),
+                    before.entriesNotHandedOver(),
+                    states,
+                    before.abandonedTasks());
+        }
+    }
+
+    private int lostStates() {
+        return discardedBefore == null ? 0 : (int) Math.max(unreleasedPartitions, discarded() - discardedBefore);
     }
 
     @Override

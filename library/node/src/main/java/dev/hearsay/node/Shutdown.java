@@ -101,11 +101,12 @@ final class Shutdown {
 
     private void handOff(Losses losses) {
         Handoff handoff = new Handoff(context);
-        boolean needed = handoff.unconfirmedWrites() > 0;
+        boolean needed = handoff.isNeeded();
         if (needed) {
             context.lifecycle().depart(Phase.HANDING_OFF);
         }
         await(Step.HAND_OFF, () -> !needed || handoff.advance(false, () -> {}), () -> {
+            losses.onHandoverBegun();
             losses.conclude(handoff);
             stop();
         });

@@ -119,7 +119,8 @@ public interface Leases {
      * A run is recorded as a {@linkplain Cooldowns cooldown} before it starts, so a run that throws or crashes is not repeated
      * until the next period. An exception is logged. Without a majority of the voters, nothing runs.
      *
-     * <p>Closing the subscription lets a run finish, and so does a graceful shutdown within its timeout. No thread waits between
+     * <p>Closing the subscription lets a run finish, and so does a graceful shutdown for four fifths of its timeout.
+     * The run is then interrupted. No thread waits between
      * runs, so this method also works in virtual time.
      *
      * @throws IllegalArgumentException if the period is not from 1 second to 100 years, or the name has more than 512 bytes

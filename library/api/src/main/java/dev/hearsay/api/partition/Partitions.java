@@ -103,7 +103,8 @@ public interface Partitions extends AutoCloseable {
      * Completes when this member has joined, and {@link Builder#onAcquire} has returned for every partition in
      * {@link #mine}. Each call returns a new future, which follows the map until it completes. A member that owns nothing,
      * or has no callbacks, has nothing to load: with {@link Builder#amongService}, await the registration first. Fails with
-     * {@link IllegalStateException} if the partitions are closed, or the member shuts down.
+     * {@link IllegalStateException} if the partitions are closed, the member shuts down, or {@code onAcquire} has
+     * thrown for a partition that arrived without data.
      */
     default CompletableFuture<Void> loaded() {
         throw new UnsupportedOperationException("these partitions do not report their loads");

@@ -349,6 +349,11 @@ public final class SharedState {
         handoff.passOver(name, now, out);
     }
 
+    /** See {@link StateHandoff#hasInheritedRecently}. */
+    public boolean hasInheritedRecently(long now) {
+        return handoff.hasInheritedRecently(now);
+    }
+
     /** See {@link StateHandoff#unconfirmedWrites}. */
     public int unconfirmedWrites() {
         return handoff.unconfirmedWrites();

@@ -417,6 +417,17 @@ public final class NodeLeases implements Leases, HandsOver {
         resignAll();
     }
 
+    /** Interrupts periodic jobs before the shutdown stops waiting, so that they can still save their progress. */
+    @Override
+    public CompletableFuture<Void> beginHandover(long budgetNanos) {
+        if (!contenders.isEmpty()) {
+            loop.schedule(
+                    () -> List.copyOf(contenders).forEach(Contender::onLost),
+                    Math.min(budgetNanos, Duration.ofDays(1).toNanos()));
+        }
+        return HandsOver.super.beginHandover(budgetNanos);
+    }
+
     @Override
     public boolean holdsLock() {
         return driver.holdsAny();

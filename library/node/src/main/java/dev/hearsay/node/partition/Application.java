@@ -57,6 +57,9 @@ final class Application {
 
         boolean needsRelease;
         volatile boolean loaded;
+
+        /** Whether {@code onAcquire} has returned. A partition without data is served even after an exception. */
+        volatile boolean acquired;
     }
 
     /** @param onLoadEnded gets each partition whose {@code onAcquire} has returned or failed, on the loop */
@@ -103,6 +106,7 @@ final class Application {
             held.needsRelease = true;
             settings.onAcquire().accept(partition, held.unread);
             held.unread = Slot.NO_STATE;
+            held.acquired = true;
         } finally {
             held.loaded = held.unread.length == 0;
             host.loop().execute(() -> afterLoad(partition, held));
@@ -296,6 +300,11 @@ final class Application {
     boolean isLoaded(int partition) {
         Work held = work.get(partition);
         return held != null && held.loaded;
+    }
+
+    boolean isServedDespiteFailure(int partition) {
+        Work held = work.get(partition);
+        return held != null && held.loaded && !held.acquired;
     }
 
     void addGauges(Counters<Gauge> gauges, List<Integer> owned) {

@@ -84,6 +84,10 @@ final class HandoverDriver implements HandoverOutbox {
         return machine.holds(partition) && application.isLoaded(partition);
     }
 
+    boolean hasFailedToLoad(int partition) {
+        return application.isServedDespiteFailure(partition);
+    }
+
     private void onLoadEnded(int partition) {
         input(() -> machine.onLoadEnded(partition));
     }

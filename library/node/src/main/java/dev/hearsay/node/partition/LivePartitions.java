@@ -248,16 +248,21 @@ final class LivePartitions implements Partitions {
 
     private void checkLoads() {
         if (closed || leaving) {
-            IllegalStateException failure =
-                    new IllegalStateException("partitions '" + name + "' are closed, or their member is shutting down");
-            awaitingLoads.forEach(future -> host.promises().fail(future, failure));
-            awaitingLoads.clear();
-        } else if (isLoaded()) {
+            failLoads("are closed, or their member is shutting down");
+        } else if (!isLoaded()) {
+            host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
+        } else if (handover != null && mine().stream().anyMatch(handover::hasFailedToLoad)) {
+            failLoads("have not all loaded, because onAcquire has thrown an exception: see the log");
+        } else {
             awaitingLoads.forEach(future -> host.promises().complete(future, null));
             awaitingLoads.clear();
-        } else {
-            host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
         }
+    }
+
+    private void failLoads(String problem) {
+        IllegalStateException failure = new IllegalStateException("partitions '" + name + "' " + problem);
+        awaitingLoads.forEach(future -> host.promises().fail(future, failure));
+        awaitingLoads.clear();
     }
 
     private boolean isLoaded() {

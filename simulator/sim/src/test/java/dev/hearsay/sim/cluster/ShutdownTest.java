@@ -298,4 +298,42 @@ class ShutdownTest {
         claim.close();
         pool.await(() -> statusOfN1() == Status.LEFT, ofSeconds(1));
     }
+
+    @Test
+    void lastMemberOnOneSideOfASplitReportsWhatItHasInherited() {
+        start(3, 1);
+        pool.isolate(0).run(MINUTE);
+        write(1, 200);
+
+        assertFalse(pool.await(pool.cluster(1).shutdown(), MINUTE).lostData());
+        assertTrue(pool.await(pool.cluster(2).shutdown(), MINUTE).lostData());
+    }
+
+    @Test
+    void plainClosePassesInheritedWritesOn() {
+        for (int seed = 1; seed <= 6; seed++) {
+            start(3, seed);
+            write(1, 2000);
+
+            close(1);
+            close(2);
+
+            assertEquals(2000, map(0).size(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void plainCloseReportsItsPartitionStates() {
+        start(2, 1);
+        pool.clusters()
+                .forEach(each -> each.partitions()
+                        .count(8)
+                        .onRelease(partition -> new byte[1])
+                        .build());
+        pool.run(ofSeconds(5));
+
+        close(1);
+
+        assertTrue(report(1).lostData(), report(1)::toString);
+    }
 }

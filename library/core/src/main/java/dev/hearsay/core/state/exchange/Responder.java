@@ -112,6 +112,7 @@ public final class Responder {
         for (Entry entry : entries) {
             context.receiver().receive(entry, hops, now, out);
         }
+        handoff.onOffered(entries, now);
         reply(stream, List.of(), handoff.begun() || context.merging().refusals() != refusals, false, now, out);
     }
 
