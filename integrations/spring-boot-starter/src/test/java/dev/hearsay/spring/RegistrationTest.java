@@ -109,7 +109,7 @@ class RegistrationTest {
 
     @Test
     void the_log_names_the_member_and_what_a_war_lacks() {
-        Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.spring");
+        Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay");
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.addAppender(lines);
@@ -120,7 +120,7 @@ class RegistrationTest {
                     .withBean("servletContext", Object.class)
                     .run(context -> assertThat(lines.list)
                             .map(ILoggingEvent::getFormattedMessage)
-                            .anyMatch(line -> line.contains("one at 127.0.0.1:"))
+                            .anyMatch(line -> line.contains("'one' has started at 127.0.0.1:"))
                             .anyMatch(line -> line.contains("Set hearsay.registration.port")));
         } finally {
             logger.detachAppender(lines);
