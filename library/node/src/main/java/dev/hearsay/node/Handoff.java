@@ -2,6 +2,7 @@ package dev.hearsay.node;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.arrival.NodeArrival;
@@ -163,7 +164,9 @@ final class Handoff {
 
     /** Returns whether each other member has left, is leaving, or refuses connections. */
     boolean othersHaveStopped() {
-        return candidates().findAny().isEmpty();
+        // A member that is giving its partitions away is still listed as alive.
+        return candidates()
+                .allMatch(member -> member.status().live() && member.tags().containsKey(Partitions.LEAVING_TAG));
     }
 
     /** Returns whether this member may have the only copy of some writes: its own, or those that it has just taken over. */

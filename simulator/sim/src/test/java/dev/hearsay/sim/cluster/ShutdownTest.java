@@ -336,4 +336,22 @@ class ShutdownTest {
 
         assertTrue(report(1).lostData(), report(1)::toString);
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 50, 500})
+    void stoppingAllOwnersOfPartitionsIsNoError(int millisApart) {
+        start(3, 1);
+        List<Cluster> all = pool.clusters();
+        all.forEach(each ->
+                each.partitions().count(64).onRelease(partition -> new byte[1]).build());
+        pool.run(ofSeconds(5));
+
+        List<CompletableFuture<ShutdownReport>> reports = new ArrayList<>();
+        for (Cluster each : all) {
+            reports.add(each.shutdown());
+            pool.run(ofMillis(millisApart));
+        }
+
+        reports.forEach(each -> assertFalse(pool.await(each, MINUTE).lostData()));
+    }
 }
