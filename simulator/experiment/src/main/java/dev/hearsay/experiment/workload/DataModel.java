@@ -109,7 +109,8 @@ final class DataModel {
             checkAbsent(process, cell, shown);
         }
         for (DataOperation write : List.copyOf(held)) {
-            if (write.acknowledged && !write.expiredBy(now())) {
+            // A watcher reads at the very moment of an expiry, when rounding to milliseconds allows either result.
+            if (write.acknowledged && !write.expiredBy(now() + 1)) {
                 stage.owesAtTick(Promise.WRITE_STAYS, Excuse.WRONG_CLOCK.when(mayHaveExpired(write)));
             }
             if (shows(shown, write)) {
@@ -160,7 +161,7 @@ final class DataModel {
                 .reduce((earlier, later) -> later)
                 .ifPresent(writes::add);
         for (DataOperation write : writes) {
-            if (write.expiredBy(now())
+            if (write.expiredBy(now() - 1)
                     && stage.owesAtTick(
                             Promise.EXPIRY_HOLDS, Excuse.WRONG_CLOCK.when(!write.expiredBy(now() - clockError - 1)))
                     && shown.contains(write)) {
