@@ -80,7 +80,8 @@ class MismatchInteropTest {
                 BOUND,
                 () -> ours.log()
                         .lines()
-                        .anyMatch(line -> line.contains("dropped a stream from 127.") && line.contains(words + ": ")));
+                        .anyMatch(line ->
+                                line.contains("dropped a stream from 127.") && line.contains(words + ". Remedy: ")));
     }
 
     /** What the command prints, both streams; it has to end with that code. */
