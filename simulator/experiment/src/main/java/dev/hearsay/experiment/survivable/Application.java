@@ -272,7 +272,7 @@ final class Application {
             cluster.onShutdown(this::writeLast);
             return cluster.shutdown().thenAccept(report -> {
                 if (report.lostData()) {
-                    ledger.onLossReported(machine, report.toString());
+                    ledger.onLossReported(machine, report);
                 }
             });
         }

@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.survivable;
 
+import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -32,6 +33,7 @@ final class Ledger {
 
     private final List<Integer> published = new ArrayList<>();
     private int lastId;
+    private int lostAtKill;
     private boolean finalRound;
     private @Nullable InvariantViolation violation;
 
@@ -121,6 +123,7 @@ final class Ledger {
         writtenOff.removeAll(confirmed.getOrDefault(process, Collections.emptySet()));
         for (Partition partition : partitions) {
             if (partition.holder == process || partition.holder == NOBODY) {
+                lostAtKill++;
                 partition.holder = NOBODY;
                 partition.writtenOff = true;
             }
@@ -137,9 +140,13 @@ final class Ledger {
         }
     }
 
-    /** Every replica has a successor, so such a report is either a loss or a false alarm. */
-    void onLossReported(int process, String report) {
-        fail(process, "the shutdown reports a loss\n" + report);
+    /** A report is right about partitions that a killed process had taken, but not yet confirmed. Anything more is a loss or a false alarm. */
+    void onLossReported(int process, ShutdownReport report) {
+        if (report.unconfirmedWrites() > 0
+                || report.entriesNotHandedOver() > 0
+                || report.lostPartitionStates() > lostAtKill) {
+            fail(process, "the shutdown reports a loss\n" + report);
+        }
     }
 
     /** Reports a failed call, a gap or a cleared cache, which only a fault may cause. */
