@@ -15,6 +15,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.callback.FallbackExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -178,5 +179,18 @@ class LeaveWithBlockingCallbacksTest {
         } finally {
             calls.release(1000);
         }
+    }
+
+    @Test
+    void chainedFunctionThatTheExecutorHasDroppedStillRuns() throws Exception {
+        ExecutorService executor = Executors.newSingleThreadExecutor();
+        executor.execute(mayReturn::join);
+        CompletableFuture<Void> ran = new CompletableFuture<>();
+        new FallbackExecutor("goes", executor, task -> new Thread(task).start()).execute(() -> ran.complete(null));
+
+        executor.shutdownNow();
+        mayReturn.complete(null);
+
+        ran.get(25, SECONDS);
     }
 }

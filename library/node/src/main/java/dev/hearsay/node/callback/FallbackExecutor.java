@@ -131,7 +131,7 @@ public final class FallbackExecutor implements Executor {
                 waiting.remove();
                 first = waiting.peek();
             }
-            boolean stuck = first != null && somebodyWaits();
+            boolean stuck = first != null && (somebodyWaits() || hasTerminated());
             if (stuck && first == suspected) {
                 useSpare();
             }
@@ -145,12 +145,17 @@ public final class FallbackExecutor implements Executor {
         return waiting.isEmpty() || !watching.compareAndSet(false, true);
     }
 
+    /** After {@code shutdownNow}, the executor has dropped the tasks that were queued. */
+    private boolean hasTerminated() {
+        return wanted instanceof ExecutorService service && service.isTerminated();
+    }
+
     private boolean somebodyWaits() {
         return inside.stream().anyMatch(thread -> thread.getState() != Thread.State.RUNNABLE);
     }
 
     private void useSpare() {
-        if (told.compareAndSet(false, true)) {
+        if (!hasTerminated() && told.compareAndSet(false, true)) {
             log.warn(
                     "member '{}': a callback waits, and the application's executor has no other thread for functions chained to futures. They run on another "
                             + "executor meanwhile. To avoid that, give the executor more threads, or use the default one",
