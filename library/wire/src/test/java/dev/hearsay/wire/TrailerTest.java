@@ -192,7 +192,7 @@ class TrailerTest {
     /** Records of later versions. */
     @Provide
     Arbitrary<List<byte[]>> others() {
-        Arbitrary<Integer> versions = Arbitraries.integers().between(10, 255);
+        Arbitrary<Integer> versions = Arbitraries.integers().between(11, 255);
         Arbitrary<byte[]> bodies = Arbitraries.bytes().array(byte[].class).ofMaxSize(30);
         return Combinators.combine(versions, bodies)
                 .as((version, body) -> {
