@@ -65,7 +65,8 @@ public interface State {
     /**
      * Like {@link #confirmedBy(int, Duration)}, but waits for all live members that share state, so that a later read at
      * any of them sees the write. A member that does not answer delays the write until it is declared failed. If no other
-     * member is live, the write completes without a copy.
+     * member is live, the write completes without a copy. A flapping member counts as live while it is
+     * {@linkplain ClusterMember#damped damped}.
      */
     default State confirmedByAll(Duration timeout) {
         throw new UnsupportedOperationException("this state has no confirmed writes");
@@ -143,7 +144,8 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable V get(String key);
+        @org.jspecify.annotations.Nullable
+        V get(String key);
 
         /**
          * Returns a copy of all keys and values, ordered by key, without the values that the codec does not understand.

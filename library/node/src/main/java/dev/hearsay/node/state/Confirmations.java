@@ -60,7 +60,7 @@ final class Confirmations {
 
     private void onTick() {
         ticking = false;
-        late.retainAll(exchange.roster().live);
+        late.removeIf(member -> !exchange.roster().canAsk(member));
         List.copyOf(rounds).forEach(Round::advance);
         scheduleTick();
     }
@@ -127,7 +127,7 @@ final class Confirmations {
 
         @Override
         public boolean isLive(String member) {
-            return exchange.roster().live.contains(member);
+            return exchange.roster().canAsk(member);
         }
 
         @Override

@@ -5,7 +5,6 @@ import dev.hearsay.core.Fnv;
 import dev.hearsay.node.runtime.Locality;
 import dev.hearsay.wire.Capability;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +16,7 @@ final class Roster {
     /** The live members that share state, this one included, by name. */
     final Set<String> live = new LinkedHashSet<>();
 
-    /** The same without those that have stopped for a restart. */
+    /** The same without those that have stopped for a restart, and with flapping members, which still serve readers. */
     final Set<String> running = new LinkedHashSet<>();
 
     /** The running members other than this one. The best place for a copy comes first. */
@@ -26,21 +25,17 @@ final class Roster {
     /** A hash of the running members' names; never 0. */
     final long digest;
 
-    private final Set<String> damped = new HashSet<>();
-
     /** @param members ordered by name */
     Roster(ClusterMember self, List<ClusterMember> members) {
         source = members;
         long hash = Fnv.START;
         for (ClusterMember member : members) {
-            if (member.damped()) {
-                damped.add(member.name());
-            } else if (member.status().live() && sharesState(member)) {
+            if (member.status().live() && sharesState(member)) {
                 live.add(member.name());
-                if (!member.restarting()) {
-                    running.add(member.name());
-                    hash = Fnv.octet(Fnv.text(hash, member.name()), 0);
-                }
+            }
+            if ((member.status().live() || member.damped()) && sharesState(member) && !member.restarting()) {
+                running.add(member.name());
+                hash = Fnv.octet(Fnv.text(hash, member.name()), 0);
             }
         }
         digest = hash | 1;
@@ -70,8 +65,12 @@ final class Roster {
         return source == members;
     }
 
-    /** Returns whether all these members are running, or are treated as failed on purpose. */
+    boolean canAsk(String name) {
+        return live.contains(name) || running.contains(name);
+    }
+
+    /** Returns whether all these members are running. */
     boolean accountsFor(List<String> names) {
-        return names.stream().allMatch(name -> running.contains(name) || damped.contains(name));
+        return running.containsAll(names);
     }
 }

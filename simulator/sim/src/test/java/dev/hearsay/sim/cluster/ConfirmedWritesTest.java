@@ -179,6 +179,21 @@ class ConfirmedWritesTest {
     }
 
     @Test
+    void allIncludesAFlappingMemberUntilItsProcessIsGone() {
+        start(members(4));
+        for (int i = 0; i < 3; i++) {
+            pool.pause(1).run(ofSeconds(10)).resume(1).run(ofSeconds(3));
+        }
+        assertTrue(pool.cluster(0).member("n1").orElseThrow().damped());
+        State.SharedMap<String> confirmed = map(at(0).confirmedByAll());
+
+        assertAllRead("v", confirmed.put("k", "v"), state -> map(state).get("k"));
+
+        pool.crash(1).run(ofSeconds(15));
+        await(confirmed.put("k", "w"));
+    }
+
+    @Test
     void copyGoesToAnotherZoneAndIntoItsStore() {
         start(members(4).durable().tags(node -> Map.of("zone", node == 2 ? "b" : "a")));
         await(map(at(0).confirmedBy(1)).put("k", "v"));
@@ -228,6 +243,18 @@ class ConfirmedWritesTest {
         assertUnconfirmed(
                 "it needs all live members (n1 has a full state or a failing store)",
                 map(at(0).confirmedByAll()).put("b", "v"));
+    }
+
+    @Test
+    void fullMemberTakesTheNewValueOfARegister() {
+        start(members(2).state(NO_PUSH.with(config -> config.maxEntries = 100)));
+        await(at(1).confirmedByAll().register("r", Codec.TEXT).set("old"));
+        await(map(at(1)).putAll(keys(99)));
+
+        await(at(0).register("r", Codec.TEXT).set("new"));
+        pool.run(ofSeconds(30));
+
+        assertEquals(List.of("new"), at(1).register("r", Codec.TEXT).values());
     }
 
     @Test

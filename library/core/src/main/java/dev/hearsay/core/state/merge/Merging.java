@@ -12,6 +12,7 @@ import dev.hearsay.core.state.Quarantine;
 import dev.hearsay.core.state.Quarantine.Reason;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.Collection;
 import java.util.List;
@@ -214,7 +215,25 @@ public final class Merging {
             return true;
         }
         return entry.id().kind() != StateKind.FACT
-                && exceeds(entry, known, own ? 0 : table.facts(), own ? 0 : table.factBytes());
+                && exceeds(entry, known, own ? 0 : table.facts(), own ? 0 : table.factBytes())
+                && (own || !fitsAsReplacement(entry, known));
+    }
+
+    /**
+     * Returns whether the entry is a new value of a known register, and fits into half of the reserve. The tombstone of the
+     * old value always fits, so a refusal would leave the register empty.
+     */
+    private boolean fitsAsReplacement(Entry entry, @Nullable Entry known) {
+        return entry.id().kind() == StateKind.REGISTER
+                && !entry.deleted()
+                && !exceeds(
+                        entry,
+                        known,
+                        config.maxEntries() / RESERVE_DIVISOR / 2,
+                        config.maxBytes() / RESERVE_DIVISOR / 2)
+                && !Views.collection(
+                                table.entries(), StateKind.REGISTER, entry.id().collection())
+                        .isEmpty();
     }
 
     private boolean exceeds(Entry entry, @Nullable Entry known, int spareEntries, long spareBytes) {
