@@ -16,6 +16,7 @@ import dev.hearsay.core.state.exchange.Offers;
 import dev.hearsay.core.state.exchange.Responder;
 import dev.hearsay.core.state.exchange.StateHandoff;
 import dev.hearsay.core.state.merge.DeltaMutator;
+import dev.hearsay.core.state.merge.FollowedKey;
 import dev.hearsay.core.state.merge.Merging;
 import dev.hearsay.core.state.merge.Merging.Outcome;
 import dev.hearsay.core.state.merge.OwnFacts;
@@ -497,6 +498,11 @@ public final class SharedState {
     /** Returns this member's writes that no other member is known to have, the oldest first. The caller must not change the set. */
     public NavigableSet<Entry> unreplicated() {
         return unreplicated.entries();
+    }
+
+    /** See {@link UnreplicatedWrites#follow}. */
+    public FollowedKey follow(Entry write) {
+        return unreplicated.follow(write);
     }
 
     /** Returns whether this node shares state with any live member. */

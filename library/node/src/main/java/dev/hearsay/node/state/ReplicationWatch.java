@@ -3,6 +3,7 @@ package dev.hearsay.node.state;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.merge.FollowedKey;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.NavigableSet;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It follows the oldest unconfirmed write, because small writes may get through while large ones do not. If the
  * application replaces a write that is already overdue, the new value inherits the waiting time. A key that changes more
- * often says nothing, since its latest value is unconfirmed in a healthy cluster too.
+ * often keeps its waiting time only while comparisons show that none of its versions has arrived.
  */
 final class ReplicationWatch {
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -23,10 +24,14 @@ final class ReplicationWatch {
     /** Anti-entropy confirms writes, so the limit covers at least this many of its rounds. A guess. */
     private static final int MIN_ROUNDS = 10;
 
+    /** How many comparisons within the limit must miss a busy key. One alone may just have been too early. */
+    private static final int MIN_MISSES = 3;
+
     private final NodeLoop loop;
     private final long limitNanos;
     private final long overdueNanos;
     private @Nullable Entry watched;
+    private @Nullable FollowedKey key;
     private long watchedSince;
     private long sampledAt;
     private long waitedNanos;
@@ -51,6 +56,7 @@ final class ReplicationWatch {
         if (waiting == null) {
             reset();
             waiting = writes.first();
+            key = state.hasPartners() ? state.follow(waiting) : null;
         } else {
             // A long gap between turns is a pause of this process, in which nobody could confirm anything.
             waitedNanos += Math.min(now - sampledAt, overdueNanos);
@@ -69,7 +75,13 @@ final class ReplicationWatch {
     private @Nullable Entry stillWaiting(Entry write, SharedState state, long now) {
         Entry present = state.entries().get(write.id());
         boolean unconfirmed = present != null && state.unreplicated().contains(present);
-        return unconfirmed && (write.equals(present) || now - watchedSince >= overdueNanos) ? present : null;
+        return unconfirmed && (write.equals(present) || now - watchedSince >= overdueNanos || isKeyMissing())
+                ? present
+                : null;
+    }
+
+    private boolean isKeyMissing() {
+        return key != null && key.wasMissingIn(Math.min(MIN_MISSES, MIN_MISSES * waitedNanos / limitNanos));
     }
 
     private void raise(int writes) {

@@ -9,6 +9,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,7 @@ class SilentFaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, 1000})
+    @ValueSource(ints = {1, 3, 10, 1000})
     void largeWriteBehindAFirewallIsReportedAlthoughSmallOnesGetThrough(int secondsBetweenUpdates) {
         pool.simulation().cuts().connections(others, faulty);
         for (int second = 0; second < 35; second++) {
@@ -69,6 +70,18 @@ class SilentFaultsTest {
         }
         put("last", "v");
         pool.pause(2).run(MINUTE).resume(2).run(MINUTE);
+        assertFalse(pool.cluster(2).stats().containsKey("hearsay.condition_writes_unreplicated"));
+    }
+
+    @Test
+    void keyThatChangesFasterThanItTravelsIsNotReported() {
+        pool.network(Network.fixed(Duration.ofMillis(80)));
+
+        for (int i = 0; i < 900; i++) {
+            put("hot", "v" + i);
+            pool.run(Duration.ofMillis(50));
+        }
+
         assertFalse(pool.cluster(2).stats().containsKey("hearsay.condition_writes_unreplicated"));
     }
 

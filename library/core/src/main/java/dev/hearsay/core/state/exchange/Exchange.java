@@ -319,6 +319,7 @@ public final class Exchange {
         if (difference != null) {
             List<Entry> onlyHere = table.findAll(difference.here());
             context.unreplicated().confirmExcept(onlyHere);
+            context.unreplicated().onDifference(difference.here(), difference.there());
             if (inspection != null) {
                 close();
                 inspection.onCompared(onlyHere, cells.count(), now, out);

@@ -20,11 +20,29 @@ public final class UnreplicatedWrites {
     /** The least time among the writes since the checkpoint. It need not be that of the first, as the clock may fall. */
     private long leastSinceCheckpoint;
 
+    private @Nullable FollowedKey followed;
+
     /** Adds a write of this process, or of an earlier one. */
     public void add(Entry write) {
         writers |= bit(write);
         leastSinceCheckpoint = Math.min(leastSinceCheckpoint, write.time());
         entries.add(write);
+        if (followed != null) {
+            followed.onWrite(write);
+        }
+    }
+
+    /** Follows a write and the later versions of its key, in place of the key that was followed before. */
+    public FollowedKey follow(Entry write) {
+        followed = new FollowedKey(write);
+        return followed;
+    }
+
+    /** Notes the hashes of the entries in which this node and another member differ. */
+    public void onDifference(List<Long> onlyHere, List<Long> onlyThere) {
+        if (followed != null) {
+            followed.onDifference(onlyHere, onlyThere);
+        }
     }
 
     private static long bit(Entry entry) {
@@ -61,6 +79,7 @@ public final class UnreplicatedWrites {
 
     /** Removes the writes from before the last checkpoint, at which another member had the same state. */
     public void confirmCheckpoint() {
+        onDifference(List.of(), List.of());
         List<Entry> later = new ArrayList<>();
         for (Entry entry : entries.descendingSet()) {
             if (entry.time() < leastSinceCheckpoint) {
