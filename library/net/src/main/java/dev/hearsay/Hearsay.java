@@ -625,7 +625,8 @@ public final class Hearsay {
          * event loop of the runtime.
          *
          * @throws HearsayException as {@link #start} does; or if the member is not ready within the {@link #readyTimeout},
-         *     or the thread is interrupted. The message has the reason, and the ports are free again
+         *     the thread is interrupted, or the JVM exits. The message has the reason, and the ports are free again. While
+         *     the JVM exits, the exception is not printed if it is uncaught
          * @throws IllegalArgumentException if a setting breaks its rule; the message names setting, value and rule
          */
         public Cluster open() {

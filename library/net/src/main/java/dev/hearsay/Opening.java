@@ -25,6 +25,9 @@ final class Opening {
             return cluster;
         } catch (RuntimeException e) {
             abort(cluster);
+            if (isJvmExiting()) {
+                ignoreIfUncaught(e);
+            }
             throw e;
         } catch (InterruptedException e) {
             abort(cluster);
@@ -52,9 +55,35 @@ final class Opening {
         cluster.close();
     }
 
+    private static boolean isJvmExiting() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException exiting) {
+            return true;
+        }
+    }
+
+    /**
+     * SIGTERM during the start is not an error, so the thread ends without a stack trace. Blocking until the JVM halts
+     * would deadlock with a shutdown hook that waits for this thread.
+     */
+    private static void ignoreIfUncaught(RuntimeException expected) {
+        Thread.UncaughtExceptionHandler usual = Thread.currentThread().getUncaughtExceptionHandler();
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            if (!expected.equals(failure)) {
+                usual.uncaughtException(thread, failure);
+            }
+        });
+    }
+
     private static void installHook(Cluster cluster) {
         Thread hook = new Thread(cluster::close, "hearsay-shutdown");
-        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            throw new HearsayException("member '" + cluster.self().name() + "' cannot start while the JVM exits", e);
+        }
         var unused = cluster.closed().whenComplete((closed, failure) -> {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
