@@ -50,8 +50,6 @@ class UnreadOutputTest {
                         "the agent has joined",
                         PATIENCE,
                         () -> seed.member("unread").isPresent());
-                // The seed lists the agent before the agent has read the seed's reply.
-                seed.state().caughtUp("unread").get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
                 agent.getOutputStream().close();
                 Await.until(
                         "the pipe is full",

@@ -102,7 +102,7 @@ final class Joining implements AutoCloseable {
         LOG.info("joining: {} replay: {}", seeds, replay);
         CompletableFuture<JoinResult> attempt = cluster.join(seeds, replay);
         if (!lifecycle.await(attempt)) {
-            attempt.cancel(false);
+            // The attempt goes on, because a seed that already lists this agent must learn of its shutdown.
             return new JoinResult(List.of());
         }
         JoinResult result = attempt.join().orThrow();

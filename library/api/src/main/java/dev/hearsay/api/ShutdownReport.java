@@ -9,7 +9,11 @@ public interface ShutdownReport {
      */
     boolean lostData();
 
-    /** Returns whether all other members had stopped or were stopping too, so that no member could take the data. */
+    /**
+     * Returns whether all other members had stopped or were stopping too, so that no member could take the data. The
+     * result is false for a member that has missed its cluster: it never became ready, or its seeds have addresses, none
+     * of them its own, and it never met another member. {@link Bootstrap#ALWAYS} turns the second case off.
+     */
     boolean lastMember();
 
     /** Returns how many of this member's writes no other member has confirmed. Some of them may still have arrived. */

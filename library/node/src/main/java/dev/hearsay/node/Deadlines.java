@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.node.Departure.Step;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * The one table of a shutdown's deadlines, and the settings that feed it.
@@ -112,6 +113,12 @@ final class Deadlines {
         return Math.min(
                 within(step, 0, timeout),
                 Math.min(within(step, drainEnded, budget), within(step, closeBegan, closeTimeout)));
+    }
+
+    /** Returns when the wait for the last callbacks ends, if the application has set the shutdown timeout. */
+    OptionalLong lastCallbacks() {
+        long time = timeout;
+        return time == 0 ? OptionalLong.empty() : OptionalLong.of(within(Step.GOODBYE, 0, time));
     }
 
     private long within(Step step, long began, long time) {

@@ -148,7 +148,10 @@ final class Departure implements GracefulLeave, Feature {
             if (step != Step.GOODBYE) {
                 after(Step.HAND_OFF, this::sayGoodbye);
             }
-            after(Step.GOODBYE, then);
+            after(Step.GOODBYE, () -> {
+                limitLastCallbacks();
+                then.run();
+            });
         });
     }
 
@@ -261,7 +264,13 @@ final class Departure implements GracefulLeave, Feature {
         long now = readClock();
         waiters.clear();
         cancelled = true;
+        limitLastCallbacks();
         return Math.max(0, deadlines.hard(Step.GOODBYE) - now);
+    }
+
+    private void limitLastCallbacks() {
+        long began = loop.nanoTime() - elapsed;
+        deadlines.lastCallbacks().ifPresent(end -> features.handing().forEach(feature -> feature.stopBy(began + end)));
     }
 
     @Override

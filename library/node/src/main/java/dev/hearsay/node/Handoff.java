@@ -7,6 +7,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.Capability;
@@ -30,6 +31,9 @@ final class Handoff {
     /** How long a new member waits for its join. A silent seed takes 10 s, but a failing seed source never answers. */
     private static final long JOIN_NANOS = 15_000_000_000L;
 
+    /** How long a member without data waits for a seed's reply, to learn who must get its leave message. A guess. */
+    private static final long REPLY_NANOS = 1_000_000_000;
+
     /** How long the core tries before the search begins: many round trips on a LAN. */
     private static final long SEARCH_AFTER_NANOS = 50_000_000;
 
@@ -51,11 +55,10 @@ final class Handoff {
     private boolean attempted;
     private boolean offering;
     private boolean searching;
-    private boolean seedsAnswered;
+    private boolean seedsAsked;
     /** When the last attempt began or ended. */
     private long attemptAt;
 
-    private long searchBegan;
     private long dialedAt;
 
     private record Candidate(String name, int id) {
@@ -79,9 +82,7 @@ final class Handoff {
     boolean advance(boolean patient, Runnable onProgress) {
         long now = loop.nanoTime();
         if (!attempted) {
-            // The members that a newcomer has met so far may be leaving too.
-            boolean joining = !context.lifecycle().hasArrived() && context.joining() && now - began < JOIN_NANOS;
-            if (!joining || !hasData()) {
+            if (!awaitsJoin(now - began)) {
                 offer(onProgress);
             }
             return false;
@@ -97,7 +98,7 @@ final class Handoff {
             offer(onProgress);
             return false;
         }
-        if (!seedsAnswered && now - searchBegan < SEEDS_NANOS) {
+        if (!seedsAsked) {
             return false;
         }
         if (offering || othersHaveStopped()) {
@@ -106,6 +107,14 @@ final class Handoff {
         // Members that stop together refuse each other's offers, as members without room do.
         new OwnMetadata(context).announceShutdown(Trailer.DRAINING);
         return now - attemptAt >= NOTICE_NANOS;
+    }
+
+    private boolean awaitsJoin(long waited) {
+        if (!hasData()) {
+            return waited < REPLY_NANOS && context.feature(NodeArrival.class).awaitsFirstReply();
+        }
+        // The members that a newcomer has met so far may be leaving too.
+        return waited < JOIN_NANOS && !context.lifecycle().hasArrived() && context.joining();
     }
 
     private void offer(Runnable onProgress) {
@@ -123,12 +132,8 @@ final class Handoff {
     private void search(long now) {
         if (!searching) {
             searching = true;
-            searchBegan = now;
             dialedAt = now;
-            context.feature(NodeArrival.class).askSeeds(() -> {
-                loop.publish();
-                seedsAnswered = true;
-            });
+            var unused = context.askSeeds(SEEDS_NANOS).thenRun(() -> seedsAsked = true);
         }
         if (now - dialedAt >= NOTICE_NANOS) {
             dialedAt = now;
@@ -147,12 +152,15 @@ final class Handoff {
 
     /** Returns the other members that share state and may stay, including failed ones that may only be cut off. */
     private Stream<ClusterMember> candidates() {
-        return context.members().all().stream()
-                .filter(member -> !member.name().equals(context.name())
-                        && member.capabilities().contains(Capability.STATE)
-                        && member.status() != Status.LEAVING
-                        && member.status() != Status.LEFT
-                        && !gone.contains(new Candidate(member)));
+        return context.members().all().stream().filter(this::isCandidate);
+    }
+
+    private boolean isCandidate(ClusterMember member) {
+        return !member.name().equals(context.name())
+                && member.capabilities().contains(Capability.STATE)
+                && member.status() != Status.LEAVING
+                && member.status() != Status.LEFT
+                && !gone.contains(new Candidate(member));
     }
 
     private List<Candidate> running() {
@@ -164,8 +172,11 @@ final class Handoff {
 
     /** Returns whether each other member has left, is leaving, or refuses connections. */
     boolean othersHaveStopped() {
-        // A member that is giving its partitions away is still listed as alive.
-        return candidates()
+        // The first other member usually decides, so members are converted one by one.
+        return loop.snapshot().members().stream()
+                .map(ApiConversion::toApi)
+                .filter(this::isCandidate)
+                // A member that is giving its partitions away is still listed as alive.
                 .allMatch(member -> member.status().live() && member.tags().containsKey(Partitions.LEAVING_TAG));
     }
 

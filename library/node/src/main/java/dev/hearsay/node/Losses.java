@@ -3,6 +3,7 @@ package dev.hearsay.node;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -102,8 +103,8 @@ final class Losses implements Feature {
         int entries = handoff.entriesNotHandedOver();
         int states = lostStates();
         boolean stored = context.feature(NodeSharedState.class).isStored();
-        // A member that never became ready has reason to believe in a cluster that it has not reached.
-        boolean last = context.lifecycle().hasArrived() && handoff.othersHaveStopped();
+        boolean last = handoff.othersHaveStopped()
+                && !context.feature(NodeArrival.class).hasMissedCluster();
         // Members that are listed as failed may be running, and lack what this member has from others.
         boolean lostState = !stored && (writes > 0 || entries > 0);
         Report outcome = new Report(!last && (lostState || states > 0), last, writes, entries, states, abandonedTasks);

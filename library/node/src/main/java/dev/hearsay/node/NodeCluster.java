@@ -450,6 +450,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         }
 
         @Override
+        public CompletableFuture<Void> askSeeds(long nanos) {
+            return joins.askOnce(nanos);
+        }
+
+        @Override
         public boolean closed() {
             return closed.isDone();
         }

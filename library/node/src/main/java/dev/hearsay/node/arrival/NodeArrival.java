@@ -1,5 +1,6 @@
 package dev.hearsay.node.arrival;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.arrival.Status.Kind;
@@ -75,9 +76,15 @@ public final class NodeArrival implements Feature {
                 : running != null && running.isApart();
     }
 
-    /** See {@link Joins#askOnce}. A leaving member that knows no successor may find one this way. */
-    public void askSeeds(Runnable then) {
-        joins.askOnce(then);
+    /** See {@link Joins#awaitsFirstReply}. */
+    public boolean awaitsFirstReply() {
+        return joins.awaitsFirstReply();
+    }
+
+    /** Returns whether the member was meant to join a cluster and has not: it never became ready, or only on its own. */
+    public boolean hasMissedCluster() {
+        return !context.lifecycle().hasArrived()
+                || (context.lifecycle().bootstrap() != Bootstrap.ALWAYS && joins.hasMissedCluster());
     }
 
     @Override

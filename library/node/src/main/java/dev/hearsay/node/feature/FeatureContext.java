@@ -67,6 +67,12 @@ public interface FeatureContext {
     /** Returns whether a join is under way, so that the node may not have met the cluster yet. */
     boolean joining();
 
+    /**
+     * On the loop: asks the seeds once more, so that a leaving member may find a successor. Completes on the loop when
+     * all have answered or after that time, and at once if there are no seeds.
+     */
+    CompletableFuture<Void> askSeeds(long nanos);
+
     /** Returns whether the node has stopped and released all that it had. */
     boolean closed();
 }

@@ -30,6 +30,9 @@ public interface HandsOver extends Feature {
     /** Brings no further messages to the application. Repeating it has no effect. */
     default void stopDelivery() {}
 
+    /** On the loop: makes {@link #stop} wait for the application's callbacks only until that reading of the loop's clock. */
+    default void stopBy(long nanoTime) {}
+
     /** On the loop: returns whether the application has services or request handlers here. */
     default boolean hasCallers() {
         return false;

@@ -191,9 +191,25 @@ public final class Joins {
         var unused = sources.replace(List.of()).thenRun(next);
     }
 
-    /** On the loop: asks the seeds and sources once more, and runs the action when all have answered or timed out. */
-    public void askOnce(Runnable then) {
-        search.askOnce(then);
+    /** On the loop: asks the seeds and sources once more. Completes when all have answered, or after that time. */
+    public CompletableFuture<Void> askOnce(long nanos) {
+        return search.askOnce(nanos);
+    }
+
+    /** On the loop: returns whether the member is alone and waits for a seed, which may already list the member. */
+    public boolean awaitsFirstReply() {
+        return loop.snapshot().live() <= 1 && (underWay() || search.isAsking());
+    }
+
+    /**
+     * On the loop: returns whether the seeds point to a cluster that this member has never met. A member that is a seed
+     * itself may be the first of its cluster, and a name without an address points to nothing.
+     */
+    public boolean hasMissedCluster() {
+        return !hadCompany
+                && !SeedOutcome.has(search.outcomes(), Kind.SELF)
+                && search.outcomes().stream()
+                        .anyMatch(seed -> !seed.result().address().isEmpty());
     }
 
     /** On the loop: the node has stopped. */

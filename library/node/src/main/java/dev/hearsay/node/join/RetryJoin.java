@@ -134,9 +134,24 @@ final class RetryJoin {
         };
     }
 
-    /** Asks the seeds beside any round that is under way, and then runs the action. */
-    void askOnce(Runnable then) {
-        new SeedRound(this::startJoin, outcomes -> loop.command(then)).start(parsed, sources.callers());
+    /** Asks the seeds beside any round that is under way. Completes when all have answered, or after that time. */
+    CompletableFuture<Void> askOnce(long nanos) {
+        if (!hasSeeds()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> asked = new CompletableFuture<>();
+        Runnable finish = () -> loop.command(() -> {
+            loop.publish();
+            asked.complete(null);
+        });
+        Runnable cancelTimeout = loop.schedule(finish, nanos);
+        new SeedRound(this::startJoin, outcomes -> finish.run()).start(parsed, sources.callers());
+        return asked.thenRun(cancelTimeout);
+    }
+
+    /** Returns whether a round is under way. */
+    boolean isAsking() {
+        return round != null;
     }
 
     private boolean hasSeeds() {

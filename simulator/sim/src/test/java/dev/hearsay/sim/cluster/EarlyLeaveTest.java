@@ -3,9 +3,11 @@ package dev.hearsay.sim.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
+import dev.hearsay.sim.Network;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +62,30 @@ class EarlyLeaveTest {
             pool.run(SILENT_SEED);
 
             assertEquals("paid", orders(pool.cluster(0)).get("k"), "seed " + seed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void memberThatStopsBeforeTheSeedsReplyIsListedAsLeft(boolean firstAttempt) {
+        for (int seed = 1; seed <= 5; seed++) {
+            SimulatedClusters pool = SimulatedClusters.of(2)
+                    .seed(seed)
+                    .network(Network.fixed(Duration.ofMillis(100)))
+                    .start()
+                    .crash(0);
+            pool.cluster(1).seeds(Seeds.of("n0"));
+            if (!firstAttempt) {
+                pool.run(SOON);
+            }
+            Cluster other = pool.restart(0);
+            pool.await(() -> other.member("n1").isPresent(), SILENT_SEED);
+            assertEquals(1, pool.cluster(1).members().size());
+
+            pool.await(pool.cluster(1).shutdown(), SOON);
+            pool.crash(1).run(SILENT_SEED);
+
+            assertEquals(Status.LEFT, other.member("n1").orElseThrow().status(), "seed " + seed);
         }
     }
 }
