@@ -104,7 +104,6 @@ final class Departure implements GracefulLeave, Feature {
     private long lastActive;
     private CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
     private boolean hasCallers;
-    private int untakenPartitions;
     private @Nullable Handoff handoff;
     private boolean saidGoodbye;
 
@@ -397,13 +396,8 @@ final class Departure implements GracefulLeave, Feature {
                             context.name());
                 }
             }
-            case HAND_OVER ->
-                untakenPartitions =
-                        features.handing().mapToInt(HandsOver::abandonHandover).sum();
-            case FINISH_LISTENERS -> {
-                losses.abandon(running, elapsed);
-                losses.onUnreleased(handedOver.isDone() ? 0 : untakenPartitions);
-            }
+            case HAND_OVER -> features.handing().forEach(HandsOver::abandonHandover);
+            case FINISH_LISTENERS -> losses.abandon(running, elapsed);
             case AWAIT_FRAMEWORK ->
                 log.warn(
                         "member '{}' leaves although the application is still shutting down, so later writes fail. To make the member wait, raise the shutdown timeout",
@@ -498,6 +492,7 @@ final class Departure implements GracefulLeave, Feature {
         if (step == Step.HAND_OFF) {
             losses.conclude(requireNonNull(handoff));
         } else if (step == Step.GOODBYE) {
+            losses.recount();
             context.lifecycle().depart(Phase.GONE);
         }
         return true;

@@ -63,7 +63,7 @@ final class Handoff {
 
     private record Candidate(String name, int id) {
         Candidate(ClusterMember member) {
-            this(member.name(), Trailer.process(member.meta()));
+            this(member.name(), member.processId());
         }
     }
 

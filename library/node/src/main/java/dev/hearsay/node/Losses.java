@@ -35,7 +35,6 @@ final class Losses implements Feature {
     private final AtomicLong incompleteShutdowns = new AtomicLong();
     private volatile @Nullable ShutdownReport report;
     private @Nullable Long discardedBefore;
-    private int unreleasedPartitions;
     private int abandonedTasks;
 
     private record Report(
@@ -67,11 +66,6 @@ final class Losses implements Feature {
         if (discardedBefore == null) {
             discardedBefore = discarded();
         }
-    }
-
-    /** Notes partitions whose states are lost without being counted as discarded, because {@code onRelease} is late. */
-    void onUnreleased(int partitions) {
-        unreleasedPartitions = partitions;
     }
 
     private long discarded() {
@@ -128,11 +122,11 @@ final class Losses implements Feature {
         }
     }
 
-    /** Any thread: adds the states that the last {@code onRelease} calls have returned. The partitions log those themselves. */
-    void onStopped() {
+    /** Any thread: updates the report, because the last {@code onRelease} calls deliver or discard further states. */
+    void recount() {
         ShutdownReport before = report;
         int states = lostStates();
-        if (before != null && states > before.lostPartitionStates()) {
+        if (before != null && states > 0) {
             report = new Report(
                     !before.lastMember(),
                     before.lastMember(),
@@ -144,7 +138,12 @@ final class Losses implements Feature {
     }
 
     private int lostStates() {
-        return discardedBefore == null ? 0 : (int) Math.max(unreleasedPartitions, discarded() - discardedBefore);
+        return discardedBefore == null
+                ? 0
+                : (int) (discarded() - discardedBefore)
+                        + features.handing()
+                                .mapToInt(HandsOver::unsettledStates)
+                                .sum();
     }
 
     @Override

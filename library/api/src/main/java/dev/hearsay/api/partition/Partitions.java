@@ -234,7 +234,8 @@ public interface Partitions extends AutoCloseable {
         /**
          * Sets the handler for {@link Partitions#request}s of a name, and turns the handover on. It runs between the
          * partition's {@link #onAcquire} and {@link #onRelease}. The calls of one partition run one at a time, so its data
-         * needs no lock. They must not wait for another request to a key.
+         * needs no lock. They must not wait for another request to a key. In the second half of a leave, a handler is
+         * interrupted if its caller has given up.
          */
         default Builder onRequest(String name, KeyHandler<byte[], byte[]> handler) {
             return onRequest(RequestType.of(name), handler);
@@ -274,7 +275,8 @@ public interface Partitions extends AutoCloseable {
 
         /**
          * Sets how long {@link Cluster#leave} and {@link Partitions#close} wait for the handover: zero to a day. Calls of
-         * {@link #onRelease} that are left then get half as long again, at most 5 s. Default: 20 s.
+         * {@link #onRelease} that are left then get half as long again, at most 5 s. Default: 20 s, or more if
+         * the shutdown timeout allows it.
          */
         Builder leaveTimeout(Duration timeout);
 

@@ -22,10 +22,8 @@ public interface HandsOver extends Feature {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Gives up the handover, if the leave's time runs out. Returns how many partitions nobody has taken. */
-    default int abandonHandover() {
-        return 0;
-    }
+    /** Gives up the handover, if the leave's time runs out. */
+    default void abandonHandover() {}
 
     /** Brings no further messages to the application. Repeating it has no effect. */
     default void stopDelivery() {}
@@ -40,6 +38,11 @@ public interface HandsOver extends Feature {
 
     /** On the loop: returns how many partition states the feature has discarded since the member's start. */
     default long discardedStates() {
+        return 0;
+    }
+
+    /** Any thread: returns how many partition states a handover that has ended has neither delivered nor discarded yet. */
+    default int unsettledStates() {
         return 0;
     }
 

@@ -2,7 +2,9 @@ package dev.hearsay.node.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.callback.InterruptibleTask;
 import dev.hearsay.node.partition.HandoverLog.Gauge;
 import dev.hearsay.node.partition.HandoverOutbox.Discard;
 import dev.hearsay.node.runtime.Counters;
@@ -38,6 +40,8 @@ final class Application {
     private final AtomicInteger waitingRequests = new AtomicInteger();
     private volatile boolean refusesRequests;
 
+    private record RunningHandler(Request<?> request, InterruptibleTask task) {}
+
     private static final class Work {
         /** Completes when {@code onRelease} may run. */
         final CompletableFuture<Void> drained = new CompletableFuture<>();
@@ -57,6 +61,7 @@ final class Application {
 
         boolean needsRelease;
         volatile boolean loaded;
+        volatile @Nullable RunningHandler handler;
 
         /** Whether {@code onAcquire} has returned. A partition without data is served even after an exception. */
         volatile boolean acquired;
@@ -163,7 +168,7 @@ final class Application {
     // ---- requests
 
     /** Runs the handler of a request for an active partition. A release waits for the result. */
-    CompletableFuture<byte[]> serve(int partition, Supplier<CompletableFuture<byte[]>> handler) {
+    CompletableFuture<byte[]> serve(int partition, Request<?> request, Supplier<CompletableFuture<byte[]>> handler) {
         Work held = requireNonNull(work.get(partition));
         CompletableFuture<CompletableFuture<byte[]>> begun = new CompletableFuture<>();
         CompletableFuture<byte[]> reply = begun.thenCompose(stage -> stage);
@@ -175,7 +180,12 @@ final class Application {
         });
         Runnable call = () -> {
             waitingRequests.decrementAndGet();
-            begun.complete(refusesRequests ? redirect() : answer(partition, held, handler));
+            InterruptibleTask task = new InterruptibleTask();
+            task.run(() -> {
+                held.handler = new RunningHandler(request, task);
+                begun.complete(refusesRequests ? redirect() : answer(partition, held, handler));
+                held.handler = null;
+            });
         };
         Runnable otherwise = () -> {
             waitingRequests.decrementAndGet();
@@ -217,6 +227,16 @@ final class Application {
     /** Starts no further handler. The senders repeat their requests at the next holder. */
     void refuseRequests() {
         refusesRequests = true;
+    }
+
+    /** Interrupts the handlers whose callers have given up. One that hangs can hold up the releases of all partitions. */
+    void interruptAbandonedHandlers() {
+        for (Work held : work.values()) {
+            RunningHandler running = held.handler;
+            if (running != null && running.request.isCancelled()) {
+                running.task.interrupt();
+            }
+        }
     }
 
     /**

@@ -22,6 +22,9 @@ final class HandoverDriver implements HandoverOutbox {
     /** How long the last calls of {@code onRelease} may delay the end of a node: half of what {@code close()} waits. */
     private static final long LAST_RELEASES_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** How often the second half of a leave looks for handlers that nobody waits for. A guess. */
+    private static final long INTERRUPT_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     // The first byte of a granted take's reply. Only a take with an allowance gets the last two.
     private static final int STATE = 1;
     private static final int STATE_WITHIN_ALLOWANCE = 2;
@@ -40,6 +43,7 @@ final class HandoverDriver implements HandoverOutbox {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private long lastTake;
     private boolean timedOut;
+    private volatile int unsettled;
 
     HandoverDriver(Host host, HandoverSettings settings, PartitionMap map, Counters<HandoverLog.Count> counters) {
         this.host = host;
@@ -62,6 +66,7 @@ final class HandoverDriver implements HandoverOutbox {
         machine.beforeInput(now());
         input.run();
         machine.afterInput();
+        unsettled = machine.unsettled();
     }
 
     // ---- inputs
@@ -69,6 +74,11 @@ final class HandoverDriver implements HandoverOutbox {
     /** Any thread. */
     List<String> warnings() {
         return log.warnings();
+    }
+
+    /** See {@link PartitionHandover#unsettled}. Any thread. */
+    int unsettled() {
+        return unsettled;
     }
 
     String obstacle() {
@@ -148,7 +158,7 @@ final class HandoverDriver implements HandoverOutbox {
         KeyCall.Handler<?, ?> handler = settings.handlers().get(call.name());
         return handler == null
                 ? CompletableFuture.completedFuture(KeyCall.Outcome.NO_HANDLER.reply(""))
-                : application.serve(partition, () -> handler.handle(call, partition, request));
+                : application.serve(partition, request, () -> handler.handle(call, partition, request));
     }
 
     static long longestLeaveNanos(HandoverSettings settings) {
@@ -168,7 +178,7 @@ final class HandoverDriver implements HandoverOutbox {
         if (timedOut) {
             return CompletableFuture.completedFuture(null);
         }
-        long nanos = settings.leaveTimeout().toNanos();
+        long nanos = settings.leaveNanos(budgetNanos);
         application.beginLeave();
         // A handler that starts between two takes delays the next releases, so handlers get only half of the time.
         Runnable cancel = host.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
@@ -180,6 +190,14 @@ final class HandoverDriver implements HandoverOutbox {
     private void redirectRequests() {
         if (hasHeir()) {
             application.refuseRequests();
+            interruptAbandonedHandlers();
+        }
+    }
+
+    private void interruptAbandonedHandlers() {
+        if (!ended.isDone() && !host.loop().stopped()) {
+            application.interruptAbandonedHandlers();
+            host.loop().schedule(this::interruptAbandonedHandlers, INTERRUPT_POLL_NANOS);
         }
     }
 
@@ -187,12 +205,10 @@ final class HandoverDriver implements HandoverOutbox {
         return machine.map().members().stream().anyMatch(member -> !member.equals(host.name()));
     }
 
-    /** Ends a leave as its timeout does, and returns how many partitions nobody has taken. */
-    int timeOut() {
+    /** Ends a leave as its timeout does. */
+    void timeOut() {
         timedOut = true;
-        int untaken = machine.remaining();
         input(() -> machine.stop(Discard.LEAVE_TIMEOUT));
-        return untaken;
     }
 
     /** Like {@link #leave}, but the work ends at once. */
@@ -350,6 +366,7 @@ final class HandoverDriver implements HandoverOutbox {
 
     @Override
     public void ended() {
+        unsettled = 0;
         log.flush();
         ended.complete(null);
     }

@@ -12,7 +12,8 @@ interface HandoverOutbox {
         enum Kind {
             RETRY,
             CHECK,
-            LEAVE
+            LEAVE,
+            RECEIPT
         }
     }
 
@@ -37,7 +38,7 @@ interface HandoverOutbox {
         RELEASE_FAILED("onRelease has failed"),
         NO_HEIR("no other member takes part"),
         LEAVE_TIMEOUT(
-                "nobody took them during the graceful shutdown. Check the other members, or raise leaveTimeout and the shutdown timeout"),
+                "the graceful shutdown ran out of time. Check for slow callbacks and unreachable members, or raise the shutdown timeout and any leaveTimeout"),
         STOPPED("this member has stopped without a handover");
 
         final String reason;

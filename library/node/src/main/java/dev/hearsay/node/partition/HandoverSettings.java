@@ -28,4 +28,12 @@ record HandoverSettings(
     Duration leaveTimeout() {
         return explicitLeaveTimeout != null ? explicitLeaveTimeout : DEFAULT_LEAVE_TIMEOUT;
     }
+
+    /** Returns the time for a leave. The default grows with the shutdown's budget, which is unlimited above a day. */
+    long leaveNanos(long budgetNanos) {
+        long nanos = leaveTimeout().toNanos();
+        return explicitLeaveTimeout == null && budgetNanos <= Duration.ofDays(1).toNanos()
+                ? Math.max(nanos, budgetNanos)
+                : nanos;
+    }
 }

@@ -14,7 +14,6 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Counters;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -44,7 +44,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     private final List<LivePartitions> open = new CopyOnWriteArrayList<>();
 
     /** The latest handover of each name. It goes on answering after its end, so that a successor leaves no gap. */
-    private final Map<String, HandoverDriver> handovers = new HashMap<>();
+    private final Map<String, HandoverDriver> handovers = new ConcurrentHashMap<>();
 
     /** The names that have request handlers. Guarded by itself. */
     private final Set<String> registered = new TreeSet<>();
@@ -207,13 +207,18 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     @Override
-    public int abandonHandover() {
-        return openHandovers().mapToInt(HandoverDriver::timeOut).sum();
+    public void abandonHandover() {
+        openHandovers().forEach(HandoverDriver::timeOut);
     }
 
     @Override
     public long discardedStates() {
         return counters.get(HandoverLog.Count.PARTITION_STATES_DISCARDED);
+    }
+
+    @Override
+    public int unsettledStates() {
+        return handovers.values().stream().mapToInt(HandoverDriver::unsettled).sum();
     }
 
     @Override

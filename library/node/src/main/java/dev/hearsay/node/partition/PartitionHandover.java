@@ -15,10 +15,12 @@ import dev.hearsay.node.partition.Inventory.Item;
 import dev.hearsay.node.partition.Slot.State;
 import dev.hearsay.node.partition.Transfers.Transfer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -68,6 +70,9 @@ final class PartitionHandover {
     /** Once others have worked without a frozen member's states for this long, theirs count. */
     private static final long OUTDATED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** How long a state that was sent at the end of a leave waits for its receipt: a round trip across an ocean. */
+    private static final long RECEIPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /** The node's monotonic clock, and the pool's time of day. */
     record Time(long nanos, long poolMillis) {}
 
@@ -97,12 +102,16 @@ final class PartitionHandover {
     /** The acquired partitions whose {@code onAcquire} has yet to end. */
     private final Set<Integer> loading = new TreeSet<>();
 
+    /** Once a leave has timed out: when each state that was sent counts as lost, unless its owner shows it. */
+    private final Map<Integer, Long> receiptsDue = new TreeMap<>();
+
     private final Map<Timer.Kind, Long> timers = new EnumMap<>(Timer.Kind.class);
     private PartitionMap map;
     private Phase phase = Phase.RUNNING;
     private Arrival.Stage arrival = Arrival.Stage.HELD;
     private @Nullable Survey survey;
     private @Nullable Discard stoppedFor;
+    private boolean awaitsReceipts;
 
     /** Once stopped: whom a member must ask that has missed the leave. */
     private List<Holder> successors = List.of();
@@ -190,7 +199,7 @@ final class PartitionHandover {
 
     private void wake(Timer.Kind kind, long at) {
         Long due = timers.get(kind);
-        if (phase != Phase.STOPPED && (due == null || at - due < 0)) {
+        if ((phase != Phase.STOPPED || kind == Timer.Kind.RECEIPT) && (due == null || at - due < 0)) {
             timers.put(kind, at);
             out.schedule(new Timer(kind, at));
         }
@@ -205,6 +214,7 @@ final class PartitionHandover {
                 }
                 case CHECK -> check();
                 case LEAVE -> stop(Discard.LEAVE_TIMEOUT);
+                case RECEIPT -> askForReceipts();
             }
         }
     }
@@ -351,8 +361,12 @@ final class PartitionHandover {
             greet();
             return;
         }
+        offer(slots.values());
+    }
+
+    private void offer(Collection<Slot> copies) {
         Map<String, List<Item>> offers = new TreeMap<>();
-        for (Slot slot : slots.values()) {
+        for (Slot slot : copies) {
             if (!owns(slot.partition) && !slot.is(State.TAKING)) {
                 offers.computeIfAbsent(map.ownersOf(slot.partition).get(0), owner -> new ArrayList<>())
                         .add(show(slot));
@@ -411,7 +425,13 @@ final class PartitionHandover {
             survey.onAnswer(question.member(), theirs, now.nanos);
         } else if (current && question.purpose() == Purpose.OFFER) {
             dropReplaced(theirs);
-            if (question.items().stream().anyMatch(item -> slots.containsKey(item.partition()))) {
+            List<Slot> remaining = question.items().stream()
+                    .map(item -> slots.get(item.partition()))
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (remaining.stream().anyMatch(slot -> slot.is(State.DRAINING))) {
+                retry("this member's onRelease has not returned, or waits for another callback");
+            } else if (!remaining.isEmpty()) {
                 retry(
                         question.member()
                                 + " has not acquired its partitions: it is still loading others, has no onAcquire, or cannot reach all members");
@@ -548,7 +568,7 @@ final class PartitionHandover {
         loading.remove(partition);
         slot.onReleased(state, out);
         if (phase == Phase.STOPPED) {
-            releaseOrDrop(slot, stoppedFor);
+            giveUp(slot);
         } else if (owns(partition)) {
             progressedAt = now.nanos;
             wake(Timer.Kind.RETRY, now.nanos + FIRST_RETRY_NANOS);
@@ -722,9 +742,9 @@ final class PartitionHandover {
         wake(Timer.Kind.LEAVE, now.nanos + nanos);
     }
 
-    /** Returns how many partitions a leave has yet to hand over. */
-    int remaining() {
-        return slots.size();
+    /** Returns how many partitions of a stopped handover still wait for {@code onRelease} or a receipt. */
+    int unsettled() {
+        return phase == Phase.STOPPED ? slots.size() : 0;
     }
 
     /** Ends all work at once. The states wait until they are taken. */
@@ -740,8 +760,25 @@ final class PartitionHandover {
             successors = roster.successors(now.nanos);
             cancel();
             timers.clear();
-            List.copyOf(slots.values()).forEach(slot -> releaseOrDrop(slot, why));
         }
+        awaitsReceipts = why == Discard.LEAVE_TIMEOUT && !map.members().isEmpty();
+        List.copyOf(slots.values()).forEach(this::giveUp);
+    }
+
+    /** Discards a copy, unless it may just have arrived. Owners confirm only when asked, and releases outlast the leave. */
+    private void giveUp(Slot slot) {
+        if (awaitsReceipts
+                && slot.hasSentState()
+                && receiptsDue.computeIfAbsent(slot.partition, any -> now.nanos + RECEIPT_NANOS) - now.nanos > 0) {
+            wake(Timer.Kind.RECEIPT, now.nanos + FIRST_RETRY_NANOS);
+        } else {
+            releaseOrDrop(slot, stoppedFor);
+        }
+    }
+
+    private void askForReceipts() {
+        List.copyOf(slots.values()).forEach(this::giveUp);
+        offer(slots.values().stream().filter(Slot::hasSentState).toList());
     }
 
     /** Takes over the states of an earlier handover on this node, and stops that. Returns false if they do not fit. */

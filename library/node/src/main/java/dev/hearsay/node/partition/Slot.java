@@ -80,6 +80,11 @@ final class Slot {
         return history.exists();
     }
 
+    /** Returns whether {@code onRelease} has returned data, and another member has asked for it. */
+    boolean hasSentState() {
+        return is(State.RELEASED) && taker != null && released.length > 0;
+    }
+
     Item item() {
         return new Item(partition, history, is(State.ACTIVE), taker != null, false);
     }
