@@ -17,7 +17,9 @@ final class Arrival {
         /** Only partitions whose holder it has found. */
         JOINING,
         /** All that it owns. */
-        ARRIVED
+        ARRIVED,
+        /** Nothing new: the member is leaving, and keeps its states while it asks its seeds for further members. */
+        SEEKING_HEIR
     }
 
     private final Host host;

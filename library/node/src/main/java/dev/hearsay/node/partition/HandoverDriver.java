@@ -222,9 +222,9 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     /** The node has stopped. Completes when the last {@code onRelease} has returned, or after a few seconds. */
-    CompletableFuture<Void> onNodeStopped() {
+    CompletableFuture<Void> onNodeStopped(long budgetNanos) {
         stop();
-        return awaitEnd(LAST_RELEASES_NANOS);
+        return awaitEnd(Math.min(budgetNanos, LAST_RELEASES_NANOS));
     }
 
     private CompletableFuture<Void> awaitEnd(long nanos) {

@@ -42,6 +42,9 @@ final class LivePartitions implements Partitions {
     /** How often the loads are checked while a future waits for them. A guess that adds little to a start. */
     private static final long LOADED_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** How long a silent seed delays the shutdown of a map's last member: enough for one lost attempt to connect. */
+    private static final long HEIR_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Host host;
     private final NodePartitions node;
     private final String name;
@@ -60,6 +63,7 @@ final class LivePartitions implements Partitions {
     private volatile boolean closed;
     private volatile Cluster.Subscription following = () -> {};
     private Set<String> warned = new TreeSet<>();
+    private @Nullable CompletableFuture<Void> heirSearch;
     private boolean scheduled;
     private boolean emptyCheckDue;
     private boolean leaving;
@@ -149,11 +153,11 @@ final class LivePartitions implements Partitions {
     }
 
     /** On the loop: completes when the last callbacks have run, or had their time. */
-    CompletableFuture<Void> onNodeStopped() {
+    CompletableFuture<Void> onNodeStopped(long budgetNanos) {
         detach();
         return handover == null
                 ? CompletableFuture.<Void>completedFuture(null).thenRun(this::end)
-                : handover.onNodeStopped().thenRun(this::end);
+                : handover.onNodeStopped(budgetNanos).thenRun(this::end);
     }
 
     private void end() {
@@ -197,8 +201,22 @@ final class LivePartitions implements Partitions {
             host.loop().schedule(this::warnIfEmpty, EMPTY_WARNING_NANOS);
         }
         if (handover != null) {
-            handover.follow(after, node.arrival());
+            handover.follow(after, seeksHeir() ? Arrival.Stage.SEEKING_HEIR : node.arrival());
         }
+    }
+
+    /**
+     * Asks the seeds once when the map of a leaving member is empty, and returns whether their answers are due. New
+     * members may have bootstrapped without meeting this one, as a restarted sole seed does.
+     */
+    private boolean seeksHeir() {
+        if (heirSearch == null
+                && map.members().isEmpty()
+                && host.context().lifecycle().phase().departing()) {
+            heirSearch = host.context().askSeeds(HEIR_SEARCH_NANOS);
+            var unused = heirSearch.thenRun(this::onMembersChanged);
+        }
+        return heirSearch != null && !heirSearch.isDone();
     }
 
     private void warnIfEmpty() {

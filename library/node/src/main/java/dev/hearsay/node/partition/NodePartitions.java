@@ -51,6 +51,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     private final Set<String> closedNames = new TreeSet<>();
     private boolean withdrawn;
+    private @Nullable Long stopBy;
     private @Nullable Map<String, String> refusedTags;
 
     /** Starts nothing; any thread. */
@@ -274,9 +275,17 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         }
     }
 
+    @Override
+    public void stopBy(long nanoTime) {
+        stopBy = nanoTime;
+    }
+
     /** Closes all maps, and completes when their last callbacks have run or had their time. */
     @Override
     public CompletableFuture<Void> stop() {
-        return all(LivePartitions::onNodeStopped);
+        long budgetNanos = stopBy == null
+                ? Long.MAX_VALUE
+                : Math.max(0, stopBy - host.loop().nanoTime());
+        return all(partitions -> partitions.onNodeStopped(budgetNanos));
     }
 }

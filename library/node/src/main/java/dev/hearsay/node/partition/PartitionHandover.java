@@ -155,7 +155,7 @@ final class PartitionHandover {
         if (survey != null && survey.advance(roster, questions, now.nanos)) {
             conclude(survey);
         }
-        if (phase == Phase.LEAVING && (slots.isEmpty() || (map.members().isEmpty() && !roster.mayGetHeir(now.nanos)))) {
+        if (phase == Phase.LEAVING && (slots.isEmpty() || lacksHeir())) {
             stop(Discard.NO_HEIR);
         }
 
@@ -170,6 +170,10 @@ final class PartitionHandover {
         if (phase == Phase.STOPPED && slots.isEmpty()) {
             out.ended();
         }
+    }
+
+    private boolean lacksHeir() {
+        return map.members().isEmpty() && arrival != Arrival.Stage.SEEKING_HEIR && !roster.mayGetHeir(now.nanos);
     }
 
     /** The members have changed, and perhaps the map. */

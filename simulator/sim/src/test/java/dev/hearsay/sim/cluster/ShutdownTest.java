@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.GracefulLeave.WhenLate;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestType;
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -353,5 +356,76 @@ class ShutdownTest {
         }
 
         reports.forEach(each -> assertFalse(pool.await(each, MINUTE).lostData()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void jobWhoseSeedsAreAllDownReportsItsWrites(boolean graceful) {
+        startAlone("n0,n2", Bootstrap.AUTO);
+        write(1, 5);
+
+        if (graceful) {
+            pool.await(pool.cluster(1).leave(), MINUTE);
+        }
+        close(1);
+
+        assertTrue(report(1).lostData());
+        assertFalse(report(1).lastMember());
+        assertEquals(5, report(1).unconfirmedWrites());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, AUTO, 5", "'n0,n1,n2', AUTO, 5", "no-such-name, AUTO, 5", "n0, ALWAYS, 5", "n0, AUTO, 0"})
+    void stoppingALoneMemberIsNoError(String seeds, Bootstrap mode, int writes) {
+        startAlone(seeds, mode);
+        write(1, writes);
+
+        assertFalse(pool.await(pool.cluster(1).shutdown(), MINUTE).lostData());
+    }
+
+    @Test
+    void memberThatStartsBeforeItsSeedAndStopsAfterItIsTheLastMember() {
+        startAlone("n0", Bootstrap.AUTO);
+        write(1, 5);
+        pool.restart(0);
+        pool.run(MINUTE).await(pool.cluster(0).shutdown(), MINUTE);
+        pool.run(MINUTE).exit(0).run(MINUTE);
+
+        assertTrue(pool.await(pool.cluster(1).shutdown(), MINUTE).lastMember());
+    }
+
+    private void startAlone(String seeds, Bootstrap mode) {
+        pool = SimulatedClusters.of(3).seed(1).start().crash(0).powerOff(2);
+        pool.cluster(1).lifecycle().bootstrap(mode);
+        pool.cluster(1).seeds(Seeds.of(seeds));
+        pool.await(pool.cluster(1).ready(), MINUTE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 25, 55})
+    void stuckOnReleaseIsReportedWithinTheTimeout(int seconds) {
+        try (SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(1).seeds(0).callbackThreads().start()) {
+            pool = clusters.run(ofSeconds(5));
+            pool.cluster(0)
+                    .partitions()
+                    .count(8)
+                    .onRelease(partition -> new byte[1])
+                    .build();
+            pool.cluster(1)
+                    .partitions()
+                    .count(8)
+                    .onRelease(partition -> {
+                        pool.sleep(Duration.ofHours(1));
+                        return new byte[1];
+                    })
+                    .build();
+            pool.run(ofSeconds(5)).cluster(1).gracefulLeave().timeout(ofSeconds(seconds));
+
+            CompletableFuture<ShutdownReport> report = pool.cluster(1).shutdown();
+            pool.await(pool.cluster(1).closed(), ofSeconds(seconds));
+
+            assertTrue(pool.await(report, MINUTE).lostData());
+        }
     }
 }
