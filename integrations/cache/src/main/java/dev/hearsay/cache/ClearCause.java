@@ -15,7 +15,9 @@ public enum ClearCause {
     /** The keys of another instance's invalidations did not arrive in time. */
     MISSED_KEYS("has invalidated keys that did not arrive in time"),
     /** Another instance's monotonic clock has stood still. */
-    CLOCK("has a clock that stood still");
+    CLOCK("has a clock that stood still"),
+    /** This instance has not reached the other instances within the staleness bound after its start. */
+    STARTUP("has not reached the other instances yet");
 
     private final String description;
 

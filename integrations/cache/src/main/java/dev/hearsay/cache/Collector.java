@@ -54,7 +54,7 @@ final class Collector {
             prune(List.copyOf(reports.keySet()));
         }
         if (report.epoch() != epoch) {
-            return new Summary(epoch, 0, now, now, 0, true, List.of());
+            return new Summary(epoch, 0, now, now, 0, true, List.of(), List.of());
         }
         reports.merge(member, report, (known, next) -> next.sentNanos() - known.sentNanos() < 0 ? known : next);
         if (now - reviewedNanos >= group.heartbeatNanos() / REVIEWS_PER_INTERVAL) {
@@ -68,7 +68,8 @@ final class Collector {
                 punctualNanos,
                 accusers.getOrDefault(member.hashCode(), 0),
                 complete,
-                List.copyOf(rows.tailMap(complete ? 0 : report.version(), false).values()));
+                List.copyOf(rows.tailMap(complete ? 0 : report.version(), false).values()),
+                accusers.keySet().stream().sorted().limit(Heartbeat.MAX_FAILED).toList());
     }
 
     private void review(long now) {

@@ -29,6 +29,8 @@ final class Freshness {
     private final LocalCaches caches;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Newcomers newcomers;
+    private final Reconnections reconnections;
+    private final Startup startup;
     private final Set<String> checking = ConcurrentHashMap.newKeySet();
     private long clearedNanos;
 
@@ -39,19 +41,33 @@ final class Freshness {
     private int accusers;
 
     private long accusedNanos;
+
+    /** The peers that failed before this instance met them, and for which other instances still wait. They count as silent. */
+    private Set<String> awaitedByOthers = Set.of();
+
     private volatile Verdict verdict;
 
     Freshness(Group group, LocalCaches caches) {
         this.group = group;
         this.caches = caches;
         this.newcomers = new Newcomers(group);
+        this.reconnections = new Reconnections(group);
+        this.startup = new Startup(group, caches);
         this.clearedNanos = group.ticker().read();
         this.verdict = new Verdict(clearedNanos, false, List.of());
     }
 
     /** Clears the caches if the bound requires it, and returns whether they may be used. */
     boolean check() {
+        if (startup.isOverdue()) {
+            checkStartup();
+        }
         return !current().bypass();
+    }
+
+    private synchronized void checkStartup() {
+        refreshAll();
+        startup.clearIfOverdue();
     }
 
     List<String> silent() {
@@ -119,8 +135,8 @@ final class Freshness {
         return count;
     }
 
-    /** Takes a collector's answer. */
-    synchronized void confirm(List<Confirmation> confirmations, int accusing) {
+    /** Takes a collector's answer. See {@link Summary} for the last two parameters. */
+    synchronized void confirm(List<Confirmation> confirmations, int accusing, Set<Integer> failed) {
         long now = group.ticker().read();
         for (Confirmation each : confirmations) {
             Peer peer = peers.get(each.member());
@@ -130,7 +146,21 @@ final class Freshness {
         }
         accusers = accusing;
         accusedNanos = now;
+        shareWaits(failed);
         judge();
+    }
+
+    private void shareWaits(Set<Integer> failed) {
+        Set<String> next = new LinkedHashSet<>();
+        peers.forEach((name, peer) -> {
+            if (peer.isUnmet() && failed.contains(name.hashCode())) {
+                next.add(name);
+            } else if (awaitedByOthers.contains(name)) {
+                // This covers the peer's invalidations since the last periodic clear.
+                caches.clear(ClearCause.SILENCE, name);
+            }
+        });
+        awaitedByOthers = next;
     }
 
     /** The member's process was found dead by a check that began at that time. */
@@ -186,6 +216,11 @@ final class Freshness {
         if (crashed != null) {
             caches.clear(ClearCause.FAILURE, crashed);
         }
+        String restarted = reconnections.review(group.ticker().read());
+        if (restarted != null) {
+            caches.clear(ClearCause.RESTART, restarted);
+        }
+        startup.review(arrived, peers.values());
         judge();
     }
 
@@ -225,6 +260,9 @@ final class Freshness {
         // An unreadable heartbeat counts as silence.
         Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
         if (heartbeat != null) {
+            if (!peer.isInSession(heartbeat.session())) {
+                reconnections.onNewSession(member);
+            }
             peer.receive(heartbeat, listed, now);
         }
         peer.review(listed, fact != null, now);
@@ -257,6 +295,9 @@ final class Freshness {
         for (Map.Entry<String, Peer> each : peers.entrySet()) {
             oldest = Math.max(oldest, each.getValue().inTransitNanos(now));
             if (!each.getValue().awaited()) {
+                if (awaitedByOthers.contains(each.getKey())) {
+                    silent.add(each.getKey());
+                }
                 continue;
             }
             long age = now - each.getValue().confirmedNanos();

@@ -3,6 +3,8 @@ package dev.hearsay.cache;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.cache.CollectorView.Confirmation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What this instance knows of another one in its group. Not thread-safe.
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * independently, so either may be about an earlier process than the other.
  */
 final class Peer {
+    private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
+
     /** What this instance expects of the peer. */
     private enum Wait {
         /** The peer has retired, has no caches, or is not live and was given up or never awaited. */
@@ -33,6 +37,8 @@ final class Peer {
     private long heardNanos;
     /** Whether invalidations after the last heartbeat may be missing, and the caches were not cleared for them. */
     private boolean open;
+    /** Whether the member list has ever shown the peer as live. */
+    private boolean met;
     /** A position that was confirmed before its heartbeat has arrived. */
     private @Nullable Confirmation pending;
 
@@ -82,6 +88,15 @@ final class Peer {
         return wait == Wait.REPORTS;
     }
 
+    /** Returns whether the peer may be running, but is known only from a heartbeat in the state. */
+    boolean isUnmet() {
+        return !met && !awaited() && last != null && !last.retired();
+    }
+
+    boolean isInSession(long session) {
+        return last != null && last.session() == session;
+    }
+
     /** Returns whether nothing is outstanding, and the peer has long been silent. */
     boolean isObsolete(long now) {
         return wait == Wait.NOTHING && !open && gaps.ageNanos(now) == 0 && silentNanos(now) >= group.giveUpNanos();
@@ -97,6 +112,12 @@ final class Peer {
 
     /** Stops waiting for the peer until it is live or reports again. What it did last is unknown. */
     void giveUp(ClearCause cause) {
+        if (awaited()) {
+            LOG.warn(
+                    "Cache group {} stops waiting for member '{}'. If that member is still running, its invalidations are missed until it is reachable again",
+                    group.name(),
+                    name);
+        }
         if (wait != Wait.NOTHING || open) {
             wait = Wait.NOTHING;
             open = false;
@@ -129,6 +150,7 @@ final class Peer {
             caches.clear(ClearCause.RESTART, name);
         }
         if (isLive(member)) {
+            met = true;
             reviewLive(published, now);
         } else if (member != null && member.status() == ClusterMember.Status.LEFT) {
             reviewLeft(published, now);

@@ -9,9 +9,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,8 @@ final class Reporter {
         boolean failing;
         /** See {@link Summary#accusers}. It counts until the next answer is overdue. */
         int accusers;
+        /** See {@link Summary#failed}. */
+        List<Integer> failed = List.of();
     }
 
     private final Group group;
@@ -142,7 +146,10 @@ final class Reporter {
         contact.accusers = summary.accusers();
         int accusers =
                 contacts.values().stream().mapToInt(each -> each.accusers).max().orElse(0);
-        freshness.confirm(contact.view.onSummary(summary, asked, group.ticker().read()), accusers);
+        contact.failed = summary.failed();
+        Set<Integer> awaited =
+                contacts.values().stream().flatMap(each -> each.failed.stream()).collect(Collectors.toSet());
+        freshness.confirm(contact.view.onSummary(summary, asked, group.ticker().read()), accusers, awaited);
         if (report.epoch() == 0 && summary.epoch() != 0) {
             // The first answer has only told the collector's time.
             report(member, contact);

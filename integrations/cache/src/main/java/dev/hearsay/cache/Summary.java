@@ -16,9 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param punctualNanos the time of all rows that have none of their own, also of those in earlier summaries
  * @param accusers how many instances list the receiver as failed
  * @param complete whether the rows replace all earlier ones. Otherwise they are those that have changed
+ * @param failed the hash codes of the names of failed instances for which some instance still waits. Absent if there are
+ *     none, and in releases before 0.6
  */
 record Summary(
-        long epoch, long version, long nowNanos, long punctualNanos, int accusers, boolean complete, List<Row> rows) {
+        long epoch,
+        long version,
+        long nowNanos,
+        long punctualNanos,
+        int accusers,
+        boolean complete,
+        List<Row> rows,
+        List<Integer> failed) {
     /** @param lateNanos the time of the last report, if the next one is overdue */
     record Row(String member, Position position, @Nullable Long lateNanos) {}
 
@@ -26,7 +35,7 @@ record Summary(
         int most = rows.stream()
                 .mapToInt(row -> 3 + row.member.getBytes(UTF_8).length + 3 * Long.BYTES)
                 .sum();
-        ByteBuffer out = ByteBuffer.allocate(4 * Long.BYTES + 2 * Integer.BYTES + 1 + most);
+        ByteBuffer out = ByteBuffer.allocate(4 * Long.BYTES + (2 + failed.size()) * Integer.BYTES + 2 + most);
         out.putLong(epoch).putLong(version).putLong(nowNanos).putLong(punctualNanos);
         out.putInt(accusers).put((byte) (complete ? 1 : 0)).putInt(rows.size());
         for (Row row : rows) {
@@ -38,6 +47,10 @@ record Summary(
                 out.putLong(row.lateNanos);
             }
         }
+        if (!failed.isEmpty()) {
+            out.put((byte) failed.size());
+            failed.forEach(out::putInt);
+        }
         return Arrays.copyOf(out.array(), out.position());
     }
 
@@ -45,7 +58,14 @@ record Summary(
     static Summary decode(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         return new Summary(
-                in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.get() != 0, readRows(in));
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getInt(),
+                in.get() != 0,
+                readRows(in),
+                in.hasRemaining() ? Heartbeat.readList(in, in::getInt) : List.of());
     }
 
     private static List<Row> readRows(ByteBuffer in) {

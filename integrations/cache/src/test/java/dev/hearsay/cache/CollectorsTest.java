@@ -118,7 +118,14 @@ class CollectorsTest {
         Position position = new Position(4, 5);
         Report report = new Report(1, 2, 3, position, List.of(6));
         Summary summary = new Summary(
-                1, 2, 3, 6, 7, true, List.of(new Summary.Row("é", position, 8L), new Summary.Row("a", position, null)));
+                1,
+                2,
+                3,
+                6,
+                7,
+                true,
+                List.of(new Summary.Row("é", position, 8L), new Summary.Row("a", position, null)),
+                List.of());
         assertEquals(longs(1, 2, 3, 4, 5) + "0100000006", HexFormat.of().formatHex(report.encode()));
         assertEquals(
                 longs(1, 2, 3, 6) + "000000070100000002" + "0002c3a9" + longs(4, 5) + "01" + longs(8) + "000161"
@@ -126,6 +133,10 @@ class CollectorsTest {
                 HexFormat.of().formatHex(summary.encode()));
         assertEquals(report, Report.decode(report.encode()));
         assertEquals(summary, Summary.decode(summary.encode()));
+        Summary withFailed = new Summary(1, 2, 3, 6, 7, true, List.of(), List.of(9));
+        assertEquals(
+                longs(1, 2, 3, 6) + "000000070100000000" + "0100000009",
+                HexFormat.of().formatHex(withFailed.encode()));
     }
 
     private List<Integer> rank(int size) {

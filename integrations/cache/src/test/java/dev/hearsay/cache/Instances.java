@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -23,8 +24,12 @@ final class Instances {
     private final Map<Integer, List<Duration>> changes = new HashMap<>();
 
     Instances(int size, long seed) {
-        sim = SimulatedClusters.of(size).seed(seed).together().start();
-        for (int node = 0; node < size; node++) {
+        this(SimulatedClusters.of(size).seed(seed));
+    }
+
+    Instances(SimulatedClustersBuilder machines) {
+        sim = machines.together().start();
+        for (int node = 0; node < sim.size(); node++) {
             caches.add(builder(node).start());
         }
         sim.run(ofMillis(3300));
