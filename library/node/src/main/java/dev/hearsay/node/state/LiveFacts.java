@@ -6,6 +6,7 @@ import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
@@ -13,7 +14,6 @@ import dev.hearsay.core.state.Views;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
-import dev.hearsay.wire.Trailer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -53,11 +53,11 @@ final class LiveFacts {
         return List.copyOf(found);
     }
 
-    /** Returns false for the facts of an earlier process. The upper half of a writer's id names its process. */
+    /** Returns false for the facts of an earlier process. */
     private static boolean hasWrittenItsFacts(ClusterMember member, NavigableMap<EntryId, Entry> entries) {
         Entry boot = entries.get(EntryId.first(StateKind.FACT, member.name()));
-        long process = Trailer.process(member.meta());
-        return boot != null && (process == 0 || (int) process == (int) (boot.writer() >>> Integer.SIZE));
+        int process = member.processId();
+        return boot != null && (process == 0 || process == ProcessId.ofReplica(boot.writer()));
     }
 
     Subscription watch(String prefix, Consumer<List<MemberFact>> listener) {
