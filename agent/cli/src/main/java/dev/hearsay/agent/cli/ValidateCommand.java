@@ -10,6 +10,7 @@ import dev.hearsay.agent.cli.output.ValueText;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
+import dev.hearsay.agent.config.SecuritySettings;
 import dev.hearsay.agent.config.Setting;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -56,6 +57,10 @@ final class ValidateCommand extends CliCommand {
         try {
             AgentSettings settings = source.read();
             settings.warnings().forEach(err::println);
+            if (!new SecuritySettings(settings).invalidTlsEntries().isEmpty()) {
+                throw new ConfigException(
+                        "the TLS peers or the deny file have invalid entries: correct those named above");
+            }
             if (printConfig) {
                 out.println(table(source));
             } else if (!quiet) {

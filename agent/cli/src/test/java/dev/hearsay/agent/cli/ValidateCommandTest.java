@@ -50,10 +50,12 @@ class ValidateCommandTest {
                 http_access_file: %3$s
                 tls: {defaults: {verify_incoming: true}}
                 """.formatted(
-                                issued, write("deny", "CN=b"), write("access", "web read prefix=a,b/ " + KEY)))
+                                issued, write("deny", "b.test"), write("access", "web read prefix=a,b/ " + KEY)))
                 .toString();
         assertEquals(0, run("validate", config), () -> err.toString(StandardCharsets.UTF_8));
         assertTrue(out.toString(StandardCharsets.UTF_8).contains("keys that begin with 'a,b/'"));
+        write("deny", "CN=b");
+        assertEquals(1, run("validate", config));
         assertTrue(err.toString(StandardCharsets.UTF_8).contains("deny, line 1: the subject"));
         TestCa.trusting(issued, new TestCa(folder));
         assertEquals(1, run("validate", config));

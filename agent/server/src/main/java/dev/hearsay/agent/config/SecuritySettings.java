@@ -14,11 +14,28 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Makes TLS, HTTPS and named tokens of an agent's settings. An incomplete set is an error, and never means plain text. */
 public record SecuritySettings(AgentSettings settings) {
+    /**
+     * Reads the TLS files, and describes each invalid entry of the TLS peers and the deny file. An agent starts despite them.
+     *
+     * @throws ConfigException if an agent could not start with these files
+     */
+    public List<String> invalidTlsEntries() throws ConfigException {
+        try {
+            TlsConfig tls = tls();
+            return tls == null
+                    ? List.of()
+                    : tls.validate(settings.has(Setting.NODE) ? settings.text(Setting.NODE) : HostName.get());
+        } catch (IllegalArgumentException | HearsayException | UnknownHostException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Checks the settings against each other, and reads their files. */
     void check(Mistakes mistakes) {
         if (settings.has(Setting.HTTP_ACCESS_FILE)) {
@@ -27,13 +44,9 @@ public record SecuritySettings(AgentSettings settings) {
             tokens.warnings().forEach(mistakes::warn);
         }
         try {
-            TlsConfig tls = tls();
-            if (tls != null) {
-                tls.validate(settings.has(Setting.NODE) ? settings.text(Setting.NODE) : HostName.get())
-                        .forEach(mistakes::warn);
-            }
+            invalidTlsEntries().forEach(mistakes::warn);
             http();
-        } catch (IllegalArgumentException | HearsayException | UnknownHostException e) {
+        } catch (IllegalArgumentException | HearsayException | ConfigException e) {
             mistakes.add(new ConfigException(String.valueOf(e.getMessage())));
         }
     }
