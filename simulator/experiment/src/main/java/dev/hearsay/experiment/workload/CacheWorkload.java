@@ -255,13 +255,20 @@ public final class CacheWorkload implements WorkloadType {
         private void watchContacts() {
             Duration now = stage.now();
 
+            Duration since = now.minusSeconds(1);
+            List<Instance> instances = stage.instances();
+            // Searches the disturbances once for each process, because a fleet has thousands of pairs.
+            List<Instance> disturbed = instances.stream()
+                    .filter(each -> !Conditions.canTalk(stage, each, since))
+                    .toList();
             for (Instance reader : readers()) {
-                for (Instance writer : stage.instances()) {
+                for (Instance writer : instances) {
                     Pair pair = new Pair(reader.id(), writer.id());
                     Contact known = contacts.getOrDefault(pair, new Contact(now, NEVER));
-                    if (Conditions.between(stage, reader, writer, now.minusSeconds(1))
-                                    .or(Conditions.unlisted(stage, reader, writer, now.minusSeconds(1)))
-                            != Excuse.NONE) {
+                    if (disturbed.contains(reader)
+                            || disturbed.contains(writer)
+                            || !stage.connectedSince(reader.machine(), writer.machine(), since)
+                            || Conditions.unlisted(stage, reader, writer, since) != Excuse.NONE) {
                         known = new Contact(now, known.proven());
                     } else if (now.minus(known.since()).compareTo(CONTACT) >= 0) {
                         known = new Contact(known.since(), now);

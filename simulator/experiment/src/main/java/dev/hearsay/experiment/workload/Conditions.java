@@ -22,8 +22,13 @@ final class Conditions {
     /** Excuses two processes that a fault has kept from talking at or after that time. Faults elsewhere do not count. */
     static Excuse between(Stage stage, Instance one, Instance other, Duration since) {
         return Excuse.RECENT_FAULT.when(!stage.connectedSince(one.machine(), other.machine(), since)
-                || !bothSpared(stage, one, other, since, STALLS)
-                || !bothSpared(stage, one, other, since, LOSSES));
+                || !canTalk(stage, one, since)
+                || !canTalk(stage, other, since));
+    }
+
+    /** Returns whether the process has neither stalled nor lost packets at or after that time. */
+    static boolean canTalk(Stage stage, Instance instance, Duration since) {
+        return spared(stage, instance, since, STALLS) && spared(stage, instance, since, LOSSES);
     }
 
     static Excuse unlisted(Stage stage, Instance one, Instance other, Duration since) {
