@@ -169,6 +169,10 @@ final class HandoverDriver implements HandoverOutbox {
         return settings.explicitLeaveTimeout() != null;
     }
 
+    boolean hasEnded() {
+        return ended.isDone();
+    }
+
     boolean ending() {
         return machine.ending();
     }

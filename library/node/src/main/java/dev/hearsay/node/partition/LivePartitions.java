@@ -113,6 +113,11 @@ final class LivePartitions implements Partitions {
         return handover != null && !closed && name.equals(other);
     }
 
+    /** Returns whether the map has a handover, and can assign partitions to this member. */
+    boolean isExpectedToHold() {
+        return handover != null && map.members().contains(host.name());
+    }
+
     private List<ClusterMember> members() {
         String closedTag = NodePartitions.closedTag(name);
         Stream<ClusterMember> members =
@@ -200,7 +205,7 @@ final class LivePartitions implements Partitions {
             emptyCheckDue = true;
             host.loop().schedule(this::warnIfEmpty, EMPTY_WARNING_NANOS);
         }
-        if (handover != null) {
+        if (handover != null && !handover.hasEnded()) {
             handover.follow(after, seeksHeir() ? Arrival.Stage.SEEKING_HEIR : node.arrival());
         }
     }

@@ -202,7 +202,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     @Override
     public CompletableFuture<Void> beginHandover(long budgetNanos) {
         CompletableFuture<Void> handedOver = all(partitions -> partitions.leave(budgetNanos));
-        withdrawn |= !handedOver.isDone();
+        // An owner that holds nothing yet must leave the map too, or requests to its keys would wait for its exit.
+        withdrawn |= !handedOver.isDone() || open.stream().anyMatch(LivePartitions::isExpectedToHold);
         updateTags();
         return handedOver;
     }

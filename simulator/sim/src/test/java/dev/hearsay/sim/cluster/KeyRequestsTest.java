@@ -52,6 +52,25 @@ class KeyRequestsTest {
         assertEquals(replies.size(), handled.size());
     }
 
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void requestsReachTheHolderWhenTheOwnerLeavesBeforeItsFirstAcquisition(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder);
+        SimulatedClusters clusters = shards.clusters;
+        start(shards, 0);
+        clusters.run(ofSeconds(1)).cluster(1).seeds(Seeds.of("n0"));
+        start(shards, 1);
+        clusters.await(clusters.cluster(1).ready(), LONG);
+        clusters.await(() -> shards.maps.get(0).map().members().contains("n1"), LONG);
+        String key = keyOf(shards, "n1");
+        assertTrue(shards.held.get(1).isEmpty());
+
+        CompletableFuture<String> reply = shards.maps.get(1).request(key, WHO, "");
+        CompletableFuture<Void> left = clusters.cluster(1).leave();
+
+        assertEquals(key + " from n1", clusters.await(reply, ofSeconds(1)));
+        clusters.await(left, ofSeconds(3));
+    }
+
     @SimulatedTest(nodes = 3, seeds = 3)
     void aRequestWaitsForTheSuccessorOfAKilledHolder(SimulatedClustersBuilder builder) {
         Shards shards = together(builder, 3);
