@@ -176,6 +176,9 @@ final class Router implements Message.Receiver, Timer.Handler {
     @Override
     public void onSuspicionTimeout(Timer.SuspicionTimeout timer, long now, Outbox out) {
         node.suspicions.onTimeout(timer, now, out);
+        if (node.suspicions.catchUpDue(now, out)) {
+            node.antiEntropy.catchUp(out);
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +82,25 @@ class ScenarioTest {
         for (long seed : new long[] {97, 132, 151}) {
             assertEquals(0, falseVerdictsUnderLoss(seed), "seed " + seed);
         }
+    }
+
+    @Test
+    void aMemberThatMissedARefutationInItsPauseCatchesUp() {
+        Seeds.each(3, seed -> {
+            Simulation sim = joined(60, seed);
+            SimNode observer = sim.node(0);
+            String suspect = sim.node(1).name();
+            Supplier<MemberState> seen = () -> observer.members().find(suspect).state();
+            sim.run(Duration.ofSeconds(10)).pause(1);
+            sim.runUntil(() -> seen.get() == MemberState.SUSPECT, Duration.ofSeconds(10));
+            sim.run(Duration.ofMillis(800));
+
+            // The cut stands for a full socket.
+            sim.pause(0).cut(sim.nodes(1, 60), List.of(observer)).resume(1).run(Duration.ofMillis(1200));
+            sim.heal().resume(0).run(Duration.ofMillis(1100));
+
+            assertEquals(MemberState.ALIVE, seen.get());
+        });
     }
 
     private static int falseVerdictsUnderLoss(long seed) {

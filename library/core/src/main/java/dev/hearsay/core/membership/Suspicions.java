@@ -61,6 +61,9 @@ public final class Suspicions {
     /** Deaths of members that were never suspect here, one a member at most. */
     private final Map<String, Death> unsuspected = new HashMap<>();
 
+    /** When a catch-up was planned; null if none is pending. */
+    private @Nullable Long catchUpPlannedAt;
+
     /** The news, and when it came. */
     private record Death(Message.Dead news, long at) {}
 
@@ -223,6 +226,7 @@ public final class Suspicions {
                 min * config.suspicionMaxMult(),
                 Suspicion.confirmationsWanted(config.confirmations(), n));
         suspicions.put(news.node(), suspicion);
+        planCatchUp(now, out);
         schedule(news.node(), suspicion, now, out);
         if (!news.accuser().equals(node.name()) && givesOpinion(n) && !health.away(now, now, out)) {
             probeIn(node.random().delayBelow(OPINION_SPREAD_NANOS), news.node(), suspicion, now, out);
@@ -418,6 +422,34 @@ public final class Suspicions {
     }
 
     // ---- Refutation
+
+    /**
+     * Plans a push/pull for one period later if this node has suspects and has just been paused. Its full socket may have
+     * kept an accusation and dropped the refutation, and the reminder may find the suspect in a pause of its own.
+     */
+    public void planCatchUp(long now, Outbox out) {
+        if (catchUpPlannedAt == null
+                && !suspicions.isEmpty()
+                && config.secondOpinions() > 0
+                && health.away(now, now, out)) {
+            catchUpPlannedAt = now;
+            // A node never suspects itself, so this timer belongs to no suspicion.
+            out.schedule(config.protocolPeriodNanos(), new Timer.SuspicionTimeout(node.name(), 0));
+        }
+    }
+
+    /** Returns, once, whether the planned push/pull is due and still needed. A further pause postpones it. */
+    public boolean catchUpDue(long now, Outbox out) {
+        Long plannedAt = catchUpPlannedAt;
+        if (plannedAt == null || now - plannedAt < config.protocolPeriodNanos()) {
+            return false;
+        }
+        catchUpPlannedAt = null;
+        planCatchUp(now, out);
+        // The packets that have waited during the pause are read within a probe timeout.
+        return catchUpPlannedAt == null
+                && suspicions.values().stream().anyMatch(each -> each.since() - plannedAt < config.probeTimeoutNanos());
+    }
 
     /**
      * Ends the suspicion of a member that has announced a new incarnation. It counts as a flap or as the accuser's

@@ -136,8 +136,7 @@ public final class AntiEntropy {
 
     /** Begins the periodic exchange with a random live member. */
     public void onPushPullTick(Outbox out) {
-        List<Member> partner =
-                Sampling.pickLive(table, 1, random, m -> !node.isSelf(m) && m.state() == MemberState.ALIVE);
+        List<Member> partner = pickPartner();
         if (partner.isEmpty()) {
             partner = answeringSuspect();
         }
@@ -149,10 +148,27 @@ public final class AntiEntropy {
         if (!interval.young()) {
             membership.growUp();
         }
-        Address with = partner.get(0).address();
         boolean brief = !interval.young() && node.peers().can(partner.get(0), Peers.Ability.DIFFERENCES);
         out.schedule(interval.next(brief), new Timer.PushPullTick());
-        if (membership.restarts().announced(partner.get(0).meta())) {
+        exchange(partner.get(0), brief, out);
+    }
+
+    /** Begins an exchange out of turn, because this node may have missed news. No effect if exchanges are off. */
+    public void catchUp(Outbox out) {
+        if (config.pushPullIntervalNanos() > 0) {
+            for (Member partner : pickPartner()) {
+                exchange(partner, node.peers().can(partner, Peers.Ability.DIFFERENCES), out);
+            }
+        }
+    }
+
+    private List<Member> pickPartner() {
+        return Sampling.pickLive(table, 1, random, m -> !node.isSelf(m) && m.state() == MemberState.ALIVE);
+    }
+
+    private void exchange(Member partner, boolean brief, Outbox out) {
+        Address with = partner.address();
+        if (membership.restarts().announced(partner.meta())) {
             rejoin(NO_JOIN, with, true, out);
         } else if (brief) {
             ask(PendingSync.periodic(with, Kind.DIGEST), digests.brief(), out);
