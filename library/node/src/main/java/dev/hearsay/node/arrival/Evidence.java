@@ -24,8 +24,13 @@ record Evidence(
         Wait ownWait,
         long sinceAskingNanos) {
 
-    /** A member's last answer. The status is null before the first. */
-    record Answer(String name, Status.@Nullable Kind status) {
+    /**
+     * A member's last answer.
+     *
+     * @param status null before the first answer
+     * @param timedOut whether the last request has timed out, so that the member may be ready
+     */
+    record Answer(String name, Status.@Nullable Kind status, boolean timedOut) {
         boolean isStarting() {
             return status != null && status != Status.Kind.READY && status != Status.Kind.UNKNOWN;
         }

@@ -60,7 +60,10 @@ record Readiness(
         if (status != Kind.FOUNDING || known.mode() == Bootstrap.NEVER || awaitsOthers(known)) {
             return new Readiness(Step.WAIT, status, describeSearch(known), null);
         }
-        return fetching(known.merge(), careful, status, Step.MERGE, Step.BOOTSTRAP);
+        // A member that delivers its state, but whose status came too late, may be ready. It is asked again.
+        boolean statusDue = known.sinceAskingNanos() < PATIENCE_NANOS
+                && known.members().stream().anyMatch(Evidence.Answer::timedOut);
+        return fetching(statusDue ? Fetch.RUNNING : known.merge(), careful, status, Step.MERGE, Step.BOOTSTRAP);
     }
 
     private static Readiness fetching(Fetch fetch, boolean careful, Kind status, Step meanwhile, Step afterwards) {

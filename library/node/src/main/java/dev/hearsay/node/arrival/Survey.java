@@ -1,5 +1,6 @@
 package dev.hearsay.node.arrival;
 
+import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.arrival.Status.Kind;
@@ -36,6 +37,7 @@ final class Survey {
     private final Runnable onAnswer;
     private final Map<String, Status> answers = new TreeMap<>();
     private final Set<String> pending = new TreeSet<>();
+    private final Set<String> timedOut = new TreeSet<>();
     private List<Member> sample = List.of();
     private long version = -1;
     private Set<String> joined = Collections.emptySet();
@@ -73,6 +75,7 @@ final class Survey {
                 .limit(MAX_MEMBERS)
                 .toList();
         answers.keySet().retainAll(members());
+        timedOut.retainAll(members());
     }
 
     /** Each newcomer has its own order, so that many do not ask the same members. */
@@ -91,7 +94,7 @@ final class Survey {
 
     List<Evidence.Answer> answers() {
         return members().stream()
-                .map(name -> new Evidence.Answer(name, lastAnswer(name)))
+                .map(name -> new Evidence.Answer(name, lastAnswer(name), timedOut.contains(name)))
                 .toList();
     }
 
@@ -131,8 +134,16 @@ final class Survey {
         if (pending.add(member.name())) {
             var unused = EarlierReleases.ask(
                             type -> Promises.outcome(context.request(member.name(), type, new byte[0])))
-                    .exceptionally(failure -> new Status(Kind.UNKNOWN, 0))
-                    .thenAccept(status -> loop.command(() -> onStatus(member, status)));
+                    .whenComplete((status, failure) -> loop.command(() -> {
+                        if (failure == null) {
+                            onStatus(member, status);
+                        } else {
+                            record(
+                                    member.name(),
+                                    new Status(Kind.UNKNOWN, 0),
+                                    Promises.cause(failure) instanceof RequestTimeoutException);
+                        }
+                    }));
         }
     }
 
@@ -140,13 +151,18 @@ final class Survey {
     private void onStatus(Member member, Status status) {
         int live = loop.snapshot().live();
         if (status.live() > live && live <= MAX_MEMBERS && lastAnswer(member.name()) != status.kind()) {
-            loop.rejoin(member.address(), true, outcome -> record(member.name(), status));
+            loop.rejoin(member.address(), true, outcome -> record(member.name(), status, false));
         } else {
-            record(member.name(), status);
+            record(member.name(), status, false);
         }
     }
 
-    private void record(String member, Status status) {
+    private void record(String member, Status status, boolean isTimeout) {
+        if (isTimeout) {
+            timedOut.add(member);
+        } else {
+            timedOut.remove(member);
+        }
         pending.remove(member);
         Kind last = lastAnswer(member);
         // Silence does not take back a sign that a pool exists.

@@ -53,6 +53,19 @@ class ReadinessTest {
         assertReadyWithData(1, start(1, "n2", "n0"), AT_ONCE);
     }
 
+    @ParameterizedTest(name = "through join(): {0}")
+    @ValueSource(booleans = {false, true})
+    void lateStatusOfARunningSeedCausesNoBootstrap(boolean singleJoin) {
+        fill(0, "k");
+        var unused = singleJoin ? clusters.cluster(1).join("n0") : start(1, "n0");
+        for (int step = 0; step < 1000 && clusters.cluster(1).members().size() < 2; step++) {
+            clusters.run(Duration.ofNanos(100_000));
+        }
+        clusters.pause(0).run(ofMillis(2001)).resume(0);
+        assertReadyWithData(1, life(1).ready(), ofSeconds(1));
+        assertFalse(life(1).founded());
+    }
+
     @Test
     void votersStartOneAfterTheOther() {
         clusters = SimulatedClusters.of(3).seed(1).voters(0, 1, 2).start();
