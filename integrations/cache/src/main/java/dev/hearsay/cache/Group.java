@@ -40,10 +40,19 @@ record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos
 
     /** Returns whether this member has caught up with the pool; true if a wrapper of its cluster hides the life cycle. */
     boolean hasArrived() {
+        return !phase().arriving();
+    }
+
+    /** Returns whether this member's shutdown has come so far that shared state refuses writes. */
+    boolean refusesWrites() {
+        return phase().compareTo(Lifecycle.Phase.HANDING_OFF) >= 0;
+    }
+
+    private Lifecycle.Phase phase() {
         try {
-            return !Lifecycle.of(cluster).phase().arriving();
+            return Lifecycle.of(cluster).phase();
         } catch (UnsupportedOperationException notForwarded) {
-            return true;
+            return Lifecycle.Phase.READY;
         }
     }
 

@@ -31,6 +31,7 @@ final class Publisher {
     private Heartbeat.Sender writtenBy = Heartbeat.Sender.UNKNOWN;
     private Mode mode = Mode.LEGACY;
     private long sentNanos;
+    private long writtenSequence;
     private boolean scheduled;
     private boolean closed;
     private volatile boolean retired;
@@ -119,6 +120,12 @@ final class Publisher {
 
     private void write() {
         scheduled = false;
+        // The member warns of a refused write, which matters only if the write has a new invalidation.
+        if (group.refusesWrites() && writtenSequence == log.position().sequence()) {
+            refused = true;
+            return;
+        }
+        writtenSequence = log.position().sequence();
         sentNanos = group.ticker().read();
         log.expire(sentNanos);
         pages.update();

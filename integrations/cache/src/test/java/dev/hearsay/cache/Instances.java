@@ -53,7 +53,7 @@ final class Instances {
                 Proxy.newProxyInstance(Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, wrapper));
     }
 
-    private ClusterCaches.Builder builder(int node, Cluster cluster) {
+    ClusterCaches.Builder builder(int node, Cluster cluster) {
         long origin = Long.MAX_VALUE / (node + 1) - ofSeconds(6).toNanos();
         return ClusterCaches.builder(cluster)
                 .scheduler(sim.scheduler(node), () -> origin + sim.now().toNanos());
