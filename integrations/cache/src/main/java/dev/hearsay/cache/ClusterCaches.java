@@ -7,6 +7,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.StateChange;
@@ -139,17 +140,15 @@ public final class ClusterCaches implements AutoCloseable {
 
     private void tick() {
         freshness.refreshAll();
-        List<String> failed = freshness.failed();
-        List<Integer> hashes = failed.stream()
-                .limit(Heartbeat.MAX_FAILED)
-                .map(String::hashCode)
-                .toList();
+        List<String> failed = freshness.awaited(status -> !status.live());
+        List<Integer> hashes = hashes(failed);
         Reporter current = reporter;
         if (current == null) {
             publisher.tick(Mode.LEGACY, hashes);
             return;
         }
-        boolean stranded = publisher.active() && !current.tick(hashes);
+        List<String> suspected = freshness.awaited(status -> status == ClusterMember.Status.SUSPECT);
+        boolean stranded = publisher.active() && !current.tick(hashes, hashes(suspected));
         boolean legacy = freshness.count(Mode.LEGACY) > 0;
         int strandedPeers = freshness.count(Mode.STRANDED);
         Mode mode = stranded ? Mode.STRANDED : legacy || strandedPeers > 0 ? Mode.ASSISTING : Mode.QUIET;
@@ -158,6 +157,10 @@ public final class ClusterCaches implements AutoCloseable {
             publisher.tick(mode, hashes);
         }
         freshness.checkGone(failed);
+    }
+
+    private static List<Integer> hashes(List<String> names) {
+        return names.stream().limit(Heartbeat.MAX_FAILED).map(String::hashCode).toList();
     }
 
     private void onChange(StateChange change) {

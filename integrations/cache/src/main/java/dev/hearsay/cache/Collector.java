@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Tells each instance that reports here where all the others stood. An answer has only the rows that have changed, so
@@ -30,6 +32,10 @@ final class Collector {
 
     private final Map<String, Long> versions = new HashMap<>();
     private final Map<Integer, Integer> accusers = new HashMap<>();
+
+    /** The instances that any report lists as suspect or failed. A member that joins learns of neither kind. */
+    private final Set<Integer> unreachable = new TreeSet<>();
+
     private long epoch;
     private long version;
 
@@ -69,13 +75,14 @@ final class Collector {
                 accusers.getOrDefault(member.hashCode(), 0),
                 complete,
                 List.copyOf(rows.tailMap(complete ? 0 : report.version(), false).values()),
-                accusers.keySet().stream().sorted().limit(Heartbeat.MAX_FAILED).toList());
+                unreachable.stream().limit(Heartbeat.MAX_FAILED).toList());
     }
 
     private void review(long now) {
         reviewedNanos = now;
         punctualNanos = now;
         accusers.clear();
+        unreachable.clear();
         List<String> expired = new ArrayList<>();
         reports.forEach((member, report) -> {
             long age = now - report.sentNanos();
@@ -86,6 +93,8 @@ final class Collector {
             }
             if (age < group.stalenessNanos()) {
                 report.failed().forEach(accused -> accusers.merge(accused, 1, Integer::sum));
+                unreachable.addAll(report.failed());
+                unreachable.addAll(report.suspected());
             } else {
                 expired.add(member);
             }

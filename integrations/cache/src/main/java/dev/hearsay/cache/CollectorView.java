@@ -27,8 +27,8 @@ final class CollectorView {
     private long ourNanos;
 
     /** The position must be read after the time. */
-    Report report(long now, Position position, List<Integer> failed) {
-        return new Report(epoch, version, theirTime(now), position, failed);
+    Report report(long now, Position position, List<Integer> failed, List<Integer> suspected) {
+        return new Report(epoch, version, theirTime(now), position, failed, suspected);
     }
 
     private long theirTime(long now) {

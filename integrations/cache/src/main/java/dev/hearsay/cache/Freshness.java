@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +43,7 @@ final class Freshness {
 
     private long accusedNanos;
 
-    /** The peers that failed before this instance met them, and for which other instances still wait. They count as silent. */
+    /** The peers that this instance never met, and that others await as suspect or failed. They count as silent. */
     private Set<String> awaitedByOthers = Set.of();
 
     private volatile Verdict verdict;
@@ -74,11 +75,10 @@ final class Freshness {
         return current().silent();
     }
 
-    /** Returns the peers that are waited for, although they are not listed as live. */
-    synchronized List<String> failed() {
+    /** Returns the peers that are waited for, and have such a status in the member list. */
+    synchronized List<String> awaited(Predicate<ClusterMember.Status> wanted) {
         return peers.entrySet().stream()
-                .filter(each ->
-                        each.getValue().awaited() && !status(each.getKey()).live())
+                .filter(each -> each.getValue().awaited() && wanted.test(status(each.getKey())))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.hearsay.cache;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -10,14 +11,20 @@ import java.util.List;
  * @param version of that summary
  * @param sentNanos a time on the collector's clock that had passed when the position was read
  * @param failed see {@link Heartbeat#failed}
+ * @param suspected the same for instances that the sender lists as suspect. Absent if there are none, and in releases before 0.6
  */
-record Report(long epoch, long version, long sentNanos, Position position, List<Integer> failed) {
+record Report(
+        long epoch, long version, long sentNanos, Position position, List<Integer> failed, List<Integer> suspected) {
     byte[] encode() {
-        ByteBuffer out = ByteBuffer.allocate(5 * Long.BYTES + 1 + Integer.BYTES * failed.size());
+        ByteBuffer out = ByteBuffer.allocate(5 * Long.BYTES + 2 + Integer.BYTES * (failed.size() + suspected.size()));
         out.putLong(epoch).putLong(version).putLong(sentNanos);
         out.putLong(position.session()).putLong(position.sequence()).put((byte) failed.size());
         failed.forEach(out::putInt);
-        return out.array();
+        if (!suspected.isEmpty()) {
+            out.put((byte) suspected.size());
+            suspected.forEach(out::putInt);
+        }
+        return Arrays.copyOf(out.array(), out.position());
     }
 
     /** Throws if the bytes are cut short, which fails the request. */
@@ -28,6 +35,7 @@ record Report(long epoch, long version, long sentNanos, Position position, List<
                 in.getLong(),
                 in.getLong(),
                 new Position(in.getLong(), in.getLong()),
-                Heartbeat.readList(in, in::getInt));
+                Heartbeat.readList(in, in::getInt),
+                in.hasRemaining() ? Heartbeat.readList(in, in::getInt) : List.of());
     }
 }

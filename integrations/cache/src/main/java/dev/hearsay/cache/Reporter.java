@@ -56,6 +56,7 @@ final class Reporter {
     private final RequestType<byte[], byte[]> type;
     private final Map<String, Contact> contacts = new LinkedHashMap<>();
     private List<Integer> failed = List.of();
+    private List<Integer> suspected = List.of();
 
     Reporter(Group group, Publisher publisher, Freshness freshness, ScheduledExecutorService scheduler) {
         this.group = group;
@@ -74,8 +75,9 @@ final class Reporter {
     }
 
     /** Returns false if the first two collectors beside this instance both owe an answer. */
-    synchronized boolean tick(List<Integer> failedInstances) {
+    synchronized boolean tick(List<Integer> failedInstances, List<Integer> suspectedInstances) {
         failed = failedInstances;
+        suspected = suspectedInstances;
         boolean answered = choose();
         contacts.values().removeIf(contact -> contact.intervalsLeft-- == 0);
         contacts.forEach(this::report);
@@ -127,7 +129,7 @@ final class Reporter {
             return;
         }
         long asked = group.ticker().read();
-        Report report = contact.view.report(asked, publisher.position(), failed);
+        Report report = contact.view.report(asked, publisher.position(), failed, suspected);
         CompletableFuture<Summary> answer = member.equals(group.cluster().self().name())
                 ? CompletableFuture.completedFuture(own.onReport(member, report))
                 : group.cluster().request(member, type, report.encode()).thenApply(Summary::decode);

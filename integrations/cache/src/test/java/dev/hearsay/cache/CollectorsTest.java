@@ -116,7 +116,7 @@ class CollectorsTest {
     @Test
     void the_bytes_are_those_of_the_manual() {
         Position position = new Position(4, 5);
-        Report report = new Report(1, 2, 3, position, List.of(6));
+        Report report = new Report(1, 2, 3, position, List.of(6), List.of());
         Summary summary = new Summary(
                 1,
                 2,
@@ -133,6 +133,8 @@ class CollectorsTest {
                 HexFormat.of().formatHex(summary.encode()));
         assertEquals(report, Report.decode(report.encode()));
         assertEquals(summary, Summary.decode(summary.encode()));
+        Report withSuspected = new Report(1, 2, 3, position, List.of(), List.of(9));
+        assertEquals(longs(1, 2, 3, 4, 5) + "000100000009", HexFormat.of().formatHex(withSuspected.encode()));
         Summary withFailed = new Summary(1, 2, 3, 6, 7, true, List.of(), List.of(9));
         assertEquals(
                 longs(1, 2, 3, 6) + "000000070100000000" + "0100000009",

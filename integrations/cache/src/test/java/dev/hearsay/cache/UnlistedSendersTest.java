@@ -87,6 +87,21 @@ class UnlistedSendersTest {
         assertTrue(app.keepsValues(0));
     }
 
+    @ParameterizedTest(name = "{0} s into the split")
+    @ValueSource(ints = {2, 4, 7, 10, 15, 30})
+    void boundHoldsWhetherTheOtherSideIsAliveSuspectOrFailed(int seconds) {
+        Instances app = new Instances(4, SEED);
+        stop(app.sim, 0);
+        app.sim.partition(List.of(0, 1), List.of(2, 3)).run(ofSeconds(seconds));
+        app.sim.restart(0).seeds(Seeds.of("n1", "n2", "n3"));
+        open(app, 0);
+        for (int step = 0; step < 100; step++) {
+            app.assertNoOlderThan(Instances.BOUND, 0, 1);
+            app.change(3, 1);
+            app.sim.run(ofMillis(250));
+        }
+    }
+
     @ParameterizedTest(name = "the reader is paused: {0}")
     @ValueSource(booleans = {true, false})
     void nextRunOfAJobDoesNotHideTheRunThatTheReaderMissed(boolean paused) {
