@@ -134,6 +134,8 @@ class CertificatesTest {
                 Files.readString(issued.resolve("key")),
                 "DNS:a.test",
                 "A.test.",
+                "a.test,b.test",
+                "b.test,a.test",
                 "URI:spiffe://test/ns/*",
                 "fd00::2",
                 "IP Address:FD00:0:0:0:0:0:0:2",
