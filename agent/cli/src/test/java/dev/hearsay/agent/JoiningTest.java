@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.net.Await;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +43,35 @@ class JoiningTest {
             assertEquals(
                     "No other node was contacted: only the agent itself has answered.\n",
                     output(0, "join", "-rpc-addr=" + first.rpc(), NET + 3));
+        }
+    }
+
+    @Test
+    void interruptedJoinIsNotReportedAsCompleted() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(NET + 8))) {
+            silent.setSoTimeout((int) BOUND.toMillis());
+            Process agent = new ProcessBuilder(AgentProcess.hearsay(
+                            "agent",
+                            "-http-addr=off",
+                            "-node=x",
+                            "-bind=" + NET + 7,
+                            "-rpc-addr=" + NET + "7:7373",
+                            "-join=" + NET + "8:" + silent.getLocalPort()))
+                    .redirectErrorStream(true)
+                    .start();
+            try (Socket join = silent.accept()) {
+                assertTrue(join.isConnected());
+                // Unlike Process.destroy, this leaves the output open.
+                agent.toHandle().destroy();
+                String outcome = agent.inputReader(StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> line.startsWith("    Join "))
+                        .findFirst()
+                        .orElse("");
+                assertEquals("Join interrupted: the agent is shutting down", outcome.strip());
+            } finally {
+                agent.destroyForcibly().waitFor();
+            }
         }
     }
 

@@ -72,6 +72,10 @@ final class Joining implements AutoCloseable {
         out.println("==> Joining cluster...(replay: " + replay + ")");
         try {
             JoinResult result = join(seeds);
+            if (lifecycle.ending() && result.seeds().isEmpty()) {
+                out.println("    Join interrupted: the agent is shutting down");
+                return;
+            }
             out.println("    Join completed. Synced with " + result.contacted() + " initial agents"
                     + (result.onlySelf() ? ": only this one has answered itself" : ""));
         } catch (JoinResult.JoinException | IllegalArgumentException e) {
