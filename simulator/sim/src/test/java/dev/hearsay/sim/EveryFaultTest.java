@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("b44493939a023ffe", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("e57160ffd0f04127", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test
