@@ -80,6 +80,24 @@ final class ChunkFile extends SingleFileStore {
         return lastWrittenVersion;
     }
 
+    /**
+     * Returns whether a chunk in use fails its checksum. Records have their own checksums, but MVStore's account of live
+     * pages has none, and a wrong account would free pages that are still needed.
+     */
+    boolean hasDamagedChunk() {
+        return getChunks().values().stream().anyMatch(chunk -> chunk.maxLenLive > 0 && !isIntact(chunk));
+    }
+
+    private boolean isIntact(SFChunk chunk) {
+        boolean withinFile =
+                chunk.block >= HEADER_BLOCKS && chunk.len > 0 && chunk.block <= size() / BLOCK_BYTES - chunk.len;
+        return withinFile && sealOf(chunk).intact();
+    }
+
+    private ChunkSeal sealOf(SFChunk chunk) {
+        return ChunkSeal.read(readFully(chunk, chunk.block * BLOCK_BYTES, chunk.len * BLOCK_BYTES));
+    }
+
     @Override
     protected void readStoreHeader(boolean recoveryMode) {
         lastWrittenVersion = FileHeader.version(this);
@@ -100,7 +118,7 @@ final class ChunkFile extends SingleFileStore {
         long blocks = Math.max(HEADER_BLOCKS, size() / BLOCK_BYTES);
         for (SFChunk chunk = discoverChunk(blocks); chunk != null; chunk = discoverChunk(chunk.block)) {
             if (readChunkHeaderAndFooter(chunk.block, chunk.id) != null) {
-                ChunkSeal seal = ChunkSeal.read(readFully(chunk, chunk.block * BLOCK_BYTES, chunk.len * BLOCK_BYTES));
+                ChunkSeal seal = sealOf(chunk);
                 (seal.intact() ? intact : broken).add(chunk);
                 synced = Math.max(synced, seal.syncedVersion());
             }

@@ -71,6 +71,7 @@ final class MvStoreFile implements EntryStore {
     private final boolean sync;
     private final boolean wentBack;
     private final boolean mapLost;
+    private final boolean chunkDamaged;
     private @Nullable MVStore store;
     private MVMap<byte[], byte[]> entries;
     private @Nullable MVMap<String, String> marks;
@@ -81,6 +82,7 @@ final class MvStoreFile implements EntryStore {
     private long bytesOnDisk;
     private boolean formatDue;
     private boolean marksDamaged;
+    private boolean versionWhole;
 
     /**
      * Opens the file, or makes it.
@@ -96,6 +98,7 @@ final class MvStoreFile implements EntryStore {
         MVStore opened = open(chunks);
         try {
             requireOwn(opened);
+            chunkDamaged = chunks.hasDamagedChunk();
             boolean unnamed = opened.getCurrentVersion() > 0 && !(opened.hasMap(ENTRIES) && opened.hasMap(MARKS));
             onDisk(opened);
             entries = entries(opened);
@@ -238,12 +241,18 @@ final class MvStoreFile implements EntryStore {
                 new LinkedHashSet<>(numbers(REPLICAS_MARK)),
                 incomplete ? 0 : number(SYNCED_MARK),
                 number(DROPPED_MARK));
-        return new Kept(all, read, reading.damaged() + (incomplete ? 1 : 0) + (marksDamaged ? 1 : 0));
+        versionWhole = reading.damaged() == 0 && !mapLost && !marksDamaged;
+        long damaged = reading.damaged() + (incomplete ? 1 : 0) + (marksDamaged ? 1 : 0);
+        if (damaged == 0 && chunkDamaged) {
+            log.warn("state store {}: a commit fails its checksum, although all records are readable", file);
+            damaged = 1;
+        }
+        return new Kept(all, read, damaged);
     }
 
-    /** Returns whether the version that was read is whole, and the only damage is that later ones are missing. */
-    boolean lacksOnlyItsEnd(Kept read) {
-        return wentBack && !mapLost && read.damaged() == 1;
+    /** Returns whether the version that was read has all its records and marks. Later versions may be missing. */
+    boolean isVersionWhole() {
+        return versionWhole;
     }
 
     @Override

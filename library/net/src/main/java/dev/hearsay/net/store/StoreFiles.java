@@ -56,7 +56,7 @@ final class StoreFiles {
             }
             store.abandon();
             requireReadable(file, DiskFault.reading(file), null);
-            return writeAnew(file, sync, kept, !store.lacksOnlyItsEnd(kept));
+            return writeAnew(file, sync, kept, !store.isVersionWhole());
         } catch (HearsayException e) {
             throw e;
         } catch (RuntimeException | AssertionError e) {

@@ -190,6 +190,21 @@ class EntryStoreTest {
     }
 
     @Test
+    void damageOutsideTheRecordsIsRepairedBeforeTheNextWrite() throws IOException {
+        byte[] bytes = Files.readAllBytes(written("i.store", 3));
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        int lastDigitOfSize = text.indexOf(',', text.indexOf(",max:", 8192) + 1) - 1;
+        bytes[lastDigitOfSize] ^= 1;
+        Path file = Files.write(directory.resolve("flip"), bytes);
+
+        Kept kept = reopened(file);
+
+        assertEquals(3, kept.entries().size());
+        assertEquals(1, kept.damaged());
+        assertEquals(0, reopened(file).damaged());
+    }
+
+    @Test
     void a_flipped_bit_in_the_table_of_contents_makes_the_file_neither_foreign_nor_silently_empty() throws IOException {
         byte[] bytes = Files.readAllBytes(written("h.store", 3));
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
