@@ -4,11 +4,12 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import org.h2.mvstore.Cursor;
+import java.util.Set;
 import org.h2.mvstore.MVMap;
+import org.h2.mvstore.Page;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and verifies all records, because MVStore checks the positions of pages and not their content. It walks the
@@ -18,9 +19,13 @@ final class RecordReader {
     /** About the smallest size of a compressed record. */
     private static final int LEAST_RECORD_BYTES = 8;
 
+    /** Only a damaged reference that forms a cycle leads deeper. */
+    private static final int MAX_DEPTH = 256;
+
     private final MVMap<byte[], byte[]> map;
     private final long most;
-    private final Map<EntryId, Entry> found = new LinkedHashMap<>();
+    private final List<Entry> found = new ArrayList<>();
+    private long seen;
     private long damaged;
     private String reason = "";
 
@@ -39,7 +44,7 @@ final class RecordReader {
         if (!alongTheTree()) {
             placeByPlace();
         }
-        return new ArrayList<>(found.values());
+        return found;
     }
 
     /** Returns the number of damaged records; at least one if the tree is damaged. */
@@ -53,29 +58,43 @@ final class RecordReader {
     }
 
     private boolean alongTheTree() {
-        long seen = 0;
-        byte[] last = null;
         try {
-            Cursor<byte[], byte[]> cursor = map.cursor(null);
-            while (cursor.hasNext()) {
-                byte[] key = cursor.next();
-                byte[] value = cursor.getValue();
-                if (last != null && map.getKeyType().compare(last, key) >= 0) {
-                    return false;
-                }
-                if (!Arrays.equals(value, map.get(key))) {
-                    return false;
-                }
-                take(key, value);
-                last = key;
-                seen++;
-            }
-            return seen == map.sizeAsLong();
+            return walk(map.getRootPage(), null, null, 0) && seen == map.sizeAsLong();
         } catch (RuntimeException | AssertionError e) {
             // MVStore may throw anything for a damaged page.
             note(e);
             return false;
         }
+    }
+
+    /**
+     * Takes the records of a subtree, whose keys must ascend from {@code from} and stay below {@code until}. Returns false
+     * if they do not, because a later write would then miss the record that it replaces. A null bound is open.
+     */
+    private boolean walk(Page<byte[], byte[]> page, byte @Nullable [] from, byte @Nullable [] until, int depth) {
+        if (depth > MAX_DEPTH) {
+            return false;
+        }
+        byte[] previous = from;
+        for (int i = 0; i < page.getKeyCount(); i++) {
+            byte[] key = page.getKey(i);
+            boolean ascends = isBefore(previous, key) || (i == 0 && Arrays.equals(from, key));
+            if (!ascends || !isBefore(key, until)) {
+                return false;
+            }
+            if (page.isLeaf()) {
+                take(key, page.getValue(i));
+                seen++;
+            } else if (!walk(page.getChildPage(i), previous, key, depth + 1)) {
+                return false;
+            }
+            previous = key;
+        }
+        return page.isLeaf() || walk(page.getChildPage(page.getKeyCount()), previous, until, depth + 1);
+    }
+
+    private boolean isBefore(byte @Nullable [] low, byte @Nullable [] high) {
+        return low == null || high == null || map.getKeyType().compare(low, high) < 0;
     }
 
     private void placeByPlace() {
@@ -92,14 +111,16 @@ final class RecordReader {
                 note(e);
             }
         }
+        // The walk has taken some of these records already.
+        Set<EntryId> ids = new HashSet<>();
+        found.removeIf(entry -> !ids.add(entry.id()));
         reason = reason.isEmpty() ? "is out of order in its tree" : reason;
         damaged = Math.max(1, size - found.size());
     }
 
     private void take(byte[] key, byte[] value) {
         try {
-            Entry entry = EntryRecord.entry(key, value);
-            found.put(entry.id(), entry);
+            found.add(EntryRecord.entry(key, value));
         } catch (IllegalArgumentException e) {
             damaged++;
             note(e);
