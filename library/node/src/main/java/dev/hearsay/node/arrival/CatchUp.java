@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /** Fetches the state of members, once from each. On the loop. */
 final class CatchUp {
@@ -19,27 +18,27 @@ final class CatchUp {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final FeatureContext context;
-    private final Predicate<String> hasMoreRoom;
+    private final Survey survey;
     private final Runnable onEnd;
     private final Map<String, Fetch> fetches = new TreeMap<>();
 
-    CatchUp(FeatureContext context, Predicate<String> hasMoreRoom, Runnable onEnd) {
+    CatchUp(FeatureContext context, Survey survey, Runnable onEnd) {
         this.context = context;
-        this.hasMoreRoom = hasMoreRoom;
+        this.survey = survey;
         this.onEnd = onEnd;
     }
 
     /** Begins the fetch, unless it has begun. */
     void begin(String member) {
         if (fetches.putIfAbsent(member, Fetch.RUNNING) == null) {
-            fetch(member);
+            fetch(survey.member(member));
         }
     }
 
-    private void fetch(String member) {
+    private void fetch(Member source) {
         if (context.lifecycle().isSearching()) {
-            var unused = Promises.outcome(context.feature(NodeSharedState.class).caughtUp(member))
-                    .whenComplete((none, failure) -> context.loop().command(() -> end(member, failure == null)));
+            var unused = Promises.outcome(context.feature(NodeSharedState.class).caughtUp(source.name()))
+                    .whenComplete((none, failure) -> context.loop().command(() -> end(source, failure == null)));
         }
     }
 
@@ -47,13 +46,15 @@ final class CatchUp {
      * A fetch from a live member also fails if that member shares no state, or if the state is full everywhere. Waiting
      * would help in neither case.
      */
-    private void end(String name, boolean complete) {
+    private void end(Member source, boolean complete) {
+        String name = source.name();
         Member member = context.loop().member(name);
-        if (!complete && (member == null || !member.state().live())) {
+        if (survey.hasRestarted(source)
+                || (!complete && (member == null || !member.state().live()))) {
             fetches.remove(name);
-        } else if (!complete && context.loop().conditions().has(ConditionKind.STATE_FULL) && hasMoreRoom.test(name)) {
+        } else if (!complete && context.loop().conditions().has(ConditionKind.STATE_FULL) && survey.hasMoreRoom(name)) {
             fetches.put(name, Fetch.NO_ROOM);
-            context.loop().schedule(() -> fetch(name), RETRY_NANOS);
+            context.loop().schedule(() -> fetch(source), RETRY_NANOS);
         } else {
             fetches.put(name, Fetch.DONE);
         }

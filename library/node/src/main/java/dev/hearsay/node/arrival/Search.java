@@ -60,8 +60,8 @@ final class Search {
         this.lifecycle = context.lifecycle();
         this.joins = joins;
         this.survey = new Survey(context, this::step);
-        this.fromReady = new CatchUp(context, survey::hasMoreRoom, this::step);
-        this.merge = new CatchUp(context, survey::hasMoreRoom, this::step);
+        this.fromReady = new CatchUp(context, survey, this::step);
+        this.merge = new CatchUp(context, survey, this::step);
         this.waiting = EarlierReleases.announceWaiting(context);
         this.began = loop.nanoTime();
         this.askingAt = began;

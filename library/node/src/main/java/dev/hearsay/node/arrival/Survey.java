@@ -6,6 +6,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.SeedOutcome;
 import dev.hearsay.wire.Capability;
@@ -62,6 +63,7 @@ final class Survey {
         }
         version = loop.snapshot().version();
         joined = admitting;
+        sample.stream().filter(this::hasRestarted).forEach(former -> answers.remove(former.name()));
         metAt = sample.isEmpty() ? loop.nanoTime() : metAt;
         List<Member> others = loop.snapshot().members().stream()
                 .filter(member -> member.state().live() && !member.name().equals(context.name()))
@@ -90,6 +92,20 @@ final class Survey {
 
     List<String> members() {
         return sample.stream().map(Member::name).toList();
+    }
+
+    /** Returns the process that has one of the names of {@link #members}. */
+    Member member(String name) {
+        return sample.stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns whether another process has the member's name. That process has neither its status nor its state. */
+    boolean hasRestarted(Member former) {
+        Member listed = loop.member(former.name());
+        return listed != null && ApiConversion.process(listed).restartedSince(ApiConversion.process(former));
     }
 
     List<Evidence.Answer> answers() {
@@ -139,7 +155,7 @@ final class Survey {
                             onStatus(member, status);
                         } else {
                             record(
-                                    member.name(),
+                                    member,
                                     new Status(Kind.UNKNOWN, 0),
                                     Promises.cause(failure) instanceof RequestTimeoutException);
                         }
@@ -151,13 +167,14 @@ final class Survey {
     private void onStatus(Member member, Status status) {
         int live = loop.snapshot().live();
         if (status.live() > live && live <= MAX_MEMBERS && lastAnswer(member.name()) != status.kind()) {
-            loop.rejoin(member.address(), true, outcome -> record(member.name(), status, false));
+            loop.rejoin(member.address(), true, outcome -> record(member, status, false));
         } else {
-            record(member.name(), status, false);
+            record(member, status, false);
         }
     }
 
-    private void record(String member, Status status, boolean isTimeout) {
+    private void record(Member asked, Status status, boolean isTimeout) {
+        String member = asked.name();
         if (isTimeout) {
             timedOut.add(member);
         } else {
@@ -167,7 +184,7 @@ final class Survey {
         Kind last = lastAnswer(member);
         // Silence does not take back a sign that a pool exists.
         boolean stands = status.kind() == Kind.UNKNOWN && (last == Kind.REFUSED || last == Kind.STALLED);
-        if (members().contains(member) && !stands) {
+        if (members().contains(member) && !stands && !hasRestarted(asked)) {
             answers.put(member, status);
         }
         loop.command(onAnswer);
