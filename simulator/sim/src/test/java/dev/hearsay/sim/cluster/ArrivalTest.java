@@ -63,6 +63,23 @@ class ArrivalTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sourceThatRestartsEmptyDoesNotMakeANewcomerReady(boolean elsewhere) {
+        for (int seed = 1; seed <= 5; seed++) {
+            pool = SimulatedClusters.of(3).seed(seed).start();
+            seeds(1, "n0");
+            IntStream.range(0, 500).forEach(key -> write(0, "k" + key));
+            pool.run(ofSeconds(20)).network(Network.lan().withBandwidth(10_000)).pause(1);
+            pool.cluster(2).seeds(Seeds.of("n0", "n1"));
+            CompletableFuture<Integer> read = keysWhenJoined(2);
+            pool.await(() -> life(2).phase() == Phase.FETCHING, BOUND);
+            pool.crash(0).after(ofSeconds(8), () -> pool.resume(1));
+            (elsewhere ? pool.restartElsewhere(0) : pool.restart(0)).seeds(Seeds.of("n1", "n2"));
+            assertEquals(500, pool.await(read, BOUND), "seed " + seed);
+        }
+    }
+
     @Test
     void newcomersThatStartTogetherAskOnlyTheirSeed() {
         pool = SimulatedClusters.of(20).seed(1).start();
