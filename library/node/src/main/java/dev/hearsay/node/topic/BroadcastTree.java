@@ -282,7 +282,7 @@ final class BroadcastTree {
             return null;
         }
         Edge edge = edge(publisher);
-        return edge.theirNext() == 0 || edge.stale() ? edge : null;
+        return !edge.hasOffer() || edge.stale() ? edge : null;
     }
 
     boolean isDetour(Edge edge) {

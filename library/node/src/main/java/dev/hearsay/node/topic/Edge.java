@@ -68,7 +68,12 @@ final class Edge {
 
     /** Returns whether a graft would bring this node forward. */
     boolean ahead() {
-        return theirNext > log.next() && (log.started() || clockOffset != null);
+        return hasOffer() && theirNext > log.next();
+    }
+
+    /** Returns whether the member has said all that a graft needs. A stream's first graft also needs the member's clock. */
+    boolean hasOffer() {
+        return theirNext > 0 && (log.started() || clockOffset != null);
     }
 
     /**
