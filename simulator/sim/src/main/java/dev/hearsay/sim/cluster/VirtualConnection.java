@@ -29,6 +29,7 @@ final class VirtualConnection implements Connection {
     private final VirtualProcess process;
     private final TcpModel tcp;
     private final SimNode remote;
+    private final Address remoteAddress;
     private final Deque<Data> unsent = new ArrayDeque<>();
     private final Deque<Data> travelling = new ArrayDeque<>();
     private @Nullable VirtualConnection peer;
@@ -49,10 +50,15 @@ final class VirtualConnection implements Connection {
         this.process = process;
         this.tcp = process.clusters().tcp();
         this.remote = remote;
+        this.remoteAddress = remote.address();
         this.dropsBefore = drops();
     }
 
-    /** Counts the drops at both machines. A connection that is older than one of them carries nothing any more. */
+    /** Returns whether a firewall has forgotten the connection, or the other machine has been replaced. */
+    private boolean isSevered() {
+        return drops() != dropsBefore || !remote.address().equals(remoteAddress);
+    }
+
     private int drops() {
         return process.machine().connectionDrops + process.clusters().machine(remote.index()).connectionDrops;
     }
@@ -158,6 +164,10 @@ final class VirtualConnection implements Connection {
     }
 
     private void transmit(int earlierRetries) {
+        if (process.node().isOff()) {
+            unsent.clear();
+            return;
+        }
         StreamFailure byProxy = tcp.proxyFailure(process.node(), remote);
         if (byProxy != null) {
             breakAtProxy(byProxy);
@@ -165,7 +175,7 @@ final class VirtualConnection implements Connection {
         }
         Timeline timeline = process.timeline();
         for (int retries = earlierRetries; !unsent.isEmpty(); retries = 0) {
-            long delay = drops() != dropsBefore
+            long delay = isSevered()
                     ? -1
                     : tcp.send(process.node(), remote, unsent.element().bytes(), peer == null);
             if (delay < 0) {
@@ -210,7 +220,7 @@ final class VirtualConnection implements Connection {
 
     private void arrive() {
         Data data = travelling.remove();
-        if (drops() != dropsBefore) {
+        if (isSevered()) {
             // On a slow link, it may have waited for seconds.
             return;
         }

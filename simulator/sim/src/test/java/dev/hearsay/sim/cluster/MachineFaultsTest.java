@@ -57,6 +57,20 @@ class MachineFaultsTest {
     }
 
     @Test
+    void connectionStaysSilentAfterAPowerLossAndAReplacement() {
+        SimulatedClusters clusters = SimulatedClusters.of(2).start().joinAll(MINUTE);
+        clusters.await(clusters.cluster(0).request("n1", RequestType.ECHO, new byte[1]), SECOND);
+        clusters.powerOff(1);
+        CompletableFuture<byte[]> reply = clusters.cluster(0).request("n1", RequestType.ECHO, new byte[1]);
+        clusters.run(SECOND);
+        assertFalse(reply.isDone());
+
+        clusters.restartElsewhere(1);
+        clusters.run(SECOND);
+        assertFalse(reply.isDone());
+    }
+
+    @Test
     void processes_find_their_seeds_in_any_order_of_starts() {
         SimulatedClusters clusters = SimulatedClusters.of(3).seeds(0).start();
         clusters.awaitAgreement(MINUTE);
