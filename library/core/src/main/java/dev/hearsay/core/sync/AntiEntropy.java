@@ -134,11 +134,11 @@ public final class AntiEntropy {
         ask(new PendingSync(join, address, Kind.INQUIRY, replay), new PushPull(false, List.of(), null), out);
     }
 
-    /** Begins the periodic exchange with a random live member. */
+    /** Begins the periodic exchange with a suspect that answers, or else with a random live member. */
     public void onPushPullTick(Outbox out) {
-        List<Member> partner = pickPartner();
+        List<Member> partner = answeringSuspect();
         if (partner.isEmpty()) {
-            partner = answeringSuspect();
+            partner = pickPartner();
         }
         if (partner.isEmpty()) {
             out.schedule(interval.next(false), new Timer.PushPullTick());
@@ -185,8 +185,14 @@ public final class AntiEntropy {
         }
     }
 
-    /** Finds a partner when all others are suspect. They may have restarted, and not know to whom they should refute. */
+    /**
+     * Finds a suspect that answers but does not refute. It may have restarted, and know nobody to refute to. Its answers
+     * prevent a verdict, so no reconnect would find it.
+     */
     private List<Member> answeringSuspect() {
+        if (membership.suspicions().size() == 0) {
+            return List.of();
+        }
         for (int i = 0; i < table.live(); i++) {
             if (membership.suspicions().answersOnly(table.at(i))) {
                 return List.of(table.at(i));

@@ -81,6 +81,20 @@ class ArrivalTest {
     }
 
     @Test
+    void soleSeedThatRestartsUnderSuspicionIsFoundAgain() {
+        for (int seed = 1; seed <= 10; seed++) {
+            pool = SimulatedClusters.of(5).seed(seed).seeds(0).start();
+            write(1, "k");
+            pool.run(ofMinutes(2)).powerOff(0);
+            pool.await(
+                    () -> pool.cluster(1).member("n0").orElseThrow().status() == ClusterMember.Status.SUSPECT, BOUND);
+            pool.run(ofSeconds(1)).restart(0);
+            pool.await(() -> map(0).get("k") != null, BOUND);
+            pool.awaitAgreement(BOUND);
+        }
+    }
+
+    @Test
     void newcomersThatStartTogetherAskOnlyTheirSeed() {
         pool = SimulatedClusters.of(20).seed(1).start();
         IntStream.range(1, 20).forEach(node -> seeds(node, "n0"));
