@@ -7,6 +7,7 @@ import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.core.Config;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -416,7 +417,13 @@ final class Departure implements GracefulLeave, Feature {
 
     private void sayGoodbye() {
         onLeave.run();
-        loop.turn((node, now, out) -> node.leave(now, out));
+        NodeArrival arrival = features.get(NodeArrival.class);
+        if (arrival.isNameTaken()) {
+            // A leave message has only a name, so the others would remove that name's holder.
+            arrival.withdraw(this::onLeft);
+        } else {
+            loop.turn((node, now, out) -> node.leave(now, out));
+        }
     }
 
     private void sayRestart(int seconds, CompletableFuture<Void> result) {

@@ -9,6 +9,7 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.SeedOutcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -74,6 +75,16 @@ public final class NodeArrival implements Feature {
         return context.loop().snapshot().live() <= 1
                 ? joins.underWay() || context.lifecycle().phase() == Phase.SEARCHING
                 : running != null && running.isApart();
+    }
+
+    /** Returns whether the member has never joined, because a live member has its name. */
+    public boolean isNameTaken() {
+        return !context.lifecycle().hasArrived() && SeedOutcome.has(joins.outcomes(), SeedOutcome.Kind.NAME_TAKEN);
+    }
+
+    /** See {@link Joins#withdraw}. */
+    public void withdraw(Runnable next) {
+        joins.withdraw(next);
     }
 
     /** See {@link Joins#awaitsFirstReply}. */

@@ -156,6 +156,18 @@ class ReadinessTest {
     }
 
     @Test
+    void duplicateThatShutsDownLeavesTheHolderOfTheNameListed() {
+        fill(0, "k");
+        clusters.await(start(2, "n0"), AT_ONCE);
+        clusters.run(ofSeconds(5)).crash(1).restartAs(1, 0);
+        assertWaits(1, start(1, "n2"), "name is taken");
+        var holder = clusters.cluster(2).member("n0").orElseThrow();
+        assertTrue(clusters.await(clusters.terminate(1), LONG));
+        clusters.run(ofSeconds(10));
+        assertEquals(holder, clusters.cluster(2).member("n0").orElseThrow());
+    }
+
+    @Test
     void memberJoinsWhenItsNameBecomesFree() {
         fill(0, "k");
         clusters.await(start(2, "n0"), AT_ONCE);
