@@ -355,7 +355,8 @@ public final class Link {
         };
         long chunks = chunksIn + chunksOut;
         cancelTimer.run();
-        cancelTimer = links.loop.schedule(() -> onTimer(chunks != chunksIn + chunksOut), delay);
+        // Frames that wait for a check have not stalled, and Liveness bounds their wait.
+        cancelTimer = links.loop.schedule(() -> onTimer(chunks != chunksIn + chunksOut || check != null), delay);
         liveness.watch();
     }
 

@@ -64,6 +64,15 @@ class QuietLinksTest {
         assertMessagesArriveOnceAndInOrder();
     }
 
+    /** The idle timers of both ends fire while the calls wait for their pings. */
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void callsJustBeforeTheIdleTimeoutKeepTheirLink(SimulatedClustersBuilder builder) {
+        start(builder.network(Network.fixed(ofMillis(50))));
+        pool.run(ofMillis(99_820));
+        pool.await(CompletableFuture.allOf(echo(0), echo(1)), ofSeconds(1));
+        assertEquals(0, handshakes);
+    }
+
     @SimulatedTest(nodes = 3, seeds = 2)
     void workingConnectionCostsOneRoundTripAndNoHandshake(SimulatedClustersBuilder builder) {
         start(builder.network(Network.fixed(ofMillis(50))));
