@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
 class ExposureTest {
-    private static final String HOST = "127.0.79.2";
+    private static final String HOST = "127.0.79.3";
 
     @Test
     void newDataFolderAndStoreArePrivate(@TempDir Path parent) throws Exception {

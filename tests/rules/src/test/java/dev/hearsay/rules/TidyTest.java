@@ -115,6 +115,11 @@ class TidyTest {
     }
 
     @Test
+    void testsThatStartProcessesShareNoLoopbackAddress() {
+        none(LoopbackAddresses.check(repository.allJava()));
+    }
+
+    @Test
     void testsThatDocumentsNameExist() {
         none(Documents.tests(markdown(), repository.allJava()));
     }
