@@ -49,6 +49,11 @@ jobs:
   system:
     runs-on: ubuntu-24.04
     timeout-minutes: 150
+    strategy:
+      fail-fast: false
+      matrix:
+        # As in tests/gate: all three kinds of pool at once saturate two cores.
+        pools: [group, "lone,soak"]
     container:
       # .ci/install names Debian's packages. The tests make network namespaces, and leave orphans to be reaped.
       image: debian:12
@@ -77,11 +82,11 @@ jobs:
           init-shell: none
       - run: .ci/install
       - run: mvn -B -ntp -Pfull -DskipTests -pl deploy/packaging,examples/spring-orders -am package
-      - run: tests/system/run --seed="$GITHUB_RUN_ID" --minutes=60 --earlier=last --pools=lone,group,soak --keep-going
+      - run: tests/system/run --seed="$GITHUB_RUN_ID" --minutes=60 --earlier=last --pools=${{ matrix.pools }} --keep-going
       - run: tests/system/kubernetes
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && matrix.pools == 'group' }}
       - uses: actions/upload-artifact@v5
         if: failure()
         with:
-          name: histories
+          name: histories-${{ strategy.job-index }}
           path: target/system
