@@ -9,8 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -65,21 +66,28 @@ public final class Agents {
 
     void run(List<String> hearsay, Path project) throws IOException, InterruptedException, ExecutionException {
         List<McpClient> clients = new ArrayList<>();
-        List<Callable<Boolean>> assistants = new ArrayList<>();
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             for (String name : NAMES) {
                 List<String> command = new ArrayList<>(hearsay);
                 command.addAll(List.of("mcp", "-node=" + name, "-project=" + project, "-data-dir=" + project));
-                McpClient client = new McpClient(command);
-                clients.add(client);
-                assistants.add(() -> work(name, client));
+                clients.add(new McpClient(command));
             }
             for (McpClient client : clients) {
                 client.call("status", Map.of("doing", "building the shop"));
             }
             plan(clients.get(0));
-            List<Future<Boolean>> survived = threads.invokeAll(assistants);
+            CompletionService<Boolean> assistants = new ExecutorCompletionService<>(threads);
+            List<Future<Boolean>> survived = new ArrayList<>();
+            for (int i = 0; i < clients.size(); i++) {
+                String name = NAMES.get(i);
+                McpClient client = clients.get(i);
+                survived.add(assistants.submit(() -> work(name, client)));
+            }
+            // The first exception ends the run. Otherwise the other assistants would wait forever for a claimed task.
+            for (int i = 0; i < clients.size(); i++) {
+                assistants.take().get();
+            }
             for (int i = 0; i < clients.size(); i++) {
                 if (survived.get(i).get()) {
                     report(NAMES.get(i), clients.get(i));
@@ -93,7 +101,7 @@ public final class Agents {
         }
     }
 
-    private static void plan(McpClient client) throws IOException {
+    private static void plan(McpClient client) throws IOException, InterruptedException {
         List<String> ids = new ArrayList<>();
         for (Step step : PLAN) {
             List<String> after = step.after.stream().map(ids::get).toList();
@@ -140,14 +148,14 @@ public final class Agents {
         return true;
     }
 
-    private void report(String name, McpClient client) throws IOException {
+    private void report(String name, McpClient client) throws IOException, InterruptedException {
         JsonNode done = done(client);
         int results =
                 done.findValues("done_by").stream().mapToInt(JsonNode::size).sum();
         log.accept(name + " sees " + done.size() + " tasks done, with " + results + " results");
     }
 
-    private static JsonNode done(McpClient client) throws IOException {
+    private static JsonNode done(McpClient client) throws IOException, InterruptedException {
         return client.call("status", Map.of("list", "done")).orElseThrow().get("done");
     }
 }

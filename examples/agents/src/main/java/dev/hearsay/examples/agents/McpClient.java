@@ -12,6 +12,8 @@ import java.util.Optional;
 /** Starts an MCP server and calls its tools, one at a time, as an assistant's program does. */
 final class McpClient implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int MAX_ATTEMPTS = 30;
+    private static final int RETRY_MILLIS = 1000;
 
     /** From revision 2026-07-28 on there is no handshake: each request carries this. */
     private static final Map<String, Object> META = Map.of(
@@ -31,8 +33,28 @@ final class McpClient implements AutoCloseable {
         this.answers = server.inputReader(StandardCharsets.UTF_8);
     }
 
-    /** Returns a tool's result, or nothing if the tool refuses. */
-    Optional<JsonNode> call(String tool, Map<String, ?> arguments) throws IOException {
+    /**
+     * Returns a tool's result, or nothing if the tool refuses. Like a model, it repeats a call whose refusal says "Try
+     * again", as when a killed assistant is still listed but does not answer.
+     */
+    Optional<JsonNode> call(String tool, Map<String, ?> arguments) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            JsonNode result = send(tool, arguments);
+            String text = result.at("/content/0/text").asText();
+            if (!result.get("isError").asBoolean()) {
+                return Optional.of(JSON.readTree(text));
+            }
+            if (!text.contains("Try again")) {
+                return Optional.empty();
+            }
+            if (attempt == MAX_ATTEMPTS) {
+                throw new IOException(tool + " was refused " + attempt + " times: " + text);
+            }
+            Thread.sleep(RETRY_MILLIS);
+        }
+    }
+
+    private JsonNode send(String tool, Map<String, ?> arguments) throws IOException {
         Map<String, ?> params = Map.of("name", tool, "arguments", arguments, "_meta", META);
         Map<String, ?> request = Map.of("jsonrpc", "2.0", "id", ++lastId, "method", "tools/call", "params", params);
         server.getOutputStream().write(JSON.writeValueAsBytes(request));
@@ -43,13 +65,11 @@ final class McpClient implements AutoCloseable {
         if (result == null) {
             throw new IOException(line == null ? "the server has ended" : line);
         }
-        return result.get("isError").asBoolean()
-                ? Optional.empty()
-                : Optional.of(JSON.readTree(result.at("/content/0/text").asText()));
+        return result;
     }
 
     /** Calls {@code wait}. The cursor marks the previous answer as read. */
-    void awaitNews() throws IOException {
+    void awaitNews() throws IOException, InterruptedException {
         cursor = call("wait", Map.of("cursor", cursor))
                 .orElseThrow()
                 .get("cursor")
