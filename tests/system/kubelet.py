@@ -270,6 +270,31 @@ class Pod(threading.Thread):
         )
 
 
+class Scheduler:
+    """Follows a DaemonSet's affinity and a pod's spread constraints. Other pods go to the nodes in turn."""
+
+    def __init__(self) -> None:
+        self.turns = itertools.cycle(NODES)
+        self.placed: dict[str, tuple[str, dict[str, Any]]] = {}  # Node and metadata, by UID.
+
+    def place(self, meta: dict[str, Any], spec: dict[str, Any]) -> str:
+        def matching_pods(node: str) -> int:
+            """Each node is a zone, so the constraint's topology key does not matter."""
+            return sum(
+                constraint["labelSelector"]["matchLabels"].items() <= other.get("labels", {}).items()
+                for constraint in spec.get("topologySpreadConstraints", [])
+                for its_node, other in self.placed.values()
+                if its_node == node and other["namespace"] == meta["namespace"]
+            )
+
+        required = [node for node in NODES if node in json.dumps(spec.get("affinity"))]
+        node = min(required or [next(self.turns), *NODES], key=matching_pods)
+        return self.placed.setdefault(meta["uid"], (node, meta))[0]
+
+    def forget(self, uid: str) -> None:
+        self.placed.pop(uid, None)
+
+
 class Kubelet:
     def __init__(self, api: ControlPlane, images: dict[str, Build]) -> None:
         self.api, self.images = api, images
@@ -285,12 +310,12 @@ class Kubelet:
             threading.Thread(target=task, daemon=True).start()
 
     def watch_pods(self) -> None:
-        nodes = itertools.cycle(NODES)
+        scheduler = Scheduler()
         for line in self.api.open("/api/v1/pods?watch=1&resourceVersion=0&timeoutSeconds=86400", timeout=None):
             event = json.loads(line)
             meta, spec = event["object"]["metadata"], event["object"]["spec"]
             if "nodeName" not in spec:
-                node = next((node for node in NODES if node in json.dumps(spec.get("affinity"))), None) or next(nodes)
+                node = scheduler.place(meta, spec)
                 self.api.ask(
                     f"/api/v1/namespaces/{meta['namespace']}/pods/{meta['name']}/binding",
                     {"metadata": {"name": meta["name"]}, "target": {"kind": "Node", "name": node}},
@@ -300,6 +325,7 @@ class Kubelet:
                 self.pods[meta["uid"]] = Pod(self.api, event["object"], self.images, host)
                 self.pods[meta["uid"]].start()
             elif event["type"] == "DELETED" or "deletionTimestamp" in meta:
+                scheduler.forget(meta["uid"])
                 self.pods[meta["uid"]].grace = meta.get("deletionGracePeriodSeconds", 0)
                 self.pods[meta["uid"]].deleted.set()
 
