@@ -37,11 +37,14 @@ public final class BenchTls {
                         "-tls-peers=bench");
     }
 
-    /** Joins. With TLS it tries again, because many cold members on few cores can exceed the timeout. */
+    /** Joins, and reports and repeats a failed attempt: many cold members on few cores can exceed the timeout. */
     public static CompletableFuture<JoinResult> join(Cluster node, List<String> seeds) {
-        return node.join(seeds)
-                .thenCompose(result -> FOLDER == null || seeds.isEmpty() || result.contacted() > 0
-                        ? CompletableFuture.completedFuture(result)
-                        : join(node, seeds));
+        return node.join(seeds).thenCompose(result -> {
+            if (seeds.isEmpty() || result.contacted() > 0) {
+                return CompletableFuture.completedFuture(result);
+            }
+            System.err.println("repeating a failed join: " + result);
+            return join(node, seeds);
+        });
     }
 }

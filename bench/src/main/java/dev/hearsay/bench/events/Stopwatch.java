@@ -59,7 +59,7 @@ public final class Stopwatch {
                 number++;
             }
         } catch (IOException | RuntimeException e) {
-            System.err.println("not measured: " + e);
+            System.err.println(System.getProperty("sun.java.command") + " has failed: " + e);
             System.exit(1);
         }
         System.exit(0);
