@@ -12,6 +12,7 @@ import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.net.Await;
+import dev.hearsay.net.HearsayRuntime;
 import dev.hearsay.net.TestCa;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,8 +31,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The applications of {@link TcpAndTlsTest}. Each runs in a JVM of its own. */
 final class TlsPrograms {
     private final Map<Integer, Cluster> serving = new ConcurrentHashMap<>();
-    private final Map<List<Integer>, CompletableFuture<Void>> loads = new HashMap<>();
-    private final AtomicLong answers = new AtomicLong();
+    private final Map<List<Integer>, Load> loads = new HashMap<>();
+
+    /** Members in separate processes do not share the thread for handshakes either. */
+    private final List<HearsayRuntime> runtimes =
+            List.of(HearsayRuntime.create(), HearsayRuntime.create(), HearsayRuntime.create());
+
+    /** One member's requests to another. Each follows the answer to the last, which takes at least 10 ms. */
+    private record Load(AtomicLong answers, CompletableFuture<Void> ended) {}
 
     private TlsPrograms() {}
 
@@ -124,9 +131,7 @@ final class TlsPrograms {
         renew(folder, 2, next, old, next);
         // A link that is moving when its other end renews moves again at the next poll. The manual allows 30 s for
         // that, and these answers take at least 10 s.
-        for (int i = 0; i < 6; i++) {
-            awaitAnswers(1000);
-        }
+        awaitAnswers(1000);
         renew(folder, 3, next, next);
         assertEquals(linksFailed, sum("links_failed"));
         try (Cluster late = Hearsay.builder()
@@ -137,8 +142,7 @@ final class TlsPrograms {
             assertEquals(0, late.join("127.0.0.1:8000").join().contacted());
         }
         serving.clear();
-        loads.values().forEach(CompletableFuture::join);
-        System.out.println(answers + " requests were answered");
+        loads.values().forEach(load -> load.ended().join());
     }
 
     /** Drains a member, as a load balancer does, and replaces it. The others keep calling each other. */
@@ -147,7 +151,7 @@ final class TlsPrograms {
         if (before != null) {
             loads.forEach((pair, load) -> {
                 if (pair.contains(index)) {
-                    load.join();
+                    load.ended().join();
                 }
             });
             before.leave().join();
@@ -156,6 +160,7 @@ final class TlsPrograms {
         Hearsay.Builder builder = Hearsay.builder()
                 .name("n" + index)
                 .bind("127.0.0.1", 8000 + index)
+                .runtime(runtimes.get(index))
                 .transport(mode)
                 .tag("mode", mode.name())
                 .messages(MessageConfig.DEFAULTS.withTimeout(Network.BOUND));
@@ -173,34 +178,36 @@ final class TlsPrograms {
                 .limit(1)
                 .forEach(seed -> node.join("127.0.0.1:" + (8000 + seed)).join().orThrow());
         others.forEach((number, other) -> {
-            Await.until(
-                    "it is known",
-                    Network.BOUND,
-                    () -> other.member("n" + index)
-                            .filter(member -> member.status() == ClusterMember.Status.ALIVE
-                                    && member.tags().equals(node.self().tags()))
-                            .isPresent());
+            // A join does not bring a member that the seed suspects at that moment.
+            Await.until("both list each other", Network.BOUND, () -> lists(other, node) && lists(node, other));
             for (List<Integer> pair : List.of(List.of(index, number), List.of(number, index))) {
-                loads.put(pair, new CompletableFuture<>());
+                loads.put(pair, new Load(new AtomicLong(), new CompletableFuture<>()));
                 call(pair.get(0), pair.get(1), loads.get(pair));
             }
         });
-        if (!others.isEmpty()) {
-            awaitAnswers(50);
-        }
+        // Handshakes run newest first, so the next member's would overtake those of a link that is still opening.
+        awaitAnswers(10);
     }
 
-    private void call(int from, int to, CompletableFuture<Void> load) {
+    private static boolean lists(Cluster observer, Cluster other) {
+        ClusterMember expected = other.self();
+        return observer.member(expected.name())
+                .filter(member -> member.status() == ClusterMember.Status.ALIVE
+                        && member.tags().equals(expected.tags()))
+                .isPresent();
+    }
+
+    private void call(int from, int to, Load load) {
         Cluster caller = serving.get(from);
         if (caller == null || !serving.containsKey(to)) {
-            load.complete(null);
+            load.ended().complete(null);
             return;
         }
         var unused = caller.request("n" + to, "echo", new byte[100]).whenComplete((answer, failure) -> {
             if (failure != null) {
-                load.completeExceptionally(failure);
+                load.ended().completeExceptionally(failure);
             } else {
-                answers.incrementAndGet();
+                load.answers().incrementAndGet();
                 call(from, to, load);
             }
         });
@@ -217,17 +224,20 @@ final class TlsPrograms {
                 "all have renewed",
                 Network.BOUND,
                 () -> serving.values().stream().allMatch(node -> stat(node, "tls_expiry_timestamp_seconds") >= expiry));
-        awaitAnswers(1000);
+        awaitAnswers(200);
     }
 
+    /** Waits until each pair of members has had that many more answers, and throws if a request has failed. */
     private void awaitAnswers(int count) {
-        long goal = answers.get() + count;
-        Await.until(
-                "requests are answered",
-                Network.BOUND,
-                () -> answers.get() >= goal
-                        || loads.values().stream().anyMatch(CompletableFuture::isCompletedExceptionally));
-        loads.values().forEach(load -> load.getNow(null));
+        Map<Load, Long> goals = new HashMap<>();
+        loads.values().forEach(load -> goals.put(load, load.answers().get() + count));
+        goals.forEach((load, goal) -> {
+            Await.until(
+                    "requests are answered",
+                    Network.BOUND,
+                    () -> load.answers().get() >= goal || load.ended().isDone());
+            load.ended().getNow(null);
+        });
     }
 
     private long sum(String name) {
