@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Gives members the certificate that {@code bench/run tls} has made. Without one, it changes nothing. */
 public final class BenchTls {
     private static final @Nullable String FOLDER = System.getenv("BENCH_TLS");
+    private static final int JOIN_ATTEMPTS = 10;
 
     private BenchTls() {}
 
@@ -37,14 +38,21 @@ public final class BenchTls {
                         "-tls-peers=bench");
     }
 
-    /** Joins, and reports and repeats a failed attempt: many cold members on few cores can exceed the timeout. */
+    /**
+     * Joins in up to {@value #JOIN_ATTEMPTS} attempts, and returns the last one's result. Many cold members on few cores
+     * can exceed the timeout.
+     */
     public static CompletableFuture<JoinResult> join(Cluster node, List<String> seeds) {
+        return join(node, seeds, 1);
+    }
+
+    private static CompletableFuture<JoinResult> join(Cluster node, List<String> seeds, int attempt) {
         return node.join(seeds).thenCompose(result -> {
-            if (seeds.isEmpty() || result.contacted() > 0) {
+            if (seeds.isEmpty() || result.contacted() > 0 || attempt == JOIN_ATTEMPTS) {
                 return CompletableFuture.completedFuture(result);
             }
             System.err.println("repeating a failed join: " + result);
-            return join(node, seeds);
+            return join(node, seeds, attempt + 1);
         });
     }
 }
