@@ -33,7 +33,7 @@ final class Collector {
     private final Map<String, Long> versions = new HashMap<>();
     private final Map<Integer, Integer> accusers = new HashMap<>();
 
-    /** The instances that any report lists as suspect or failed. A member that joins learns of neither kind. */
+    /** The instances that any report lists as suspect or failed. A member that joins may not learn of them. */
     private final Set<Integer> unreachable = new TreeSet<>();
 
     private long epoch;

@@ -178,7 +178,6 @@ final class TlsPrograms {
                 .limit(1)
                 .forEach(seed -> node.join("127.0.0.1:" + (8000 + seed)).join().orThrow());
         others.forEach((number, other) -> {
-            // A join does not bring a member that the seed suspects at that moment.
             Await.until("both list each other", Network.BOUND, () -> lists(other, node) && lists(node, other));
             for (List<Integer> pair : List.of(List.of(index, number), List.of(number, index))) {
                 loads.put(pair, new Load(new AtomicLong(), new CompletableFuture<>()));

@@ -337,7 +337,8 @@ public final class Membership {
 
     /**
      * Takes over what the other side of a push/pull believes of members (memberlist {@code mergeState}). DEAD is never taken at face
-     * value: it becomes a suspicion.
+     * value: it becomes a suspicion. An unknown suspect is added first, because it is still a member, and may hold
+     * partitions or subscribe to topics.
      */
     public void merge(List<Claim> claims, long now, Outbox out) {
         long unrepeated = table.size() > 1
@@ -348,6 +349,9 @@ public final class Membership {
             if (believed(claim)) {
                 counters.count(Counter.NEWS_STALE);
                 continue;
+            }
+            if (claim.state() == MemberState.SUSPECT && table.find(claim.node()) == null) {
+                onAlive(new Member(claim, false, now).toAlive(), false, false, now, out);
             }
             switch (claim.state()) {
                 case ALIVE ->

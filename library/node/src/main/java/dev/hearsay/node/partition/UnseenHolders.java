@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The possible holders that this member knows only from its peers. A joining member does not learn of suspected or failed
+ * The possible holders that this member knows only from its peers. A joining member does not learn of failed
  * members, and the peer that has named one may leave. So each report is kept until the holder's failover delay ends.
  */
 final class UnseenHolders {
