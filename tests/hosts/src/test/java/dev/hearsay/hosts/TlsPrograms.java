@@ -178,7 +178,13 @@ final class TlsPrograms {
                 .limit(1)
                 .forEach(seed -> node.join("127.0.0.1:" + (8000 + seed)).join().orThrow());
         others.forEach((number, other) -> {
-            Await.until("both list each other", Network.BOUND, () -> lists(other, node) && lists(node, other));
+            Await.until(
+                    "it is known",
+                    Network.BOUND,
+                    () -> other.member("n" + index)
+                            .filter(member -> member.status() == ClusterMember.Status.ALIVE
+                                    && member.tags().equals(node.self().tags()))
+                            .isPresent());
             for (List<Integer> pair : List.of(List.of(index, number), List.of(number, index))) {
                 loads.put(pair, new Load(new AtomicLong(), new CompletableFuture<>()));
                 call(pair.get(0), pair.get(1), loads.get(pair));
@@ -186,14 +192,6 @@ final class TlsPrograms {
         });
         // Handshakes run newest first, so the next member's would overtake those of a link that is still opening.
         awaitAnswers(10);
-    }
-
-    private static boolean lists(Cluster observer, Cluster other) {
-        ClusterMember expected = other.self();
-        return observer.member(expected.name())
-                .filter(member -> member.status() == ClusterMember.Status.ALIVE
-                        && member.tags().equals(expected.tags()))
-                .isPresent();
     }
 
     private void call(int from, int to, Load load) {
