@@ -32,6 +32,7 @@ public interface Topic<T> {
     /**
      * Publishes a copy of the payload. The future completes when another member has the message, or when this member is
      * ready and knows no other subscriber. It never waits for a listener, and cancelling it does not recall the message.
+     * A subscriber that is declared failed during the wait still counts, unless its machine then refuses a connection.
      *
      * <p>It fails with {@link dev.hearsay.api.message.OverloadedException} if too many bytes are unconfirmed: nothing
      * was published. It fails with {@link java.util.concurrent.TimeoutException} after

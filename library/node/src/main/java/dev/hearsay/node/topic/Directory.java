@@ -3,6 +3,7 @@ package dev.hearsay.node.topic;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Views;
@@ -104,6 +105,11 @@ public final class Directory {
     boolean live(String name) {
         Member member = loop.member(name);
         return member != null && member.claimed().live();
+    }
+
+    boolean failed(String name) {
+        Member member = loop.member(name);
+        return member != null && member.claimed() == MemberState.DEAD;
     }
 
     /** Returns a value that changes each time the member subscribes anew, or null if it is no live subscriber. */

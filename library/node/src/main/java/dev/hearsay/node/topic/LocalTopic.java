@@ -58,6 +58,9 @@ final class LocalTopic {
     /** By publisher, the session of the last message that listeners got. */
     private final Map<String, BroadcastTree> lastDelivered = new HashMap<>();
 
+    /** Subscribers that were declared failed while publishes waited. They may only be paused, and confirm after all. */
+    private final Set<String> failedSubscribers = new HashSet<>();
+
     private @Nullable BroadcastTree own;
     private long subscribedAt;
 
@@ -130,6 +133,9 @@ final class LocalTopic {
             own = new BroadcastTree(context, this, new StreamId(name, directory.self(), directory.newSession()));
             trees.put(own.id(), own);
             own.start(1, 1);
+        }
+        if (confirmations.isEmpty()) {
+            failedSubscribers.clear();
         }
         MessageLog log = own.log();
         long sequence = log.next();
@@ -259,6 +265,11 @@ final class LocalTopic {
             } else if (subscription != null) {
                 overlay.add(member, directory.locality(member));
             }
+            if (!directory.failed(member)) {
+                failedSubscribers.remove(member);
+            } else if (before != null && !confirmations.isEmpty()) {
+                failedSubscribers.add(member);
+            }
             boolean gone = !directory.live(member);
             for (BroadcastTree tree : trees()) {
                 // A publisher serves its stream whether it subscribes or not.
@@ -278,7 +289,23 @@ final class LocalTopic {
             }
         }
         trees().forEach(BroadcastTree::announceNews);
-        if (nobodyElseSubscribes()) {
+        completeUnwanted();
+    }
+
+    /** Returns whether publishes wait for this subscriber although it is declared failed. */
+    boolean awaitsFailed(String member) {
+        return failedSubscribers.contains(member);
+    }
+
+    /** The process of a failed member has ended, so it misses no message. */
+    void onProcessEnded(String member) {
+        if (failedSubscribers.remove(member)) {
+            completeUnwanted();
+        }
+    }
+
+    private void completeUnwanted() {
+        if (nobodyElseSubscribes() && failedSubscribers.isEmpty()) {
             confirmations.confirmBefore(Long.MAX_VALUE);
         }
     }

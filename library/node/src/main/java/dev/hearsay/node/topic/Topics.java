@@ -194,6 +194,11 @@ public final class Topics implements Links.Receiver {
                 topic.refresh(changed);
             }
         });
+        for (String member : members) {
+            if (topics.values().stream().anyMatch(topic -> topic.awaitsFailed(member))) {
+                links.checkGone(member, () -> topics.values().forEach(topic -> topic.onProcessEnded(member)));
+            }
+        }
     }
 
     /** Gives listeners no further messages, and has a leave wait for unconfirmed ones. The node still forwards. */
