@@ -319,6 +319,7 @@ final class Departure implements GracefulLeave, Feature {
     private void beginDrain() {
         hasCallers = !servers.isEmpty() || features.handing().anyMatch(HandsOver::hasCallers);
         context.lifecycle().depart(Phase.DRAINING);
+        context.links().onStopping();
         features.handing().forEach(HandsOver::deregister);
         // Callers of a service or a key have other ways to learn of the leave.
         Requests requests = features.started(Requests.class);

@@ -78,6 +78,7 @@ final class Shutdown {
     private void closeWithoutLeave(Departure departure, Features features) {
         began = loop.nanoTime();
         timeout = Math.min(CLOSE_NANOS, departure.cancel());
+        context.links().onStopping();
         if (departure.report().isPresent()) {
             stop();
             return;

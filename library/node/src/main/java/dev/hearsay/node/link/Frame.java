@@ -8,7 +8,7 @@ public final class Frame {
     /** The most bytes in a head. */
     public static final int MAX_HEAD_BYTES = 4096;
 
-    /** A body travels in pieces of this size. */
+    /** A body travels in pieces of at most this size. */
     public static final int PIECE_BYTES = 60 << 10;
 
     /** No bytes, for a frame without a body. */

@@ -49,7 +49,7 @@ final class FrameQueue {
     }
 
     /** Returns the length of the chunk. */
-    int writeChunk(Connection connection) {
+    int writeChunk(Connection connection, int pieceBytes) {
         Frame frame = frames.element();
         byte kind = (byte) frame.kind().ordinal();
         byte[] body = frame.body();
@@ -62,7 +62,7 @@ final class FrameQueue {
                         .putShort((short) frame.head().length)
                         .put(frame.head())
                         .array();
-        int length = Math.min(Frame.PIECE_BYTES, body.length - offset);
+        int length = Math.min(pieceBytes, body.length - offset);
         connection.write(prefix, body, offset, length);
         links.counters.add(LinkCount.LINK_BYTES_OUT, prefix.length + length);
         frame.begun = true;

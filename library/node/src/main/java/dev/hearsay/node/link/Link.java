@@ -383,24 +383,29 @@ public final class Link {
         while (phase == Phase.OPEN
                 && !awaitsPredecessor
                 && (closing || (check == null && !liveness.windowFull()))
-                && nextTurn(open)) {
+                && nextTurn(open, closing)) {
             chunksOut++;
             lastUse = links.nextUse();
-            liveness.onWritten(queues[turn].writeChunk(open));
+            Frame.Kind kind = KINDS[turn];
+            liveness.onWritten(kind, queues[turn].writeChunk(open, liveness.pieceBytes(kind)));
         }
     }
 
     /** Passes the turn to the next kind that has a frame. Returns false if there is none, or no room for it. */
-    private boolean nextTurn(Connection open) {
+    private boolean nextTurn(Connection open, boolean closing) {
         int next = turn;
         do {
             next = next + 1 == queues.length ? 0 : next + 1;
-        } while (next != turn && queues[next].bytes() == 0);
-        if (queues[next].bytes() == 0 || !open.writable()) {
+        } while (next != turn && !mayWrite(next, closing));
+        if (!mayWrite(next, closing) || !open.writable()) {
             return false;
         }
         turn = next;
         return true;
+    }
+
+    private boolean mayWrite(int kind, boolean closing) {
+        return queues[kind].bytes() > 0 && (closing || !liveness.holdsBack(KINDS[kind]));
     }
 
     private void resume() {
@@ -423,7 +428,7 @@ public final class Link {
         boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
         liveness.onHeard(true);
         doubted = false;
-        boolean waiting = check != null || liveness.windowFull();
+        boolean waiting = check != null || liveness.windowFull() || liveness.holdsBack(Frame.Kind.TOPIC);
         if (type == Chunks.STAY) {
             endCheck();
         }

@@ -68,6 +68,7 @@ public final class Links {
     private final Map<String, Address> contested = new LinkedHashMap<>();
 
     private long uses;
+    private boolean stopping;
 
     /** Opens nothing yet. The factory is asked when the first frame of a kind arrives. Any thread. */
     public Links(
@@ -160,6 +161,15 @@ public final class Links {
         if (known != null && !loop.stopped()) {
             new RefusalProbe(onGone).start(this, known);
         }
+    }
+
+    /** The member has begun to stop, so topics {@linkplain TopicWindow yield} to its handoff. */
+    public void onStopping() {
+        stopping = true;
+    }
+
+    boolean isStopping() {
+        return stopping;
     }
 
     /** Tells the receiver about all links. Repeating it has no effect. */

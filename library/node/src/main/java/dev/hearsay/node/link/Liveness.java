@@ -22,6 +22,7 @@ final class Liveness {
     private final long tickNanos;
     private @Nullable Runnable cancelTimer;
     private SendWindow window = new SendWindow();
+    private TopicWindow topics = new TopicWindow();
     private int bytesSincePing;
     private int silentTicks;
     private boolean heard;
@@ -37,9 +38,12 @@ final class Liveness {
     }
 
     /** A piece of a frame has been written. */
-    void onWritten(int bytes) {
+    void onWritten(Frame.Kind kind, int bytes) {
+        if (kind == Frame.Kind.TOPIC) {
+            topics.onWritten(bytes);
+        }
         bytesSincePing += bytes;
-        if (bytesSincePing >= Frame.PIECE_BYTES) {
+        if (bytesSincePing >= Frame.PIECE_BYTES || topics.needsPing()) {
             ping();
         }
         watch();
@@ -57,7 +61,9 @@ final class Liveness {
     boolean onAnswer() {
         boolean due = pinging();
         if (due) {
-            window.onAnswer(links.loop.nanoTime());
+            long now = links.loop.nanoTime();
+            topics.onAnswer(links.isStopping() && window.isOverdue(now));
+            window.onAnswer(now);
         }
         return due;
     }
@@ -74,6 +80,15 @@ final class Liveness {
     /** Returns whether frames have to wait for an answer. */
     boolean windowFull() {
         return window.isFull();
+    }
+
+    /** Returns whether frames of this kind have to wait for an answer, even if others need not. */
+    boolean holdsBack(Frame.Kind kind) {
+        return kind == Frame.Kind.TOPIC && topics.isFull();
+    }
+
+    int pieceBytes(Frame.Kind kind) {
+        return kind == Frame.Kind.TOPIC ? topics.pieceBytes() : Frame.PIECE_BYTES;
     }
 
     /** Returns whether the peer is known to have all that was written. */
@@ -103,6 +118,7 @@ final class Liveness {
             cancelTimer = null;
         }
         window = new SendWindow();
+        topics = new TopicWindow();
         bytesSincePing = 0;
         silentTicks = 0;
         trickling = false;
@@ -127,6 +143,7 @@ final class Liveness {
     private void ping() {
         window.onPing(bytesSincePing, links.loop.nanoTime());
         bytesSincePing = 0;
+        topics.onPing();
         link.ping();
     }
 }

@@ -66,6 +66,11 @@ final class SendWindow {
         inFlight -= ping.bytes;
     }
 
+    /** Returns whether the oldest ping has waited so long that the uplink may be congested. */
+    boolean isOverdue(long now) {
+        return now - unanswered.element().sentAt > MAX_DELAY_NANOS;
+    }
+
     boolean awaitsAnswer() {
         return !unanswered.isEmpty();
     }
