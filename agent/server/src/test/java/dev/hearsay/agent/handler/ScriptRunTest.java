@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What scripts may do to an agent, and what not. */
@@ -33,11 +34,22 @@ class ScriptRunTest {
     void aScriptHasItsInputItsEnvironmentAndAnExitCode() throws Exception {
         ScriptRun run = new ScriptRun(
                 "cat; echo \"$SERF_EVENT $MORE\" >&2; exit 3",
-                Map.of("SERF_EVENT", "user", "MORE", "größe"),
+                Map.of("SERF_EVENT", "user", "MORE", "more"),
                 bytes("in\n"));
         assertEquals(new ScriptRun.Ended(3, false), run(run, LONG));
-        assertEquals("in\nuser größe\n", text(run));
+        assertEquals("in\nuser more\n", text(run));
         assertEquals(0, slow.get());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "native.encoding",
+            matches = "UTF-8",
+            disabledReason = "Java encodes the environment by the locale, which the launcher sets to UTF-8")
+    void aScriptsEnvironmentKeepsLettersBeyondAscii() throws Exception {
+        ScriptRun run = new ScriptRun("cat; echo \"$MORE\"", Map.of("MORE", "größe"), bytes("in\n"));
+        assertEquals(new ScriptRun.Ended(0, false), run(run, LONG));
+        assertEquals("in\ngröße\n", text(run));
     }
 
     @Test
