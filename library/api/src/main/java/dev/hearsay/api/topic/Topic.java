@@ -37,7 +37,8 @@ public interface Topic<T> {
      * <p>It fails with {@link dev.hearsay.api.message.OverloadedException} if too many bytes are unconfirmed: nothing
      * was published. It fails with {@link java.util.concurrent.TimeoutException} after
      * {@link dev.hearsay.api.message.MessageConfig#timeout()}: the message may still arrive. A message that is published
-     * before the member is ready gets 30 s more.
+     * before the member is ready gets 30 s more. While a new or returning subscriber catches up, the timeout starts
+     * anew with each earlier message that this member sends to it, for at most 30 s more.
      *
      * @throws IllegalArgumentException if the payload has more than {@value #MAX_BYTES} bytes
      */

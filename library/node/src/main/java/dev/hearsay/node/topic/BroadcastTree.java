@@ -373,6 +373,7 @@ final class BroadcastTree {
     }
 
     private Edge edge(String member) {
-        return edges.computeIfAbsent(member, name -> new Edge(context, id, log, this::incarnation, name));
+        return edges.computeIfAbsent(
+                member, name -> new Edge(context, id, log, this::incarnation, topic::onCatchingUp, name));
     }
 }

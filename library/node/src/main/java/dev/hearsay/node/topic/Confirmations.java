@@ -6,12 +6,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeoutException;
 
-/** This node's messages on one topic that no other member has confirmed yet. */
+/**
+ * This node's messages on one topic that no other member has confirmed yet.
+ *
+ * <p>A subscriber that starts or returns confirms nothing until it has caught up, and the history alone can be several
+ * MiB for each session. The timeout therefore starts anew with each earlier message that this node sends to it.
+ */
 final class Confirmations {
-    /** The extra time of a message that is published before the member is ready. A silent seed alone takes 10 s. */
-    private static final long JOIN_NANOS = Duration.ofSeconds(30).toNanos();
+    /** The most extra time of a message while this member joins or a subscriber catches up. A silent seed takes 10 s. */
+    private static final long EXTRA_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private record Pending(long sequence, long deadline, Topics.Outcome outcome) {}
+    /** A subscriber that catches up postpones the deadline, but not beyond the limit. */
+    private record Pending(long sequence, long deadline, long limit, Topics.Outcome outcome) {}
 
     private final NodeLoop loop;
     private final Directory directory;
@@ -19,18 +25,33 @@ final class Confirmations {
     private final Duration timeout;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private boolean timerSet;
+    private boolean stopping;
+    private long postponedUntil;
 
     Confirmations(TopicContext context, String topic, Duration timeout) {
         this.loop = context.loop();
         this.directory = context.directory();
         this.topic = topic;
         this.timeout = timeout;
+        this.postponedUntil = loop.nanoTime();
     }
 
     void await(long sequence, Topics.Outcome outcome) {
-        long nanos = timeout.toNanos() + (directory.isComplete() ? 0 : JOIN_NANOS);
-        pending.add(new Pending(sequence, loop.nanoTime() + nanos, outcome));
+        long deadline = loop.nanoTime() + timeout.toNanos();
+        long limit = deadline + EXTRA_NANOS;
+        pending.add(new Pending(sequence, directory.isComplete() ? deadline : limit, limit, outcome));
         setTimer();
+    }
+
+    void onCatchingUp() {
+        if (!stopping) {
+            postponedUntil = loop.nanoTime() + timeout.toNanos();
+        }
+    }
+
+    /** Postpones no further deadline, because the handoff that follows this wait needs its time. */
+    void onStopping() {
+        stopping = true;
     }
 
     void confirmBefore(long next) {
@@ -47,14 +68,19 @@ final class Confirmations {
         if (!timerSet && !pending.isEmpty()) {
             timerSet = true;
             // A later message can be due before an early one that is confirmed meanwhile.
-            long left = Math.min(timeout.toNanos(), pending.element().deadline - loop.nanoTime());
+            long left = Math.min(timeout.toNanos(), nanosLeft(pending.element()));
             loop.schedule(this::expire, Math.max(0, left));
         }
     }
 
+    private long nanosLeft(Pending message) {
+        long now = loop.nanoTime();
+        return Math.max(message.deadline - now, Math.min(postponedUntil - now, message.limit - now));
+    }
+
     private void expire() {
         timerSet = false;
-        while (!pending.isEmpty() && pending.element().deadline - loop.nanoTime() <= 0) {
+        while (!pending.isEmpty() && nanosLeft(pending.element()) <= 0) {
             pending.remove().outcome.accept(new TimeoutException(describeTimeout()));
         }
         setTimer();

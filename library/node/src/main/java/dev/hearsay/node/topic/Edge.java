@@ -24,6 +24,7 @@ final class Edge {
     private final StreamId stream;
     private final MessageLog log;
     private final LongSupplier incarnation;
+    private final Runnable onCatchingUp;
     private final String member;
 
     private long theirFirst;
@@ -45,16 +46,27 @@ final class Edge {
     private boolean takesBatches;
     private long graftedFrom;
     private long liveFrom;
+
+    /** The member is catching up until it has reached this message. */
+    private long backlogEnd;
+
     private long announced;
     private boolean announcementDue;
     private TopicHead.@Nullable Type request;
     private long subscribedAt;
 
-    Edge(TopicContext context, StreamId stream, MessageLog log, LongSupplier incarnation, String member) {
+    Edge(
+            TopicContext context,
+            StreamId stream,
+            MessageLog log,
+            LongSupplier incarnation,
+            Runnable onCatchingUp,
+            String member) {
         this.context = context;
         this.stream = stream;
         this.log = log;
         this.incarnation = incarnation;
+        this.onCatchingUp = onCatchingUp;
         this.member = member;
     }
 
@@ -128,6 +140,7 @@ final class Edge {
             liveFrom = head.sequence() == 0 ? log.firstSince(head.detail()) : 0;
             cursor = head.sequence() == 0 ? log.historyBefore(liveFrom) : head.sequence();
             graftedFrom = cursor;
+            backlogEnd = log.firstUnconfirmed();
         }
         announce();
     }
@@ -196,6 +209,9 @@ final class Edge {
         Batch batch =
                 takesBatches ? kept.batch().from(index) : Batch.of(kept.batch().payload(index));
         cursor += batch.count();
+        if (sequence < backlogEnd) {
+            onCatchingUp.run();
+        }
         return frame(
                 batch.count() == 1 ? TopicHead.Type.GOSSIP : TopicHead.Type.BATCH,
                 sequence,

@@ -184,6 +184,7 @@ final class LocalTopic {
 
     void finish(RunningWork work) {
         followers.forEach(follower -> follower.inbox.seal());
+        confirmations.onStopping();
         if (own != null && !confirmations.isEmpty()) {
             RunningWork.Task unconfirmed = work.open(RunningWork.Kind.PUBLISHER);
             confirmations.await(own.log().next() - 1, failure -> unconfirmed.close());
@@ -235,6 +236,10 @@ final class LocalTopic {
                 follower.messages(stream, start, batch.from((int) (start - first)));
             }
         }
+    }
+
+    void onCatchingUp() {
+        confirmations.onCatchingUp();
     }
 
     void onGap(StreamId stream, long first, long last) {

@@ -80,9 +80,14 @@ final class MessageLog {
         unconfirmed += more;
     }
 
+    /** Returns the oldest message that waits for a confirmation, or {@link #next} if none does. */
+    long firstUnconfirmed() {
+        return next - unconfirmed;
+    }
+
     /** Returns whether a message of the oldest batch waits for a confirmation. */
     boolean oldestUnconfirmed() {
-        return get(first).next() > next - unconfirmed;
+        return get(first).next() > firstUnconfirmed();
     }
 
     /** Returns the first message that may have been published since the time; 1 if the log does not reach back so far. */

@@ -19,7 +19,7 @@ class EdgeTest {
 
     private final TopicContext context = frozenContext();
     private final MessageLog log = new MessageLog(context.retention());
-    private final Edge edge = new Edge(context, STREAM, log, () -> 1, "child");
+    private final Edge edge = new Edge(context, STREAM, log, () -> 1, () -> {}, "child");
 
     @SuppressWarnings("NullAway") // The loop runs no task, so nothing reaches links or the directory.
     private static TopicContext frozenContext() {
