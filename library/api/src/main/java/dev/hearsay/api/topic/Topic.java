@@ -38,7 +38,7 @@ public interface Topic<T> {
      * was published. It fails with {@link java.util.concurrent.TimeoutException} after
      * {@link dev.hearsay.api.message.MessageConfig#timeout()}: the message may still arrive. A message that is published
      * before the member is ready gets 30 s more. While a new or returning subscriber catches up, the timeout starts
-     * anew with each earlier message that this member sends to it, for at most 30 s more.
+     * anew with each earlier message that this member sends to it, for at most 30 s more and not during a shutdown.
      *
      * @throws IllegalArgumentException if the payload has more than {@value #MAX_BYTES} bytes
      */

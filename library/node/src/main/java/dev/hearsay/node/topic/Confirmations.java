@@ -25,7 +25,6 @@ final class Confirmations {
     private final Duration timeout;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private boolean timerSet;
-    private boolean stopping;
     private long postponedUntil;
 
     Confirmations(TopicContext context, String topic, Duration timeout) {
@@ -43,15 +42,11 @@ final class Confirmations {
         setTimer();
     }
 
+    /** A shutdown postpones nothing, because a callback that waits for its publish holds up the handoff. */
     void onCatchingUp() {
-        if (!stopping) {
+        if (!directory.isStopping()) {
             postponedUntil = loop.nanoTime() + timeout.toNanos();
         }
-    }
-
-    /** Postpones no further deadline, because the handoff that follows this wait needs its time. */
-    void onStopping() {
-        stopping = true;
     }
 
     void confirmBefore(long next) {

@@ -1,6 +1,7 @@
 package dev.hearsay.node.topic;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -80,6 +81,11 @@ public final class Directory {
 
     void whenComplete(Runnable action) {
         context.lifecycle().when(this::isComplete, action);
+    }
+
+    /** Returns whether this member's graceful shutdown has begun. */
+    boolean isStopping() {
+        return context.lifecycle().phase().compareTo(Phase.DRAINING) >= 0;
     }
 
     /** Says why the directory is not complete. */

@@ -184,7 +184,6 @@ final class LocalTopic {
 
     void finish(RunningWork work) {
         followers.forEach(follower -> follower.inbox.seal());
-        confirmations.onStopping();
         if (own != null && !confirmations.isEmpty()) {
             RunningWork.Task unconfirmed = work.open(RunningWork.Kind.PUBLISHER);
             confirmations.await(own.log().next() - 1, failure -> unconfirmed.close());

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
@@ -16,12 +19,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 
 /** A publish waits behind 8 MB of earlier messages, which the only other subscriber has to fetch first. */
 class TopicCatchUpTest {
     private static final Duration PATIENCE = ofSeconds(30);
     private static final int PUBLISHER = 0;
     private static final int SUBSCRIBER = 1;
+    private static final int PARTITIONS = 16;
+    private static final RequestType<String, String> REPORT = RequestType.of("report", Codec.TEXT, Codec.TEXT);
 
     /** Bytes a second, at which those messages take 16 s and 64 s. */
     private static final int SLOW = 500_000;
@@ -82,6 +88,44 @@ class TopicCatchUpTest {
         assertTimedOut(published);
     }
 
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void aHandlerThatAwaitsItsPublishDoesNotCostTheShutdownItsPartitions(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = roll(builder.callbackThreads(), VERY_SLOW);
+        Partitions own = partitions(clusters, PUBLISHER);
+        partitions(clusters, SUBSCRIBER);
+        partitions(clusters, 2);
+        clusters.run(ofSeconds(15));
+        String key = IntStream.range(0, 1000)
+                .mapToObj(Integer::toString)
+                .filter(own::isMine)
+                .findFirst()
+                .orElseThrow();
+        CompletableFuture<String> reply = own.request(key, REPORT, "");
+        clusters.run(ofSeconds(1));
+        assertFalse(reply.isDone());
+
+        ShutdownReport report = clusters.await(clusters.cluster(PUBLISHER).shutdown(), PATIENCE);
+
+        assertFalse(report.lostData(), report.toString());
+    }
+
+    /** The handler waits as {@code join()} would, which ignores interrupts. */
+    private static Partitions partitions(SimulatedClusters clusters, int member) {
+        return clusters.cluster(member)
+                .partitions()
+                .count(PARTITIONS)
+                .onRelease(Codec.TEXT, partition -> "state")
+                .onRequest(REPORT, request -> {
+                    CompletableFuture<Void> published = publish(clusters);
+                    while (!published.isDone()) {
+                        Thread.interrupted();
+                        clusters.sleep(Duration.ofMillis(50));
+                    }
+                    return "done";
+                })
+                .build();
+    }
+
     /** Leaves 4 MB of history from each of two processes of the publisher, and then restarts the subscriber. */
     private SimulatedClusters roll(SimulatedClustersBuilder builder, int bytesPerSecond) {
         SimulatedClusters clusters = builder.seeds(0, 1, 2).start();
@@ -112,8 +156,8 @@ class TopicCatchUpTest {
 
     private static void publishFourMegabytes(SimulatedClusters clusters) {
         clusters.run(ofSeconds(15));
-        for (int message = 0; message < 8; message++) {
-            clusters.await(clusters.cluster(PUBLISHER).topic("news").publish(new byte[500_000]), PATIENCE);
+        for (int message = 0; message < 100; message++) {
+            clusters.await(clusters.cluster(PUBLISHER).topic("news").publish(new byte[40_000]), PATIENCE);
         }
     }
 
