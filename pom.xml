@@ -90,10 +90,12 @@
     <test.jit.simulations>${test.jit.quick}</test.jit.simulations>
     <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jit} ${test.agent}</test.jvm.flags>
     <test.agent/>
-    <!-- Test classes that take over three seconds have this tag. -->
+    <!-- Test classes that take over three seconds have this tag. .ci/run adds those that also have the tag "landing". -->
     <excludedGroups>slow</excludedGroups>
     <hearsay.seeds>10</hearsay.seeds>
     <property.tries>100</property.tries>
+    <!-- Has the hook that fixes the seed of property tests. -->
+    <seed.hook>${maven.multiModuleProjectDirectory}/tests/seeds/src/test</seed.hook>
     <!-- For the tests that run once more with another Netty or transport. -->
     <variants.skip>true</variants.skip>
     <maven.test.skip>false</maven.test.skip>
@@ -461,6 +463,10 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
+                <compileSourceRoots>
+                  <root>${project.build.testSourceDirectory}</root>
+                  <root>${seed.hook}/java</root>
+                </compileSourceRoots>
                 <!-- Tests pass null on purpose, and have no readers of their javadoc. -->
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:all,-classfile,-options,-processing,-serial${lint.of.newer.jdks}</arg>
@@ -591,6 +597,9 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
+            <additionalClasspathElements>
+              <element>${seed.hook}/resources</element>
+            </additionalClasspathElements>
             <properties>
               <!-- jqwik remembers nothing between runs (a fresh clone and a used one test alike) and prints the seed of what
                    fails. A test that hangs is a failure, not a build that never ends. -->
@@ -640,6 +649,7 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
+                <include>tests/seeds/**/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
@@ -863,7 +873,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- For .ci/check analysis. Error Prone and NullAway see only what is compiled, so that step cleans first. -->
+    <!-- For .ci/run analysis. Error Prone and NullAway see only what is compiled, so that step cleans first. -->
     <profile>
       <id>analysis</id>
       <properties>
