@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2034 # install and check use these variables
+# shellcheck shell=bash disable=SC2034 # the scripts that read this file use these variables
 # The programs that the tests meet.
 real_peers=(serf prometheus-alertmanager)
 browser=(chromium chromedriver)

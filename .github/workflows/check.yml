@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # A run that is started by hand adds the release check.
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,7 +17,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
     container:
       # .ci/install names Debian's packages. The tests make network namespaces, and leave orphans to be reaped.
       image: debian:12
@@ -45,15 +47,15 @@ jobs:
           micromamba-version: 2.9.0-0
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: .ci/install
-      - run: SECOND_JDK="$JAVA_HOME_25_X64" .ci/check
-      - run: .ci/system
+      - run: .ci/run
+      - run: SECOND_JDK="$JAVA_HOME_25_X64" tests/gate
+        if: github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v5
         if: failure()
         with:
           name: reports
+          include-hidden-files: true
           path: |
             **/target/*-reports
-            target/findings
-            target/system
+            ~/.cache/hearsay-ci/logs
             tests/browser/target/pictures

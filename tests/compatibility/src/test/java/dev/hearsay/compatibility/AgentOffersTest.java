@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What people call, ask and configure, in each release, this build has, too. What is new needs no change here. */
 @Tag("slow")
+@Tag("landing")
 class AgentOffersTest {
     private static final String KEEP =
             " Scripts, files and dashboards of users depend on it, and docs/migrate/compatibility.md promises that it "

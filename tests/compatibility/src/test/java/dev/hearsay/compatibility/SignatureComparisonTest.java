@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes that break programs, and some that do not. */
 @Tag("slow")
+@Tag("landing")
 class SignatureComparisonTest {
     private static final PublicTypes OFFERED = PublicTypes.parse("[offered]\nshop.*\n");
     private static final PublicTypes READ = PublicTypes.parse("[read]\nshop.*\n");

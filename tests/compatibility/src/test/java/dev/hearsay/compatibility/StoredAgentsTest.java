@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Agents start with the files of earlier releases, unchanged. They listen on the loopback addresses that those files name. */
 @Tag("slow")
+@Tag("landing")
 class StoredAgentsTest {
     private static final Duration BOUND = Duration.ofSeconds(90);
 

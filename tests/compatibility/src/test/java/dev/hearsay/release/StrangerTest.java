@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and nothing else. Other libraries come from what this build has fetched already; nothing here needs a network.
  */
 @Tag("slow")
+@Tag("landing")
 class StrangerTest {
     private static final String ADDRESS = "127.78." + ProcessHandle.current().pid() % 250 + ".1";
     private static final Pattern VERSIONS = Pattern.compile("<([\\w-]+\\.version)>[^<]+</\\1>");

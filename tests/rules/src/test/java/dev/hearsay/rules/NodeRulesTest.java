@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** The seam between a node and its capabilities. ARCHITECTURE.md says how to add one. */
 @Tag("slow")
+@Tag("landing")
 class NodeRulesTest {
     private static final String MODULE = "library/node";
     private static final String NODE = "dev.hearsay.node";

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A seed repeats a run of GossipSub peers, because the node and its virtual host get everything from the driver. */
 @Tag("slow")
+@Tag("landing")
 class PeerRulesTest {
     private static final Repository repository = Repository.here();
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The house rules, applied to this repository. Each message says what to do and why; CONTRIBUTING.md lists them. */
 @Tag("slow")
+@Tag("landing")
 class TidyTest {
     /** What a program wrote or will read byte for byte. */
     private static final Pattern GOLDEN = Pattern.compile("/resources/|src/test/transcripts/");
