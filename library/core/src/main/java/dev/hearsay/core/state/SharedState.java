@@ -77,7 +77,7 @@ public final class SharedState {
                 membership == null ? 0 : node.peers().process(membership.self().meta());
         // Others see from the upper half which process has written a fact.
         this.replica = process == 0 ? random : process << Integer.SIZE | (random & 0xFFFF_FFFFL);
-        this.table = new StateTable(replica);
+        this.table = new StateTable(replica, unreplicated::onRemoved);
         this.self = node.name();
         this.config = config;
         this.counters = node.counters();
@@ -220,7 +220,6 @@ public final class SharedState {
         for (Entry written : entries) {
             Entry before = table.find(written.id());
             Entry entry = before == null ? written : written.sharingId(before);
-            unreplicated.remove(before);
             unreplicated.add(entry);
             merging.put(entry, out);
             spreading.spread(entry, 0, now, out);
@@ -240,7 +239,6 @@ public final class SharedState {
         Entry entry = before == null ? arrived : arrived.sharingId(before);
         if (merging.merge(entry, now, out) == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
-            unreplicated.remove(before);
             spreading.spread(entry, hops, now, out);
             if (entry.id().kind() == StateKind.FACT) {
                 put(ownFacts.answer(entry, mutator(now)), now, out);

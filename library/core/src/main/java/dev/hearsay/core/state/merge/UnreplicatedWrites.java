@@ -8,7 +8,10 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** This node's own writes that it has not seen at another member. It offers them at a join and before a leave. */
+/**
+ * This node's own writes that it has not seen at another member. It offers them at a join and before a leave. Each write
+ * is also in the table, so the state's limits bound them.
+ */
 public final class UnreplicatedWrites {
     private static final Comparator<Entry> BY_TIME =
             Comparator.comparingLong(Entry::time).thenComparingLong(Entry::hash);
@@ -49,10 +52,19 @@ public final class UnreplicatedWrites {
         return Long.rotateLeft(1, (int) (entry.writer() >>> Integer.SIZE));
     }
 
-    /** Removes a write that was replaced, or that another member has confirmed. */
-    public void remove(@Nullable Entry write) {
-        if (write != null && (writers & bit(write)) != 0) {
-            entries.remove(write);
+    /** Removes a write that another member has confirmed. */
+    public void remove(Entry write) {
+        entries.remove(write);
+    }
+
+    /**
+     * Forgets a version that has left the table. The tombstone of an expired write takes that write's place, because
+     * other members may still hold the value that the write replaced.
+     */
+    public void onRemoved(Entry version, @Nullable Entry successor) {
+        boolean unreplicated = (writers & bit(version)) != 0 && entries.remove(version);
+        if (unreplicated && successor != null && successor.deleted() && successor.equals(version.expiryTombstone())) {
+            entries.add(successor);
         }
     }
 

@@ -33,6 +33,18 @@ public final class StateTable {
     /** A smaller table stays in the processor's cache. */
     private static final int CACHED_ENTRIES = 256;
 
+    /** Hears of every version that leaves the table, so that an index of entries cannot outgrow the table. */
+    @FunctionalInterface
+    public interface RemovalListener {
+        /**
+         * Runs during the change, and must not use the table.
+         *
+         * @param successor the version that takes its place; null if the entry is dropped
+         */
+        void onRemoved(Entry version, @Nullable Entry successor);
+    }
+
+    private final RemovalListener listener;
     private final EntrySlots slots;
     private final Deque<Integer> free = new ArrayDeque<>(0);
 
@@ -70,8 +82,14 @@ public final class StateTable {
     private int facts;
     private long factBytes;
 
-    /** @param seed differs between nodes, so that no set of ids or hashes collides at all of them */
+    /** Creates a table without a listener. */
     public StateTable(long seed) {
+        this(seed, (version, successor) -> {});
+    }
+
+    /** @param seed differs between nodes, so that no set of ids or hashes collides at all of them */
+    public StateTable(long seed, RemovalListener listener) {
+        this.listener = listener;
         this.slots = new EntrySlots(seed);
         this.entries = new SortedView<>(slots, slots::at);
         this.byHash = new HashIndex(seed);
@@ -166,7 +184,7 @@ public final class StateTable {
         if (before == null) {
             slots.add(slot, entry);
         } else {
-            forget(before, slot);
+            forget(before, entry, slot);
             slots.replace(slot, entry);
         }
         lastFound = entry;
@@ -192,7 +210,7 @@ public final class StateTable {
         slots.remove(slot);
         free.push(slot);
         byHash.clear(slot);
-        forget(gone, slot);
+        forget(gone, null, slot);
         return new Event.StateChanged(gone, null, slot);
     }
 
@@ -200,7 +218,7 @@ public final class StateTable {
         return free.isEmpty() ? used++ : free.pop();
     }
 
-    private void forget(Entry entry, int slot) {
+    private void forget(Entry entry, @Nullable Entry successor, int slot) {
         latestGone = Math.max(latestGone, entry.stamp());
         sketch.onRemoved(entry.hash());
         sum -= entry.hash();
@@ -210,6 +228,7 @@ public final class StateTable {
         tombstoneBytes -= entry.deleted() ? entry.bytes() : 0;
         tombstones.remove(slot);
         expiring.remove(slot);
+        listener.onRemoved(entry, successor);
     }
 
     private void countFact(Entry entry, int change) {
