@@ -214,6 +214,11 @@ final class NodeDriver implements NodeLoop, Outbox {
     }
 
     @Override
+    public long maxHeapBytes() {
+        return Runtime.getRuntime().maxMemory();
+    }
+
+    @Override
     public long wallMillis() {
         return System.currentTimeMillis();
     }

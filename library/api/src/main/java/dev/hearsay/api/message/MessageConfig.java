@@ -12,7 +12,8 @@ import java.time.Duration;
  * @param maxRequestsInFlight the most unfinished requests and messages, per member and direction
  * @param maxBytesInFlight the most payload bytes in those
  * @param maxBufferedBytes the most bytes for all members together, in each of three places: waiting to be sent,
- *     partly received, and with handlers
+ *     partly received, and with handlers. Topics keep up to a quarter of this for history and repairs. With the
+ *     default, a node on real sockets also limits those messages to an eighth of the heap
  * @param maxLinks the most connections, opened and accepted
  * @param idleTimeout an unused or stalled link closes after one to two such periods
  */

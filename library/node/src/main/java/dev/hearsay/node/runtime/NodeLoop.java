@@ -52,6 +52,11 @@ public interface NodeLoop {
     /** Returns the time of day in milliseconds since 1970; any thread. */
     long wallMillis();
 
+    /** Returns the heap's limit; any thread. A simulated node has none, so that its runs are the same on every JVM. */
+    default long maxHeapBytes() {
+        return Long.MAX_VALUE;
+    }
+
     /** Makes a future for the application; any thread. */
     <T> CompletableFuture<T> promise();
 

@@ -41,8 +41,8 @@ public final class NodeTopics implements HandsOver {
         MessageConfig config = context.setup().messages();
         this.context = context;
         this.directory = new Directory(context);
-        this.topics = new Topics(context.loop(), context.links(), directory, config);
         this.window = new PublishWindow(config);
+        this.topics = new Topics(context.loop(), context.links(), directory, config, window);
     }
 
     /** Returns the receiver of the frames of topics. */

@@ -13,7 +13,7 @@ public final class PublishWindow {
 
     /** Makes a window that is smaller than the logs, so that they can hold what is unconfirmed. */
     public PublishWindow(MessageConfig config) {
-        this.maxBytes = Topics.retainedBytes(config) / 2;
+        this.maxBytes = Retention.maxBytes(config) / 2;
     }
 
     /** Takes room for a message. Returns what gives it back, or null if there is none. */
@@ -24,6 +24,11 @@ public final class PublishWindow {
         }
         count(topic, weight);
         return () -> count(topic, -weight);
+    }
+
+    /** Returns the weight of all unconfirmed messages. */
+    synchronized long bytes() {
+        return bytes;
     }
 
     /** Describes the bound, for a refusal. */

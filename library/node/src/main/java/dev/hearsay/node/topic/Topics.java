@@ -56,26 +56,21 @@ public final class Topics implements Links.Receiver {
     private boolean sweeping;
 
     /** Starts nothing. Any thread. */
-    public Topics(NodeLoop loop, Links links, Directory directory, MessageConfig config) {
+    public Topics(NodeLoop loop, Links links, Directory directory, MessageConfig config, PublishWindow window) {
         Counters<TopicCount> counters = new Counters<>("hearsay.topic_", TopicCount.class);
         this.context = new TopicContext(
                 loop,
                 directory,
                 new FrameScheduler(loop, links, this::onLoss),
                 counters,
-                new Retention(counters, retainedBytes(config)));
+                new Retention(counters, config, loop.maxHeapBytes(), window::bytes));
         this.links = links;
         this.config = config;
     }
 
-    /** The bound on all logs together, and on each inbox. */
-    static long retainedBytes(MessageConfig config) {
-        return Math.max(config.maxBufferedBytes() / 4, 2L * Topic.MAX_BYTES);
-    }
-
     /** Makes the inbox of a listener, which must not change payloads. Any thread. */
     public Inbox inbox(TopicListener<byte[]> listener, Callbacks callbacks) {
-        return new Inbox(listener, callbacks, context.counters(), retainedBytes(config));
+        return new Inbox(listener, callbacks, context.counters(), Retention.maxBytes(config));
     }
 
     /** Counts a message that a listener's codec could not read. Any thread. */
@@ -281,6 +276,8 @@ public final class Topics implements Links.Receiver {
     private void sweep() {
         sweeping = false;
         topics.values().forEach(LocalTopic::sweep);
+        // A publish that has timed out no longer has room of its own.
+        evict();
         scheduleSweep();
     }
 }

@@ -3,6 +3,7 @@ package dev.hearsay.node.topic;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -27,7 +28,11 @@ class EdgeTest {
                 NodeLoop.class.getClassLoader(), new Class<?>[] {NodeLoop.class}, (proxy, method, args) -> 0L);
         Counters<TopicCount> counters = new Counters<>("", TopicCount.class);
         return new TopicContext(
-                loop, null, new FrameScheduler(loop, null, member -> {}), counters, new Retention(counters, 1 << 20));
+                loop,
+                null,
+                new FrameScheduler(loop, null, member -> {}),
+                counters,
+                new Retention(counters, MessageConfig.DEFAULTS, Long.MAX_VALUE, () -> 0));
     }
 
     private List<String> frames() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.runtime.Counters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class MessageLogTest {
     private static final Batch THREE = Batch.of(List.of(new byte[] {1}, new byte[] {2}, new byte[] {3}));
 
-    private final MessageLog log = new MessageLog(new Retention(new Counters<>("", TopicCount.class), 1 << 20));
+    private final MessageLog log = new MessageLog(
+            new Retention(new Counters<>("", TopicCount.class), MessageConfig.DEFAULTS, Long.MAX_VALUE, () -> 0));
 
     @Test
     void onlyTheUnknownEndOfABatchContinuesTheLog() {
