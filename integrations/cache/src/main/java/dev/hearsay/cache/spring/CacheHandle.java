@@ -82,9 +82,9 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         if (before != null && before.key().equals(key)) {
             before.fill().accept(toStoreValue(value));
         } else {
-            Runnable put = () -> cache.put(key, toStoreValue(value));
-            put.run();
-            Transactions.afterEnd(put, () -> cache.invalidate(key));
+            cache.put(key, toStoreValue(value));
+            // The commit releases the row's lock, so a second put could overwrite the next writer's value.
+            Transactions.afterEnd(() -> cache.invalidate(key));
             confirm();
         }
     }
@@ -118,7 +118,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
      */
     private void nowAndAfterTransaction(Runnable eviction) {
         eviction.run();
-        Transactions.afterEnd(eviction, eviction);
+        Transactions.afterEnd(eviction);
         confirm();
     }
 

@@ -21,7 +21,7 @@ import org.springframework.util.ReflectionUtils;
  * Spring's {@link CacheManager} over {@link ClusterCaches}. It creates caches on first use and caches nulls. Thread-safe.
  *
  * <p>{@code evict}, {@code clear} and {@code put} reach all instances. In a transaction they take effect at once, and
- * again when it has ended. Spring also calls {@code put} to fill the cache
+ * the end of the transaction evicts their keys. Spring also calls {@code put} to fill the cache
  * after a miss, which must stay local. So {@link #getCache} returns a new handle each time, as Spring asks for one per
  * annotation and invocation. If a handle's first look-up misses and its next call puts that key, this is a fill. Code
  * that keeps a handle should load with {@link Cache#get(Object, java.util.concurrent.Callable)}.

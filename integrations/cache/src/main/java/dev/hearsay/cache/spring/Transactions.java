@@ -16,10 +16,10 @@ final class Transactions {
 
     private Transactions() {}
 
-    /** Runs one of the actions when the transaction has ended, and none without a transaction. */
-    static void afterEnd(Runnable committed, Runnable otherwise) {
+    /** Runs the action after the commit or rollback, and never without a transaction. */
+    static void afterEnd(Runnable action) {
         if (PRESENT) {
-            AfterEnd.register(committed, otherwise, Ordered.LOWEST_PRECEDENCE - 1);
+            AfterEnd.register(action, action, Ordered.LOWEST_PRECEDENCE - 1);
         }
     }
 

@@ -78,7 +78,7 @@ class DropInTest {
         public void changed(String customer, Pageable page) {}
     }
 
-    private static final class EmptyTransactions extends AbstractPlatformTransactionManager {
+    private static class EmptyTransactions extends AbstractPlatformTransactionManager {
         @Override
         protected Object doGetTransaction() {
             return new Object();
@@ -136,8 +136,27 @@ class DropInTest {
         });
         sim.run(ofMillis(50));
 
-        assertEquals(kept, here.get("tea", Integer.class));
+        assertNull(here.get("tea"));
         assertNull(there.get("tea"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void putDoesNotOutliveTheTransactionThatWaitedForItsRow(int nextWriter) {
+        List<Cache> caches = List.of(start(Map.of()).getCache("prices"), start(Map.of()).getCache("prices"));
+        TransactionTemplate overtaken = new TransactionTemplate(new EmptyTransactions() {
+            @Override
+            protected void doCommit(DefaultTransactionStatus status) {
+                // The row's lock is free, and the next writer ends before this transaction's callbacks run.
+                transaction.executeWithoutResult(next -> caches.get(nextWriter).put("tea", 700));
+                sim.run(ofMillis(50));
+            }
+        });
+
+        overtaken.executeWithoutResult(status -> caches.get(0).put("tea", 600));
+        sim.run(ofMillis(50));
+
+        caches.forEach(cache -> assertEquals(700, cache.get("tea", () -> 700)));
     }
 
     @Test
