@@ -25,6 +25,9 @@ public interface ShutdownReport {
     /** Returns how many partition states no other member has confirmed by the end of the shutdown. Some of them may still have arrived. */
     int lostPartitionStates();
 
-    /** Returns how many handlers, listeners, jobs, requests, writes, publishers and servers were still running at their deadline. */
+    /**
+     * Returns how many handlers, listeners, jobs, requests, writes, publishers and servers were still running at their
+     * deadline. That includes the periodic jobs that were interrupted during the shutdown.
+     */
     int abandonedTasks();
 }

@@ -101,6 +101,30 @@ class LeaveWithBlockingCallbacksTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void periodicJobsThatFailOrAreCutShortAreReported(int leaveSeconds) throws Exception {
+        Cluster goes = nodes.start(Nodes.builder("goes").voters("goes").leaveOnClose(Duration.ofSeconds(leaveSeconds)));
+        Semaphore started = new Semaphore(0);
+        goes.leases().every("mail", Duration.ofDays(1), lease -> {
+            throw new IllegalStateException("the mail server is down");
+        });
+        goes.leases().every("invoices", Duration.ofDays(1), lease -> {
+            started.release();
+            mayReturn.get();
+        });
+        assertTrue(started.tryAcquire(30, SECONDS));
+        Await.until("the failure is logged", () -> !logged("lease 'mail'").isEmpty());
+
+        goes.close();
+
+        Await.until("the interrupt is logged", () -> !logged("interrupts the job").isEmpty());
+        List<String> warnings = logged("interrupts the job");
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.get(0).matches(".*'invoices'.*shutting down.*"), warnings::toString);
+        assertEquals("1", goes.stats().get("hearsay.jobs_failed"));
+    }
+
     @Test
     void topicListenerWorksOffItsBacklogAndWritesDuringClose() throws Exception {
         Cluster goes = join(Nodes.builder("goes"));

@@ -35,7 +35,6 @@ final class Losses implements Feature {
     private final AtomicLong incompleteShutdowns = new AtomicLong();
     private volatile @Nullable ShutdownReport report;
     private @Nullable Long discardedBefore;
-    private int abandonedTasks;
 
     private record Report(
             boolean lostData,
@@ -77,7 +76,6 @@ final class Losses implements Feature {
         Map<RunningWork.Kind, Integer> counts = new EnumMap<>(RunningWork.Kind.class);
         for (RunningWork.Kind kind : work.abandon()) {
             counts.merge(kind, 1, Integer::sum);
-            abandonedTasks++;
         }
         if (!counts.isEmpty()) {
             log.warn(
@@ -93,6 +91,7 @@ final class Losses implements Feature {
 
     /** Makes the report, and tells the log and the other members of a loss. */
     void conclude(Handoff handoff) {
+        int abandonedTasks = context.callbacks().work().abandonedTasks();
         int writes = handoff.unconfirmedWrites();
         int entries = handoff.entriesNotHandedOver();
         int states = lostStates();

@@ -116,8 +116,9 @@ public interface Leases {
      * while the previous one holds the lease. Missed periods are not made up.
      *
      * <p>The job runs on the application's executor, under the lease of that name, and is interrupted if the lease is lost.
-     * A run is recorded as a {@linkplain Cooldowns cooldown} before it starts, so a run that throws or crashes is not repeated
-     * until the next period. An exception is logged. Without a majority of the voters, nothing runs.
+     * A run is recorded as a {@linkplain Cooldowns cooldown} before it starts, so a run that throws, crashes or is interrupted is
+     * not repeated until the next period. Exceptions and interrupts are logged, and counted in {@code jobs_failed} and
+     * {@code jobs_interrupted}. Without a majority of the voters, nothing runs.
      *
      * <p>Closing the subscription lets a run finish, and so does a graceful shutdown for four fifths of its timeout.
      * The run is then interrupted. No thread waits between

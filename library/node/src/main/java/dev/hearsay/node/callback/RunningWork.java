@@ -28,6 +28,7 @@ public final class RunningWork {
     }
 
     private final Set<Task> open = ConcurrentHashMap.newKeySet();
+    private final Set<Task> abandoned = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
@@ -39,6 +40,11 @@ public final class RunningWork {
     /** Returns whether new calls and jobs are to be refused. */
     public boolean isClosed() {
         return closed;
+    }
+
+    /** Returns how many tasks the leave has interrupted at their deadline, or has stopped waiting for. */
+    public int abandonedTasks() {
+        return abandoned.size();
     }
 
     /** Returns an open task for one piece of work. */
@@ -113,6 +119,13 @@ public final class RunningWork {
             open.remove(this);
         }
 
+        /** Counts the task once among the {@link RunningWork#abandonedTasks}, unless the task is the leave's caller. */
+        public void markAbandoned() {
+            if (!isCaller()) {
+                abandoned.add(this);
+            }
+        }
+
         private boolean isCaller() {
             return callerStep == steps;
         }
@@ -158,7 +171,10 @@ public final class RunningWork {
 
         /** Exempts the rest from later waits, and returns its kinds, without the leave's caller. */
         public List<Kind> abandon() {
-            awaited.forEach(each -> each.task.exempt = true);
+            for (Awaited each : awaited) {
+                each.task.exempt = true;
+                each.task.markAbandoned();
+            }
             return awaited.stream()
                     .filter(each -> !each.task.isCaller())
                     .map(each -> each.task.kind)

@@ -17,6 +17,7 @@ abstract class Handle implements Grant {
     private final Runnable release;
     private final CompletableFuture<Void> ended;
     private final AtomicBoolean over = new AtomicBoolean();
+    private volatile boolean released;
 
     private Handle(FeatureContext context, long token, Runnable release) {
         this.context = context;
@@ -51,8 +52,16 @@ abstract class Handle implements Grant {
         }
     }
 
+    /** Returns whether the grant has ended before the application closed it. */
+    boolean isLost() {
+        return !isHeld() && !released;
+    }
+
     @Override
     public void close() {
+        if (isHeld()) {
+            released = true;
+        }
         end();
         context.loop().command(release);
     }

@@ -4,14 +4,27 @@ import dev.hearsay.api.lease.Leases.Job;
 import dev.hearsay.node.callback.InterruptibleTask;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 
 /** One run of a job under a lease. A graceful shutdown waits for the run from its creation until {@link #close}. On the loop. */
 final class JobRun {
+    /** How a run ends. Whatever happens first counts. */
+    enum Outcome {
+        /** The job has returned. */
+        FINISHED,
+        /** The job has thrown, or the executor has rejected it. */
+        FAILED,
+        /** The job has lost its lease. The job may still be running, or may never have started. */
+        INTERRUPTED
+    }
+
     private final FeatureContext context;
     private final Handle.OfLease lease;
     private final InterruptibleTask task = new InterruptibleTask();
     private final RunningWork.Task work;
+    private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
     JobRun(FeatureContext context, Handle.OfLease lease) {
         this.context = context;
@@ -21,6 +34,11 @@ final class JobRun {
 
     boolean holdsLease() {
         return lease.isHeld();
+    }
+
+    /** Calls the action once, on the loop or on the job's thread. */
+    void onOutcome(Consumer<Outcome> action) {
+        var unused = outcome.thenAccept(action);
     }
 
     /** Runs the job on the application's executor unless the lease has ended, and then the action on the loop. */
@@ -36,6 +54,7 @@ final class JobRun {
                 }
             });
         } catch (RejectedExecutionException e) {
+            end(Outcome.FAILED);
             context.callbacks().failures().failed("lease '" + lease.name() + "'", e);
             context.loop().command(then);
         }
@@ -46,17 +65,30 @@ final class JobRun {
             if (lease.isHeld()) {
                 job.run(lease);
             }
+            end(Outcome.FINISHED);
         } catch (Exception | Error e) {
+            end(Outcome.FAILED);
             if (lease.isHeld() || !(e instanceof InterruptedException)) {
                 context.callbacks().failures().failed(lease, e);
             }
         }
     }
 
+    /** A job that polls its lease can see the loss, and return, before the loop interrupts it. */
+    private void end(Outcome unlessLost) {
+        outcome.complete(lease.isLost() ? Outcome.INTERRUPTED : unlessLost);
+    }
+
     /** Ends the lease as the job sees it, and interrupts the job. */
     void interrupt() {
+        outcome.complete(Outcome.INTERRUPTED);
         lease.end();
         task.interrupt();
+    }
+
+    /** Counts the run in the shutdown's report. Any thread. */
+    void markAbandoned() {
+        work.markAbandoned();
     }
 
     void close() {

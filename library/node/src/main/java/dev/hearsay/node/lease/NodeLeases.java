@@ -18,6 +18,7 @@ import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.Durations;
@@ -56,6 +57,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private final ClaimTable table = new ClaimTable();
     private final List<ListenerQueue<String>> listeners = new CopyOnWriteArrayList<>();
     private final LeaseDriver driver;
+    private final Counters<JobRun.Outcome> jobOutcomes = new Counters<>("hearsay.jobs_", JobRun.Outcome.class);
 
     // On the loop.
     private final Set<Contender> contenders = new LinkedHashSet<>();
@@ -142,7 +144,7 @@ public final class NodeLeases implements Leases, HandsOver {
             public Subscription every(String name, Duration period, Job job) {
                 checkPeriodicJob(name, period);
                 return enter(
-                        new PeriodicJob(context, name, period, requireNonNull(job, "job is null"), bid(name, nanos)));
+                        new PeriodicJob(context, name, period, requireNonNull(job, "job is null"), bid(name, nanos), jobOutcomes));
             }
 
             @Override
@@ -436,6 +438,7 @@ public final class NodeLeases implements Leases, HandsOver {
     @Override
     public void addFigures(Map<String, Object> figures) {
         driver.addFigures(figures);
+        jobOutcomes.addTo(figures);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.LogLimit;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,7 @@ final class PeriodicJob implements Contender {
     private final Duration period;
     private final Job job;
     private final Bid bid;
+    private final Counters<JobRun.Outcome> outcomes;
     private final CooldownStore cooldowns;
     private final EntryId cooldown;
     private final LogLimit warnings = new LogLimit();
@@ -49,13 +51,14 @@ final class PeriodicJob implements Contender {
 
     private boolean resigned;
 
-    PeriodicJob(FeatureContext context, String name, Duration period, Job job, Bid bid) {
+    PeriodicJob(FeatureContext context, String name, Duration period, Job job, Bid bid, Counters<JobRun.Outcome> outcomes) {
         String group = context.setup().voters().group();
         this.context = context;
         this.name = name;
         this.period = period;
         this.job = job;
         this.bid = bid;
+        this.outcomes = outcomes;
         this.cooldowns = context.feature(CooldownStore.class);
         this.cooldown =
                 EntryId.first(StateKind.MAP, Cooldowns.MAP + (group.isEmpty() ? "" : "." + group), Bytes.of(name));
@@ -100,10 +103,28 @@ final class PeriodicJob implements Contender {
     }
 
     private void start(JobRun run) {
-        if (!run.holdsLease()) {
-            log.warn("the job '{}' skips this period: its lease ended while the run was being recorded", name);
-        }
+        run.onOutcome(outcome -> {
+            outcomes.add(outcome, 1);
+            if (outcome == JobRun.Outcome.INTERRUPTED) {
+                reportInterruption(run);
+            }
+        });
         run.start(job, this::release);
+    }
+
+    /** Any thread. */
+    private void reportInterruption(JobRun run) {
+        boolean stopping = context.callbacks().work().isClosed() || context.loop().stopped();
+        if (stopping) {
+            run.markAbandoned();
+        }
+        log.warn(
+                "member '{}' interrupts the job '{}', which no member repeats until the next period. {}",
+                context.name(),
+                name,
+                stopping
+                        ? "The member is shutting down: shorten the job, or raise the shutdown timeout"
+                        : "The lease has ended: check that a majority of the voters is reachable");
     }
 
     private <T> void await(CompletableFuture<T> step, Consumer<T> next) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.lease.Cooldowns;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +124,45 @@ class PeriodicJobTest {
         startAndAwaitFirstRun();
         clusters.isolate(runs.get(0).node).run(ofSeconds(6));
         assertEquals(List.of("interrupted"), endings);
+        assertOneRun("interrupted", clusters.cluster(runs.get(0).node));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shutdownCountsAnInterruptedRunOnce(boolean ignoresInterrupt) {
+        Cluster member = startJob(lease -> {
+            clusters.sleep(ofMinutes(2));
+            if (Thread.interrupted() && ignoresInterrupt) {
+                clusters.sleep(ofMinutes(2));
+            }
+        });
+        assertEquals(1, clusters.await(member.shutdown(), PATIENCE).abandonedTasks());
+        assertOneRun("interrupted", member);
+    }
+
+    @Test
+    void shutdownCountsNeitherAFinishedRunNorALeaderAsAbandoned() {
+        Cluster member = startJob(lease -> clusters.sleep(ofSeconds(15)));
+        member.leases().lead("billing", lease -> clusters.sleep(ofHours(1)));
+        clusters.run(ofSeconds(1));
+        assertEquals(0, clusters.await(member.shutdown(), PATIENCE).abandonedTasks());
+        assertOneRun("finished", member);
+    }
+
+    @Test
+    void runThatClosesItsLeaseCountsAsFinished() {
+        assertOneRun("finished", startJob(lease -> lease.close()));
+    }
+
+    private Cluster startJob(Leases.Job job) {
+        clusters = builder.callbackThreads().start();
+        clusters.cluster(0).leases().every("report", ofHours(1), job);
+        return clusters.run(ofSeconds(8)).cluster(0);
+    }
+
+    private static void assertOneRun(String outcome, Cluster member) {
+        Stream.of("finished", "failed", "interrupted").forEach(each ->
+                assertEquals(each.equals(outcome) ? "1" : "0", member.stats().get("hearsay.jobs_" + each), each));
     }
 
     @Test
