@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.LoggerFactory;
 
 /**
  * The outcome of a query.
@@ -20,17 +21,23 @@ import java.util.TreeMap;
  * @param took the time from the question to the last answer, or to the timeout
  */
 public record QueryResult(Set<String> acks, Map<String, Bytes> answers, Set<String> silent, Duration took) {
-    /** Returns the answers that a codec understands, by member. The others are left out. Ordered by name, immutable. */
+    /** Returns the answers that a codec understands, by member. The others are left out, with one warning. Ordered by name, immutable. */
     public <R> Map<String, R> answers(Codec<R> codec) {
         requireNonNull(codec, "codec is null");
         Map<String, R> decoded = new TreeMap<>();
+        TreeMap<String, IllegalArgumentException> failures = new TreeMap<>();
         answers.forEach((member, answer) -> {
             try {
                 decoded.put(member, codec.decode(answer.toArray()));
             } catch (IllegalArgumentException notUnderstood) {
-                // Another version of the program has answered. The bytes remain in answers().
+                failures.put(member, notUnderstood);
             }
         });
+        if (!failures.isEmpty()) {
+            LoggerFactory.getLogger(QueryResult.class).warn(
+                    "the codec cannot decode {} of a query's {} answers, so they are omitted. answers() has their bytes",
+                    failures.size(), answers.size(), failures.firstEntry().getValue());
+        }
         return Collections.unmodifiableMap(decoded);
     }
 

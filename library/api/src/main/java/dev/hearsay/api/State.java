@@ -30,6 +30,9 @@ import java.util.function.Consumer;
  *   <li>{@link IllegalStateException} if the node closes first: the write may have been applied, as after a timeout
  *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
  * </ul>
+ *
+ * <p>A read of a whole collection omits the values that its codec cannot decode. The member counts them in
+ * {@code decode_failures} of {@link #stats}, and logs one a minute.
  */
 public interface State {
 

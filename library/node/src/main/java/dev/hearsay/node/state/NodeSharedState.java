@@ -64,6 +64,7 @@ public final class NodeSharedState implements State, Feature {
     private final PublishedEntries entries = new PublishedEntries();
     private final StateWatchers watchers;
     private final LiveFacts liveFacts;
+    private final UnreadableValues unreadable;
 
     /** Tombstones of registers, which the store gets after the turn's values. On the loop, like the fields below. */
     private final List<EntryId> replacedValues = new ArrayList<>();
@@ -130,6 +131,7 @@ public final class NodeSharedState implements State, Feature {
         this.store = store;
         this.watchers = new StateWatchers(context);
         this.liveFacts = new LiveFacts(context, this);
+        this.unreadable = new UnreadableValues(context);
         this.pace = new WritePace(config.maxBacklogBytes());
         this.writer = new StateWriter(context, store, pace);
         this.backup = new NodeBackup(context, this);
@@ -576,6 +578,7 @@ public final class NodeSharedState implements State, Feature {
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
         figures.put("state_listener_dropped", watchers.skipped());
+        figures.put("state_decode_failures", unreadable.count());
         writer.addFigures(figures);
         figures.put("state_max_entries", (long) config.maxEntries());
         figures.put("state_max_bytes", config.maxBytes());
@@ -603,6 +606,10 @@ public final class NodeSharedState implements State, Feature {
 
     StateWatchers watchers() {
         return watchers;
+    }
+
+    UnreadableValues unreadable() {
+        return unreadable;
     }
 
     StateLog log() {

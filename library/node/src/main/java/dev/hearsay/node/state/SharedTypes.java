@@ -19,7 +19,6 @@ import dev.hearsay.core.state.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +80,7 @@ final class SharedTypes {
             return new StateListener() {
                 @Override
                 public void onChange(StateChange change) {
-                    listener.accept(KeyText.text(change.key()), Optional.ofNullable(change.after(codec)));
+                    listener.accept(KeyText.text(change.key()), Optional.ofNullable(state.unreadable().decodeOrThrow(codec, change)));
                 }
 
                 /** The listener still gets each key's latest value, which is all that it is promised. */
@@ -94,7 +93,7 @@ final class SharedTypes {
         public SortedMap<String, V> all() {
             SortedMap<String, V> values = new TreeMap<>();
             state.view().map(name).forEach((key, value) -> {
-                V decoded = decodeOrNull(codec, value);
+                V decoded = state.unreadable().decodeOrOmit(codec, value, () -> "'" + key + "' in map '" + name + "'");
                 if (decoded != null) {
                     values.put(key, decoded);
                 }
@@ -167,7 +166,7 @@ final class SharedTypes {
             List<E> all = new ArrayList<>();
             for (byte[] stored : state.view().set(name)) {
                 // A codec may change its array.
-                E element = decodeOrNull(codec, stored.clone());
+                E element = state.unreadable().decodeOrOmit(codec, stored.clone(), () -> "an element of set '" + name + "'");
                 if (element != null) {
                     all.add(element);
                     if (encodesDifferently(element, stored)) {
@@ -258,7 +257,14 @@ final class SharedTypes {
 
         @Override
         public List<V> values() {
-            return decodeAll(codec, state.view().register(name));
+            List<V> values = new ArrayList<>();
+            for (byte[] stored : state.view().register(name)) {
+                V value = state.unreadable().decodeOrOmit(codec, stored, () -> "a value of register '" + name + "'");
+                if (value != null) {
+                    values.add(value);
+                }
+            }
+            return values;
         }
 
         @Override
@@ -288,26 +294,6 @@ final class SharedTypes {
                     + value.getClass().getName() + " as null: must be bytes, none for an empty value");
         }
         return Bytes.adopt(bytes);
-    }
-
-    private static <V> @Nullable V decodeOrNull(Codec<V> codec, byte[] bytes) {
-        try {
-            return codec.decode(bytes);
-        } catch (IllegalArgumentException notUnderstood) {
-            return null;
-        }
-    }
-
-    /** Returns the values that the codec can decode. */
-    private static <V> List<V> decodeAll(Codec<V> codec, Collection<byte[]> values) {
-        List<V> all = new ArrayList<>(values.size());
-        for (byte[] value : values) {
-            V decoded = decodeOrNull(codec, value);
-            if (decoded != null) {
-                all.add(decoded);
-            }
-        }
-        return all;
     }
 
     /**

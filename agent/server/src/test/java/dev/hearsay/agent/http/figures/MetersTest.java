@@ -130,6 +130,7 @@ class MetersTest {
                 "coordinate_resets",
                 "listener_events_dropped",
                 "state_confirm_failures",
+                "state_decode_failures",
                 "state_listener_dropped",
                 "state_store_batches",
                 "state_store_damaged",

@@ -1,0 +1,69 @@
+package dev.hearsay.node.state;
+
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.StateChange;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.text.ControlCharacters;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs and counts the values that the application does not get, because its codec cannot read them. Thread-safe. */
+final class UnreadableValues {
+    private static final Logger log = LoggerFactory.getLogger(UnreadableValues.class);
+
+    private final FeatureContext context;
+    private final LogLimit lines = new LogLimit();
+    private final AtomicLong count = new AtomicLong();
+
+    UnreadableValues(FeatureContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Returns the value, or null if the read must omit it.
+     *
+     * @param what names the value in the log
+     */
+    <V> @Nullable V decodeOrOmit(Codec<V> codec, byte[] bytes, Supplier<String> what) {
+        try {
+            V value = codec.decode(bytes);
+            if (value == null) {
+                throw new IllegalArgumentException("the codec returned null");
+            }
+            return value;
+        } catch (IllegalArgumentException e) {
+            count.incrementAndGet();
+            warn(what, e);
+            return null;
+        }
+    }
+
+    /** Returns a watcher's value. The watcher's queue logs the codec's exception, and skips the change. */
+    <V> @Nullable V decodeOrThrow(Codec<V> codec, StateChange change) {
+        try {
+            return change.after(codec);
+        } catch (RuntimeException e) {
+            count.incrementAndGet();
+            throw e;
+        }
+    }
+
+    long count() {
+        return count.get();
+    }
+
+    private synchronized void warn(Supplier<String> what, Throwable cause) {
+        if (lines.pass(context.loop().nanoTime())) {
+            log.warn(
+                    "member '{}' omits {} from a read, because the codec cannot decode it. The data is still stored: correct the class or codec, or read it with Codec.BYTES{}",
+                    context.name(),
+                    ControlCharacters.escape(what.get()),
+                    lines.takeHeldBack(),
+                    cause);
+        }
+    }
+}
