@@ -122,7 +122,8 @@ final class ConfigFile {
                     && (token.isBoolean() || parser.getText().matches("(?i)true|false|0|1"))) {
                 addresses.want();
                 mistakes.warn(
-                        at(line, "it has no effect: true and false are Consul's values. Write auto, never or always")
+                        at(line, "'" + parser.getText() + "' counts as Consul's setting, which does not change how this agent bootstraps,"
+ + " but turns on Consul's API and DNS, by default on loopback. Write auto, never or always")
                                 .getMessage());
             } else if (setting != null) {
                 readSetting(setting, line);

@@ -140,7 +140,7 @@ class ConsulFilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            bootstrap = true                         | key 'bootstrap': it has no effect
+            bootstrap = true                         | key 'bootstrap': 'true' counts as Consul's setting
             server = true                            | key 'server': it has no effect
             telemetry { disable_hostname = true }    | key 'telemetry.disable_hostname': it has no effect
             client_addr = "0.0.0.0"                  | listens on 127.0.0.1 only
@@ -151,6 +151,16 @@ class ConsulFilesTest {
     void whatHasNoEffectCostsAWarning(String hcl, String expected) throws Exception {
         List<String> warnings = read(hcl).warnings();
         assertTrue(warnings.size() == 1 && warnings.get(0).contains(expected), warnings::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no", "false", "0"})
+    void booleanBootstrapWarnsOfThePortsThatItOpens(String value) throws Exception {
+        Path file = Files.writeString(folder.resolve("a.yaml"), "bootstrap: " + value);
+        AgentSettings settings = new ConfigSource(List.of(file.toString()), Map.of()).read();
+        assertTrue(settings.has(Setting.CONSUL_ADDR) && settings.has(Setting.DNS_ADDR));
+        String said = settings.warnings().toString();
+        assertTrue(said.contains("turns on Consul's API and DNS"), said);
     }
 
     @Test
