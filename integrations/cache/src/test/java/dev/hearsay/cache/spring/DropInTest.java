@@ -169,6 +169,22 @@ class DropInTest {
         assertNull(prices.get("tea"));
     }
 
+    /** The rolling update in docs/migrate/from-redis.md depends on this. */
+    @Test
+    void instanceWithZeroExpiryCachesNothingButEvictsElsewhere() {
+        Cache here = start(Map.of("hearsay.cache.spec", "expireAfterWrite=0s")).getCache("prices");
+        Cache there = start(Map.of()).getCache("prices");
+        here.get("tea", () -> 500);
+        there.get("tea", () -> 500);
+        assertNull(here.get("tea"));
+        assertEquals(500, there.get("tea", Integer.class));
+
+        here.evict("tea");
+        sim.run(ofMillis(50));
+
+        assertNull(there.get("tea"));
+    }
+
     @Test
     void any_key_with_equals_works() {
         Cache here = start(Map.of()).getCache("pages");

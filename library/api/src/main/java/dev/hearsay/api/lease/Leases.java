@@ -30,6 +30,9 @@ import java.util.function.Consumer;
  * leases.tryClaim("task/17").join().ifPresent(claim -> { try (claim) { work(); } });
  * }</pre>
  *
+ * <p><b>A lock does not make {@linkplain dev.hearsay.api.State shared state} current.</b> The next holder may not have
+ * received the previous holder's writes, even confirmed ones. Keep data that needs atomic updates in a database.
+ *
  * <p>Leases and claims have separate names. Neither is reentrant: a member that holds a name cannot take it again.
  *
  * <p>Any thread may call any method, and none blocks. Nothing may be null. A name has 1 to {@value #MAX_NAME_BYTES}

@@ -247,7 +247,12 @@ public interface Partitions extends AutoCloseable {
             return onRequestAsync(type, request -> CompletableFuture.completedFuture(handler.handle(request)));
         }
 
-        /** Sets a handler that replies later. {@link #onRelease} waits for its stages, at most for the node's request timeout. */
+        /**
+         * Sets a handler that replies later. {@link #onRelease} waits for its stages, at most for the node's request timeout.
+         *
+         * <p><b>The stages overlap, even for one key:</b> the partition's next call starts as soon as the handler has
+         * returned. Handlers that read, wait and then write lose updates, unless the application chains their stages.
+         */
         default <Q, R> Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
             throw new UnsupportedOperationException("this builder has no requests");
         }
