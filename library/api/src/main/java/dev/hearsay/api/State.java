@@ -42,7 +42,7 @@ public interface State {
     /** How long a confirmed write waits by default: 30 s, which is enough to detect that a member has failed. */
     Duration CONFIRM_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Like {@link #confirmedBy(int, Duration)}, with {@link #CONFIRM_TIMEOUT}. */
+    /** Like {@link #confirmedBy(int, Duration)}, with this view's timeout, by default {@link #CONFIRM_TIMEOUT}. */
     default State confirmedBy(int members) {
         return confirmedBy(members, CONFIRM_TIMEOUT);
     }
@@ -55,7 +55,10 @@ public interface State {
      * <p>A write fails with {@link UnconfirmedWriteException} if too few members are live or have room, or at the timeout.
      * Members of release 0.5 and earlier cannot confirm. This is not consensus: both sides of a split can confirm writes.
      *
-     * @param members how many, not counting this member; 0 for unconfirmed writes
+     * <p>This method and {@link #confirmedByAll(Duration)} combine in either order, and a write then waits for both. A later
+     * number or timeout replaces an earlier one.
+     *
+     * @param members how many, not counting this member; 0 for unconfirmed writes, even after {@code confirmedByAll}
      * @param timeout for each write, and for each 64 KiB of a {@code putAll} or {@code clear}
      * @throws IllegalArgumentException if the number is negative, or the timeout is not positive or exceeds a day
      */
@@ -63,16 +66,18 @@ public interface State {
         throw new UnsupportedOperationException("this state has no confirmed writes");
     }
 
-    /** Like {@link #confirmedByAll(Duration)}, with {@link #CONFIRM_TIMEOUT}. */
+    /** Like {@link #confirmedByAll(Duration)}, with this view's timeout, by default {@link #CONFIRM_TIMEOUT}. */
     default State confirmedByAll() {
         return confirmedByAll(CONFIRM_TIMEOUT);
     }
 
     /**
      * Like {@link #confirmedBy(int, Duration)}, but waits for all live members that share state, so that a later read at
-     * any of them sees the write. A member that does not answer delays the write until it is declared failed. If no other
-     * member is live, the write completes without a copy. A flapping member counts as live while it is
-     * {@linkplain ClusterMember#damped damped}.
+     * any of them sees the write. A member that does not answer delays the write until it is declared failed. A flapping
+     * member counts as live while it is {@linkplain ClusterMember#damped damped}.
+     *
+     * <p>If no other member is live, as when this member has lost its network, the write completes without a copy. Use
+     * {@code confirmedBy(1).confirmedByAll()} for writes that must also survive this member.
      */
     default State confirmedByAll(Duration timeout) {
         throw new UnsupportedOperationException("this state has no confirmed writes");
@@ -150,7 +155,8 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable V get(String key);
+        @org.jspecify.annotations.Nullable
+        V get(String key);
 
         /**
          * Returns a copy of all keys and values, ordered by key, without the values that the codec does not understand.

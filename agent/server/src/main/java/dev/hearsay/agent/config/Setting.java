@@ -224,13 +224,14 @@ public enum Setting {
                     .flag(
                             "-consul-allow-consistent",
                             "Answers Consul's ?consistent reads from memory, although they may be stale, instead of with 501.")),
-    CONSUL_CONFIRM(text("consul_confirm", "0")
-            .as(Confirm::parse)
-            .orNumber()
-            .flag(
-                    "-consul-confirm",
-                    "N|all",
-                    "How many other members must have a write of Consul's KV before it is answered.")),
+    CONSUL_CONFIRM(
+            text("consul_confirm", "0")
+                    .as(Confirm::parse)
+                    .orNumber()
+                    .flag(
+                            "-consul-confirm",
+                            "N|all",
+                            "How many other members must have a write of Consul's KV before it is answered: a number, all, or both, such as 1,all.")),
     DNS_ADDR(address("dns_addr", "off", 8600)
             .orOff()
             .flag("-dns-addr", "HOST:PORT|off", "Where to answer DNS for services, usually 127.0.0.1:8600.")),

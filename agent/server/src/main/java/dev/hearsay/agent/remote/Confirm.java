@@ -2,34 +2,37 @@ package dev.hearsay.agent.remote;
 
 import dev.hearsay.api.State;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * How many other members a client's writes wait for, and how long.
  *
- * @param members a number, or -1 for all live members
+ * @param members how many at least
+ * @param all whether the writes also wait for all live members
  */
-public record Confirm(int members, Duration timeout) {
+public record Confirm(int members, boolean all, Duration timeout) {
     /** Writes wait for nobody. */
-    public static final Confirm NONE = new Confirm(0, State.CONFIRM_TIMEOUT);
-
-    private static final int ALL = -1;
+    public static final Confirm NONE = new Confirm(0, false, State.CONFIRM_TIMEOUT);
 
     /** Well below the time after which the agent gives up any request. */
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
 
     /**
-     * Parses a number or {@code all}.
+     * Parses a number, {@code all}, or both in either order, such as {@code 1,all}.
      *
      * @throws IllegalArgumentException with the rule
      */
     public static Confirm parse(String text) {
-        if (text.equalsIgnoreCase("all")) {
-            return new Confirm(ALL, State.CONFIRM_TIMEOUT);
+        List<String> parts =
+                new ArrayList<>(List.of(text.toLowerCase(Locale.ROOT).split(", *", -1)));
+        boolean all = parts.remove("all");
+        String number = parts.isEmpty() ? "0" : parts.get(0);
+        if (parts.size() > 1 || !number.matches("[0-9]{1,9}")) {
+            throw new IllegalArgumentException("must be a number of other members, all, or both, such as 1,all");
         }
-        if (!text.matches("[0-9]{1,9}")) {
-            throw new IllegalArgumentException("must be a number of other members, such as 1, or all");
-        }
-        return new Confirm(Integer.parseInt(text), State.CONFIRM_TIMEOUT);
+        return new Confirm(Integer.parseInt(number), all, State.CONFIRM_TIMEOUT);
     }
 
     /**
@@ -44,11 +47,11 @@ public record Confirm(int members, Duration timeout) {
         if (time.isNegative() || time.isZero() || time.compareTo(MAX_TIMEOUT) > 0) {
             throw new IllegalArgumentException("must be more than zero, and at most 1m");
         }
-        return new Confirm(members, time);
+        return new Confirm(members, all, time);
     }
 
     public boolean waits() {
-        return members != 0;
+        return members > 0 || all;
     }
 
     /** Returns the view of the state whose writes wait in this way. */
@@ -56,12 +59,16 @@ public record Confirm(int members, Duration timeout) {
         if (!waits()) {
             return state;
         }
-        return members == ALL ? state.confirmedByAll(timeout) : state.confirmedBy(members, timeout);
+        State copied = state.confirmedBy(members, timeout);
+        return all ? copied.confirmedByAll(timeout) : copied;
     }
 
     /** Returns what {@link #parse} reads. */
     @Override
     public String toString() {
-        return members == ALL ? "all" : String.valueOf(members);
+        if (!all) {
+            return String.valueOf(members);
+        }
+        return members == 0 ? "all" : members + ",all";
     }
 }

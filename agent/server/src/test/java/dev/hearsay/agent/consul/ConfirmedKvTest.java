@@ -34,6 +34,13 @@ class ConfirmedKvTest {
     }
 
     @Test
+    void loneAgentFailsAWriteThatNeedsACopyAndAllMembers() throws IOException {
+        try (ConsulSite alone = new ConsulSite("a", false, HttpSecurity.NONE, Confirm.parse("1,all"))) {
+            assertEquals(504, alone.call("PUT", "kv/k", "v").status());
+        }
+    }
+
+    @Test
     void unconfirmedDeletionOfATreeFailsButIsAppliedAsAWhole() throws IOException {
         try (ConsulSite alone = confirming()) {
             State.SharedMap<String> keys = alone.cluster.state().map("kv", Codec.TEXT);

@@ -21,15 +21,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A view of a member's shared state that writes through a writer with a {@link Confirmation}. */
-record ConfirmedState(NodeSharedState state, StateWriter writer) implements State {
+record ConfirmedState(NodeSharedState state, Quorum.Others quorum, Duration writeTimeout, StateWriter writer)
+        implements State {
+    @Override
+    public State confirmedBy(int members) {
+        return confirmedBy(members, writeTimeout);
+    }
+
     @Override
     public State confirmedBy(int members, Duration timeout) {
-        return state.confirmedBy(members, timeout);
+        // Zero asks for unconfirmed writes.
+        boolean all = members > 0 && quorum.all();
+        return state.confirmed(new Quorum.Others(members, all), timeout);
+    }
+
+    @Override
+    public State confirmedByAll() {
+        return confirmedByAll(writeTimeout);
     }
 
     @Override
     public State confirmedByAll(Duration timeout) {
-        return state.confirmedByAll(timeout);
+        return state.confirmed(new Quorum.Others(quorum.copies(), true), timeout);
     }
 
     @Override

@@ -425,21 +425,25 @@ public final class NodeSharedState implements State, Feature {
 
     @Override
     public State confirmedBy(int members, Duration timeout) {
-        if (members < 0) {
-            throw new IllegalArgumentException("members is " + members + ": must be 0 or more");
-        }
-        Confirmation confirmation = new Confirmation(new Quorum.Copies(members), timeout);
-        return members == 0 ? this : confirmed(confirmation);
+        return confirmed(new Quorum.Others(members, false), timeout);
     }
 
     @Override
     public State confirmedByAll(Duration timeout) {
-        return confirmed(new Confirmation(new Quorum.All(), timeout));
+        return confirmed(new Quorum.Others(0, true), timeout);
     }
 
-    private State confirmed(Confirmation confirmation) {
+    /** Returns the view whose writes wait for the quorum. */
+    State confirmed(Quorum.Others quorum, Duration timeout) {
+        Confirmation confirmation = new Confirmation(quorum, timeout);
+        if (quorum.copies() == 0 && !quorum.all()) {
+            return this;
+        }
         return new ConfirmedState(
-                this, writer.confirming((written, outcome) -> confirmQueue().add(confirmation, written, outcome)));
+                this,
+                quorum,
+                timeout,
+                writer.confirming((written, outcome) -> confirmQueue().add(confirmation, written, outcome)));
     }
 
     @Override

@@ -28,49 +28,52 @@ interface Quorum {
     /** Returns what is needed, for an error message. */
     String describe(Demand demand);
 
-    /** Any so many other members, whose copies outlive the writer. */
-    record Copies(int count) implements Quorum {
-        @Override
-        public Demand demand(Roster roster, Tally tally) {
-            return new Demand(roster.others, count, count);
-        }
-
-        @Override
-        public Standing judge(ConfirmReply reply, Roster roster) {
-            return reply.standing();
-        }
-
-        @Override
-        public String describe(Demand demand) {
-            int live = demand.members().size();
-            return "it needs " + count + (count == 1 ? " other member" : " other members") + ", and " + live
-                    + (live == 1 ? " is live" : " are live");
-        }
-    }
-
     /**
-     * All other live members. A new member may be ready before the writer has heard of it. But the member from which it has
-     * fetched the state knows it, so the write waits until the writer knows all whom the others know.
+     * The other members that have to confirm a write.
+     *
+     * @param copies how many at least. A leaving member does not count, because its copy may not outlive the writer
+     * @param all whether all live members have to confirm as well. A new member may be ready before the writer has heard of
+     *     it. But the member from which it has fetched the state knows it, so the write waits until the writer knows all
+     *     whom the others know
      */
-    record All() implements Quorum {
+    record Others(int copies, boolean all) implements Quorum {
+        public Others {
+            if (copies < 0) {
+                throw new IllegalArgumentException("members is " + copies + ": must be 0 or more");
+            }
+        }
+
         @Override
         public Demand demand(Roster roster, Tally tally) {
-            return new Demand(roster.others, roster.others.size(), roster.others.size());
+            int forCopies = copies + tally.confirmedLeavers(roster.others);
+            int forReaders = all ? roster.others.size() : 0;
+            int needed = Math.max(forCopies, forReaders);
+            return new Demand(roster.others, needed, needed);
         }
 
         @Override
         public Standing judge(ConfirmReply reply, Roster roster) {
+            if (!all) {
+                return reply.standing();
+            }
             return roster.accountsFor(reply.members()) ? Quorum.super.judge(reply, roster) : Standing.KNOWS_OTHERS;
         }
 
         @Override
         public boolean comparesRosters() {
-            return true;
+            return all;
         }
 
         @Override
         public String describe(Demand demand) {
-            return "it needs all live members";
+            int live = demand.members().size();
+            if (all && demand.needed() <= live) {
+                return "it needs all live members";
+            }
+            int leaving = demand.needed() - copies;
+            return "it needs " + copies + (copies == 1 ? " other member" : " other members") + ", and " + live
+                    + (live == 1 ? " is live" : " are live")
+                    + (leaving == 0 ? "" : " (" + leaving + " leaving)");
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -68,6 +69,9 @@ final class Tally {
     /** The other members that have confirmed over a direct link. */
     private final List<String> forwarders = new ArrayList<>();
 
+    /** The members that have confirmed although they are leaving. */
+    private final List<String> leavers = new ArrayList<>();
+
     private int confirmations;
     private int needed;
 
@@ -79,6 +83,11 @@ final class Tally {
     Standing standing(String member) {
         Attempt attempt = attempts.get(member);
         return attempt == null ? Standing.ASKED : attempt.standing;
+    }
+
+    /** Returns how many of these members have confirmed although they are leaving. */
+    int confirmedLeavers(Set<String> members) {
+        return (int) leavers.stream().filter(members::contains).count();
     }
 
     /** Sends the requests that are due. */
@@ -130,7 +139,7 @@ final class Tally {
     }
 
     /** Records an answer. Returns false if it changes nothing but the count, which saves a large round quadratic work. */
-    boolean onAnswer(String member, boolean direct, Standing standing) {
+    boolean onAnswer(String member, boolean direct, Standing standing, boolean leaving) {
         Attempt attempt = requireNonNull(attempts.get(member));
         (direct ? attempt.direct : attempt.detour).open = false;
         if (attempt.standing == Standing.CONFIRMED) {
@@ -140,6 +149,9 @@ final class Tally {
         if (standing != Standing.CONFIRMED) {
             attempt.late = true;
             return true;
+        }
+        if (leaving) {
+            leavers.add(member);
         }
         if (direct && !member.equals(self)) {
             forwarders.add(member);

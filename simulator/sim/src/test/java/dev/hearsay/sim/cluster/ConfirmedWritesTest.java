@@ -13,6 +13,8 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.State;
 import dev.hearsay.api.UnconfirmedWriteException;
+import dev.hearsay.core.Config;
+import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.state.StateConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +33,12 @@ import org.junit.jupiter.api.Test;
 class ConfirmedWritesTest {
     /** Without pushes, a write that arrives at once has come with its confirmation. */
     private static final StateConfig NO_PUSH = StateConfig.DEFAULTS.with(config -> config.mode = StateConfig.Mode.PULL);
+
+    /** Without periodic repairs and verdicts, a member that has missed some gossip keeps its outdated list. */
+    private static final Config NO_REPAIR = Config.lan().toBuilder()
+            .pushPullInterval(Duration.ZERO)
+            .protocolPeriod(Duration.ofHours(1))
+            .build();
 
     private SimulatedClusters pool;
 
@@ -176,6 +184,120 @@ class ConfirmedWritesTest {
                 "new",
                 map(at(0).confirmedByAll()).put("k", "new"),
                 state -> map(state).get("k"));
+    }
+
+    @Test
+    void allFindsANewcomerWithoutAPeriodicRepair() {
+        startWithANewcomerThatTheFirstMemberMisses(4);
+        pool.await(map(at(0).confirmedByAll()).put("k", "v"), ofSeconds(1));
+        assertEquals("v", map(at(3)).get("k"));
+    }
+
+    @Test
+    void manyRepliesThatNameANewcomerCauseFewComparisons() {
+        startWithANewcomerThatTheFirstMemberMisses(12);
+        long before = comparisons();
+        pool.await(map(at(0).confirmedByAll()).put("k", "v"), ofSeconds(1));
+        assertEquals(before + 4, comparisons());
+        await(map(at(0).confirmedByAll()).put("k", "w"));
+        pool.run(ofSeconds(1));
+        assertEquals(before + 4, comparisons());
+    }
+
+    private long comparisons() {
+        return pool.simulation().node(0).core().counters().get(Counter.PUSH_PULLS);
+    }
+
+    private void startWithANewcomerThatTheFirstMemberMisses(int count) {
+        start(SimulatedClusters.of(count).seed(1).state(NO_PUSH).config(NO_REPAIR));
+        int newcomer = count - 1;
+        for (int node = 1; node < newcomer; node++) {
+            await(pool.cluster(node).join(List.of(pool.address(0))));
+        }
+        pool.run(ofSeconds(5)).isolate(0);
+        await(pool.cluster(newcomer).join(List.of(pool.address(1))));
+        pool.run(ofSeconds(20)).heal();
+        assertTrue(pool.cluster(0).member(pool.name(newcomer)).isEmpty());
+    }
+
+    @Test
+    void allNeedsNoPeriodicRepairIfTheWriterHasMissedALeave() {
+        startWithALeaveMissedBy(0);
+        pool.await(map(at(0).confirmedByAll()).put("k", "v"), ofSeconds(1));
+    }
+
+    @Test
+    void allNeedsNoPeriodicRepairIfOthersHaveMissedALeave() {
+        startWithALeaveMissedBy(1, 2, 3, 4, 5, 6);
+        pool.await(map(at(0).confirmedByAll()).put("k", "v"), ofSeconds(1));
+    }
+
+    private void startWithALeaveMissedBy(int... nodes) {
+        start(members(9).config(NO_REPAIR));
+        pool.isolate(nodes);
+        await(pool.cluster(8).leave());
+        pool.powerOff(8).run(ofSeconds(20)).heal();
+        assertTrue(pool.cluster(nodes[0]).member("n8").orElseThrow().status().live());
+    }
+
+    private List<State> oneAndAllInEitherOrder() {
+        return List.of(
+                at(0).confirmedBy(1).confirmedByAll(), at(0).confirmedByAll().confirmedBy(1));
+    }
+
+    @Test
+    void combinedViewReachesAllMembers() {
+        start(members(5));
+        for (State both : oneAndAllInEitherOrder()) {
+            assertAllRead("v", map(both).put("k", "v"), state -> map(state).get("k"));
+            assertAllRead(0, map(both).clear(), state -> map(state).size());
+        }
+    }
+
+    @Test
+    void combinedViewFailsOnAMemberThatIsCutOff() {
+        start(members(3));
+        pool.isolate(0).run(ofSeconds(15));
+        for (State both : oneAndAllInEitherOrder()) {
+            assertUnconfirmed(
+                    "it needs 1 other member, and 0 are live", map(both).put("k", "v"));
+        }
+        await(map(at(0).confirmedByAll()).put("k", "v"));
+    }
+
+    @Test
+    void combinedViewReachesALeavingMemberButNeedsAnotherCopy() {
+        start(members(3));
+        await(GracefulLeave.of(pool.cluster(1)).handOff());
+        assertAllRead(
+                "v",
+                map(at(0).confirmedBy(1).confirmedByAll()).put("k", "v"),
+                state -> map(state).get("k"));
+        assertUnconfirmed(
+                "it needs 2 other members, and 2 are live (1 leaving)",
+                map(at(0).confirmedBy(2).confirmedByAll()).put("k", "w"));
+    }
+
+    @Test
+    void combinedViewKeepsTheTimeoutOfEitherCall() {
+        start(members(3));
+        pool.pause(1);
+        Duration brief = ofMillis(200);
+        for (State both : List.of(
+                at(0).confirmedBy(1, brief).confirmedByAll(),
+                at(0).confirmedByAll(brief).confirmedBy(1),
+                at(0).confirmedBy(1).confirmedByAll(brief))) {
+            assertUnconfirmed(
+                    "it needs all live members (n1 does not answer)", map(both).put("k", "v"));
+        }
+    }
+
+    @Test
+    void laterNumberReplacesAnEarlierOneAndZeroWaitsForNobody() {
+        start(members(2));
+        await(map(at(0).confirmedBy(2).confirmedBy(1)).put("k", "v"));
+        pool.pause(1);
+        pool.await(map(at(0).confirmedByAll().confirmedBy(0)).put("k", "w"), ofMillis(5));
     }
 
     @Test

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes and reads {@code -confirm} and {@code -confirm-timeout}, which all commands that write shared state have. */
 final class ConfirmFlags {
-    static final String MEMBERS_HELP = "Waits until N other members, or all live ones, have the write. Default: 0.";
+    static final String MEMBERS_HELP =
+            "Waits until N other members, or all live ones, have the write. 1,all asks for both. Default: 0.";
     static final String TIMEOUT_HELP = "With -confirm: fails after this time, at most 1m. Default: 30s.";
 
     private ConfirmFlags() {}

@@ -65,7 +65,9 @@ final class StateCall {
     static List<Route> confirmable(List<Route> routes) {
         for (Route route : routes) {
             if (!route.method().equals(HttpMethod.GET)) {
-                route.parameter("confirm", "how many other members must have the write, or all; 0 by default")
+                route.parameter(
+                                "confirm",
+                                "how many other members must have the write: a number, all, or both, such as 1,all; 0 by default")
                         .parameter("confirm_timeout", "how long to wait for them, at most 1m; 30s by default");
             }
         }
