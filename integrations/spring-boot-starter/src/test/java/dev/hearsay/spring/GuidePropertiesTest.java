@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.ConfigDataApplicationContextInitializer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** Loads the guide's properties for production and for tests, from the files that the guide names. */
 @Tag("slow")
@@ -30,35 +31,54 @@ class GuidePropertiesTest {
     void testsStayOutOfARunningCluster() {
         Contexts.runner().withPropertyValues("hearsay.encrypt=" + KEY).run(context -> {
             Cluster production = context.getBean(Cluster.class);
-            runTestContext(production, member -> {
-                assertThat(member.members()).hasSize(1);
-                assertThat(production.members()).hasSize(1);
-            }, "GOSSIP_KEY=" + KEY);
+            runTestContext(
+                    production,
+                    member -> {
+                        assertThat(member.members()).hasSize(1);
+                        assertThat(production.members()).hasSize(1);
+                    },
+                    "GOSSIP_KEY=" + KEY);
         });
     }
 
     @Test
     void testsNeedNoProductionKeyAndListenOnLoopback() {
-        Contexts.runner().run(context -> runTestContext(context.getBean(Cluster.class),
-                member -> assertThat(member.self().address().getAddress().isLoopbackAddress()).isTrue()));
+        Contexts.runner()
+                .run(context -> runTestContext(
+                        context.getBean(Cluster.class),
+                        member -> assertThat(
+                                        member.self().address().getAddress().isLoopbackAddress())
+                                .isTrue()));
     }
 
     private void runTestContext(Cluster production, Consumer<Cluster> check, String... variables) throws IOException {
-        String guide = Files.readString(GUIDE).replace("shop-gossip", "127.0.0.1:" + production.self().address().getPort());
+        String guide = Files.readString(GUIDE)
+                .replace(
+                        "shop-gossip",
+                        "127.0.0.1:" + production.self().address().getPort());
         copyBlock(guide, "In production", "application.properties");
         copyBlock(guide, "src/test/resources/config/application.properties", "config/application.properties");
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {resources.toUri().toURL()}, getClass().getClassLoader())) {
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {resources.toUri().toURL()}, getClass().getClassLoader())) {
             new ApplicationContextRunner()
                     .withClassLoader(loader)
+                    .withInitializer(GuidePropertiesTest::hideSystemProperties)
                     .withInitializer(new ConfigDataApplicationContextInitializer())
                     .withConfiguration(AutoConfigurations.of(HearsayAutoConfiguration.class))
                     .withPropertyValues(variables)
                     .run(context -> {
                         check.accept(context.getBean(Cluster.class));
-                        assertThat(context.getBean(HearsayProperties.class).seeds()).isEmpty();
-                        assertThat(context.getEnvironment().getProperty("spring.application.name")).isEqualTo("orders");
+                        assertThat(context.getBean(HearsayProperties.class).seeds())
+                                .isEmpty();
+                        assertThat(context.getEnvironment().getProperty("spring.application.name"))
+                                .isEqualTo("orders");
                     });
         }
+    }
+
+    /** The build sets {@code hearsay.seeds} to the number of random seeds, which would override both files. */
+    private static void hideSystemProperties(ConfigurableApplicationContext context) {
+        context.getEnvironment().getPropertySources().remove("systemProperties");
     }
 
     private void copyBlock(String guide, String introduction, String file) throws IOException {

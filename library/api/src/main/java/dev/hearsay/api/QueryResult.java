@@ -34,9 +34,12 @@ public record QueryResult(Set<String> acks, Map<String, Bytes> answers, Set<Stri
             }
         });
         if (!failures.isEmpty()) {
-            LoggerFactory.getLogger(QueryResult.class).warn(
-                    "the codec cannot decode {} of a query's {} answers, so they are omitted. answers() has their bytes",
-                    failures.size(), answers.size(), failures.firstEntry().getValue());
+            LoggerFactory.getLogger(QueryResult.class)
+                    .warn(
+                            "the codec cannot decode {} of a query's {} answers, so they are omitted. answers() has their bytes",
+                            failures.size(),
+                            answers.size(),
+                            failures.firstEntry().getValue());
         }
         return Collections.unmodifiableMap(decoded);
     }

@@ -118,7 +118,8 @@ class LeaveWithBlockingCallbacksTest {
 
         goes.close();
 
-        Await.until("the interrupt is logged", () -> !logged("interrupts the job").isEmpty());
+        Await.until(
+                "the interrupt is logged", () -> !logged("interrupts the job").isEmpty());
         List<String> warnings = logged("interrupts the job");
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).matches(".*'invoices'.*shutting down.*"), warnings::toString);

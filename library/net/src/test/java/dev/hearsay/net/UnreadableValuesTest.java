@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /** A value that a codec cannot decode is never omitted in silence. */
 class UnreadableValuesTest {
-    private static final Codec<Integer> NUMBERS =
-            Codec.of(number -> Codec.TEXT.encode(number.toString()), bytes -> Integer.valueOf(Codec.TEXT.decode(bytes)));
+    private static final Codec<Integer> NUMBERS = Codec.of(
+            number -> Codec.TEXT.encode(number.toString()), bytes -> Integer.valueOf(Codec.TEXT.decode(bytes)));
 
     private final Nodes nodes = Nodes.onOneLoop();
     private final State state = nodes.start("one").state();
@@ -33,7 +33,8 @@ class UnreadableValuesTest {
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
-            if (event.getThrowableProxy() != null && String.valueOf(event.getThrowableProxy().getMessage()).contains("plenty")) {
+            if (event.getThrowableProxy() != null
+                    && String.valueOf(event.getThrowableProxy().getMessage()).contains("plenty")) {
                 warnings.add(event.getFormattedMessage());
             }
         }
@@ -53,7 +54,9 @@ class UnreadableValuesTest {
 
     @Test
     void mapCountsEachOmissionAndWarnsOnce() {
-        state.map("stock", Codec.TEXT).putAll(Map.of("tea", "plenty", "jam", "3")).join();
+        state.map("stock", Codec.TEXT)
+                .putAll(Map.of("tea", "plenty", "jam", "3"))
+                .join();
         for (int read = 0; read < 2; read++) {
             assertEquals(Map.of("jam", 3), state.map("stock", NUMBERS).all());
         }

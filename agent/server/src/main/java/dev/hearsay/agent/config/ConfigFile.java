@@ -121,10 +121,12 @@ final class ConfigFile {
             if (setting == Setting.BOOTSTRAP
                     && (token.isBoolean() || parser.getText().matches("(?i)true|false|0|1"))) {
                 addresses.want();
-                mistakes.warn(
-                        at(line, "'" + parser.getText() + "' counts as Consul's setting, which does not change how this agent bootstraps,"
- + " but turns on Consul's API and DNS, by default on loopback. Write auto, never or always")
-                                .getMessage());
+                mistakes.warn(at(
+                                line,
+                                "'" + parser.getText()
+                                        + "' counts as Consul's setting, which does not change how this agent bootstraps,"
+                                        + " but turns on Consul's API and DNS, by default on loopback. Write auto, never or always")
+                        .getMessage());
             } else if (setting != null) {
                 readSetting(setting, line);
             } else if (token == JsonToken.START_OBJECT && (Setting.isGroup(key) || ConsulKey.isGroup(key))) {

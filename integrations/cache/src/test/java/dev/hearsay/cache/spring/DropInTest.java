@@ -143,7 +143,8 @@ class DropInTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void putDoesNotOutliveTheTransactionThatWaitedForItsRow(int nextWriter) {
-        List<Cache> caches = List.of(start(Map.of()).getCache("prices"), start(Map.of()).getCache("prices"));
+        List<Cache> caches =
+                List.of(start(Map.of()).getCache("prices"), start(Map.of()).getCache("prices"));
         TransactionTemplate overtaken = new TransactionTemplate(new EmptyTransactions() {
             @Override
             protected void doCommit(DefaultTransactionStatus status) {

@@ -143,8 +143,8 @@ public final class NodeLeases implements Leases, HandsOver {
             @Override
             public Subscription every(String name, Duration period, Job job) {
                 checkPeriodicJob(name, period);
-                return enter(
-                        new PeriodicJob(context, name, period, requireNonNull(job, "job is null"), bid(name, nanos), jobOutcomes));
+                return enter(new PeriodicJob(
+                        context, name, period, requireNonNull(job, "job is null"), bid(name, nanos), jobOutcomes));
             }
 
             @Override

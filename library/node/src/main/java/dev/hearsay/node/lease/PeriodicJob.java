@@ -51,7 +51,8 @@ final class PeriodicJob implements Contender {
 
     private boolean resigned;
 
-    PeriodicJob(FeatureContext context, String name, Duration period, Job job, Bid bid, Counters<JobRun.Outcome> outcomes) {
+    PeriodicJob(
+            FeatureContext context, String name, Duration period, Job job, Bid bid, Counters<JobRun.Outcome> outcomes) {
         String group = context.setup().voters().group();
         this.context = context;
         this.name = name;
@@ -114,7 +115,8 @@ final class PeriodicJob implements Contender {
 
     /** Any thread. */
     private void reportInterruption(JobRun run) {
-        boolean stopping = context.callbacks().work().isClosed() || context.loop().stopped();
+        boolean stopping =
+                context.callbacks().work().isClosed() || context.loop().stopped();
         if (stopping) {
             run.markAbandoned();
         }

@@ -80,7 +80,9 @@ final class SharedTypes {
             return new StateListener() {
                 @Override
                 public void onChange(StateChange change) {
-                    listener.accept(KeyText.text(change.key()), Optional.ofNullable(state.unreadable().decodeOrThrow(codec, change)));
+                    listener.accept(
+                            KeyText.text(change.key()),
+                            Optional.ofNullable(state.unreadable().decodeOrThrow(codec, change)));
                 }
 
                 /** The listener still gets each key's latest value, which is all that it is promised. */
@@ -166,7 +168,8 @@ final class SharedTypes {
             List<E> all = new ArrayList<>();
             for (byte[] stored : state.view().set(name)) {
                 // A codec may change its array.
-                E element = state.unreadable().decodeOrOmit(codec, stored.clone(), () -> "an element of set '" + name + "'");
+                E element = state.unreadable()
+                        .decodeOrOmit(codec, stored.clone(), () -> "an element of set '" + name + "'");
                 if (element != null) {
                     all.add(element);
                     if (encodesDifferently(element, stored)) {

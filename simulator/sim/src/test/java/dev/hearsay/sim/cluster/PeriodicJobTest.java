@@ -161,8 +161,9 @@ class PeriodicJobTest {
     }
 
     private static void assertOneRun(String outcome, Cluster member) {
-        Stream.of("finished", "failed", "interrupted").forEach(each ->
-                assertEquals(each.equals(outcome) ? "1" : "0", member.stats().get("hearsay.jobs_" + each), each));
+        Stream.of("finished", "failed", "interrupted")
+                .forEach(each -> assertEquals(
+                        each.equals(outcome) ? "1" : "0", member.stats().get("hearsay.jobs_" + each), each));
     }
 
     @Test
