@@ -1,6 +1,7 @@
 package dev.hearsay;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.net.JvmExit;
 import dev.hearsay.net.NetCluster;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
@@ -25,7 +26,7 @@ final class Opening {
             return cluster;
         } catch (RuntimeException e) {
             abort(cluster);
-            if (isJvmExiting()) {
+            if (JvmExit.hasBegun()) {
                 ignoreIfUncaught(e);
             }
             throw e;
@@ -53,15 +54,6 @@ final class Opening {
     private static void abort(Cluster cluster) {
         cluster.gracefulLeave().drainPeriod(Duration.ZERO);
         cluster.close();
-    }
-
-    private static boolean isJvmExiting() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
-            return false;
-        } catch (IllegalStateException exiting) {
-            return true;
-        }
     }
 
     /**

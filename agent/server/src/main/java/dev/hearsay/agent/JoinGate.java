@@ -50,7 +50,8 @@ final class JoinGate {
             node.waitForPool(wait);
             node.watch(this::onPhase);
         } else {
-            open();
+            opened = true;
+            node.ignoreRefusals();
         }
     }
 
@@ -61,7 +62,8 @@ final class JoinGate {
 
     private void onPhase(Phase phase) {
         if (phase == Phase.READY && !opened) {
-            open();
+            opened = true;
+            node.stayReady();
             if (node.founded()) {
                 LOG.warn(
                         "could not catch up with a running cluster within {} (join_wait): answering with what this agent has. "
@@ -69,11 +71,6 @@ final class JoinGate {
                         Durations.text(wait));
             }
         }
-    }
-
-    private void open() {
-        opened = true;
-        node.ignoreRefusals();
     }
 
     /** Returns why the agent cannot answer for the cluster; empty if it can. Scripts know these texts. */

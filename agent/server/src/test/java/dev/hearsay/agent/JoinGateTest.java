@@ -176,6 +176,30 @@ class JoinGateTest {
         nodes.await(() -> opensWith(20, 1, gate), BOUND);
     }
 
+    @Test
+    void agentThatNeverReachedItsSeedsReportsItsWrites() {
+        nodes.crash(1);
+        JoinGate gate = gate(0, true, WAIT);
+        seeds(0, 1);
+        nodes.await(gate::isOpen, BOUND);
+        write(1, 10);
+
+        assertTrue(nodes.await(nodes.cluster(0).shutdown(), BOUND).lostData());
+    }
+
+    @Test
+    void refusedJoinLeavesALoneAgentReady() {
+        nodes.crash(1).wrongKey(2, true);
+        JoinGate gate = gate(0, true, WAIT);
+        seeds(0, 1);
+        nodes.await(gate::isOpen, BOUND);
+        nodes.run(WAIT);
+
+        seeds(0, 2);
+
+        nodes.await(nodes.cluster(0).ready(), WAIT);
+    }
+
     /** Returns whether the gate is open, and fails if it is with fewer keys. */
     private boolean opensWith(int keys, int node, JoinGate gate) {
         if (gate.isOpen()) {

@@ -271,6 +271,14 @@ public final class Node {
         antiEntropy.compare(member, out);
     }
 
+    /** Probes a live member out of turn, because its process may have ended. */
+    public void probe(String member, long now, Outbox out) {
+        Member known = members.find(member);
+        if (known != null) {
+            detector.probe(known, now, out);
+        }
+    }
+
     /** Notes a member that an earlier process knew, so that {@link #rejoin} recognizes its cluster. */
     public void remember(String name, Address address) {
         membership.boundary().remember(name, address);

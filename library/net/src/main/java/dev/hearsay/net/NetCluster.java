@@ -276,6 +276,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final CompletableFuture<Void> onClosed() {
+        gracefulLeave().report().ifPresent(report -> JvmExit.printLoss(name(), report));
         free.complete(null);
         return resources.release();
     }

@@ -325,6 +325,8 @@ final class Departure implements GracefulLeave, Feature {
         Requests requests = features.started(Requests.class);
         if (requests != null && requests.hasCallers()) {
             new OwnMetadata(context).announceShutdown(Trailer.DRAINING);
+        } else if (deadlines.drain(hasCallers) > 0) {
+            new OwnMetadata(context).announceShutdown(Trailer.STOPPING);
         }
     }
 
@@ -338,9 +340,16 @@ final class Departure implements GracefulLeave, Feature {
             case FINISH_LISTENERS -> running.isFinished() && handedOver.isDone();
             case AWAIT_FRAMEWORK -> requested.compareTo(step) > 0;
             case LAST_WRITES -> context.lifecycle().phase() != Phase.DRAINING;
-            case HAND_OFF -> requireNonNull(handoff).advance(true, this::advance);
+            case HAND_OFF -> requireNonNull(handoff).advance(true, this::advance) && !awaitsOtherStops();
             case GOODBYE -> saidGoodbye;
         };
+    }
+
+    /** Partition states that nobody takes are no loss if the whole cluster stops, and the others' signals may be late. */
+    private boolean awaitsOtherStops() {
+        return elapsed < Handoff.NOTICE_NANOS
+                && losses.lostStates() > 0
+                && !requireNonNull(handoff).othersHaveStopped();
     }
 
     /** Returns when the step is abandoned. Handover, handoff and goodbye also have limits of their own. */

@@ -3,9 +3,12 @@ package dev.hearsay.node;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.arrival.NodeArrival;
+import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -41,7 +44,10 @@ final class Handoff {
     private static final long SEEDS_NANOS = 4_000_000_000L;
 
     /** How long others have to say that they are stopping too, and how often a member is dialed. */
-    private static final long NOTICE_NANOS = 1_000_000_000;
+    static final long NOTICE_NANOS = 1_000_000_000;
+
+    /** How often a member that refuses connections is probed again, because the detector can skip a probe. A guess. */
+    private static final long PROBE_NANOS = 300_000_000;
 
     private static final int MAX_DIALS = 8;
 
@@ -49,7 +55,7 @@ final class Handoff {
     private final NodeLoop loop;
     private final Set<Candidate> offered = new HashSet<>();
     private final Set<Candidate> dialed = new HashSet<>();
-    private final Set<Candidate> gone = new HashSet<>();
+    private final Set<Candidate> refused = new HashSet<>();
     private final long began;
 
     private boolean attempted;
@@ -60,6 +66,7 @@ final class Handoff {
     private long attemptAt;
 
     private long dialedAt;
+    private long probedAt;
 
     private record Candidate(String name, int id) {
         Candidate(ClusterMember member) {
@@ -139,15 +146,28 @@ final class Handoff {
             dialedAt = now;
             dialed.clear();
         }
-        for (Candidate process :
-                candidates().limit(MAX_DIALS).map(Candidate::new).toList()) {
+        List<Candidate> next = candidates()
+                .map(Candidate::new)
+                .filter(process -> !refused.contains(process))
+                .limit(MAX_DIALS)
+                .toList();
+        for (Candidate process : next) {
             if (dialed.add(process)) {
                 context.links().checkGone(process.name, () -> {
-                    gone.add(process);
+                    refused.add(process);
+                    probe(process);
                     loop.turn((node, time, out) -> node.state().passOverHeir(process.name, time, out));
                 });
             }
         }
+        if (now - probedAt >= PROBE_NANOS) {
+            candidates().map(Candidate::new).filter(refused::contains).toList().forEach(this::probe);
+        }
+    }
+
+    private void probe(Candidate process) {
+        probedAt = loop.nanoTime();
+        loop.turn((node, now, out) -> node.probe(process.name, now, out));
     }
 
     /** Returns the other members that share state and may stay, including failed ones that may only be cut off. */
@@ -160,7 +180,16 @@ final class Handoff {
                 && member.capabilities().contains(Capability.STATE)
                 && member.status() != Status.LEAVING
                 && member.status() != Status.LEFT
-                && !gone.contains(new Candidate(member));
+                && !hasEnded(member);
+    }
+
+    /** A refusal alone proves nothing, because a firewall or a dead proxy refuses connections to a member that answers pings. */
+    private boolean hasEnded(ClusterMember member) {
+        Member known = loop.member(member.name());
+        return known == null
+                || (known.claimed() != MemberState.ALIVE
+                        && (refused.contains(new Candidate(member))
+                                || context.feature(NodeConditions.class).isReplaced(known)));
     }
 
     private List<Candidate> running() {
@@ -170,14 +199,22 @@ final class Handoff {
                 .toList();
     }
 
-    /** Returns whether each other member has left, is leaving, or refuses connections. */
+    /** Returns whether each other member has left, is leaving, or {@linkplain #hasEnded has ended}. */
     boolean othersHaveStopped() {
         // The first other member usually decides, so members are converted one by one.
         return loop.snapshot().members().stream()
                 .map(ApiConversion::toApi)
                 .filter(this::isCandidate)
-                // A member that is giving its partitions away is still listed as alive.
-                .allMatch(member -> member.status().live() && member.tags().containsKey(Partitions.LEAVING_TAG));
+                .allMatch(member -> member.status().live() && isStopping(member));
+    }
+
+    /**
+     * A member that drains or gives its partitions away can still be listed as alive. A draining member accepts shared
+     * state, and so does not excuse a failed handoff.
+     */
+    private boolean isStopping(ClusterMember member) {
+        return member.tags().containsKey(Partitions.LEAVING_TAG)
+                || ((Trailer.shutdown(member.meta()) & Trailer.STOPPING) != 0 && (hasSuccessor() || !hasData()));
     }
 
     /** Returns whether this member may have the only copy of some writes: its own, or those that it has just taken over. */

@@ -103,10 +103,7 @@ final class Losses implements Feature {
         Report outcome = new Report(!last && (lostState || states > 0), last, writes, entries, states, abandonedTasks);
         report = outcome;
         if (outcome.lostData) {
-            log.error(
-                    "member '{}' has failed to hand over its data, so whatever only this member had is lost ({}). Check that a ready member is reachable and has room, or raise the shutdown timeout",
-                    context.name(),
-                    outcome);
+            logLoss(outcome);
             new OwnMetadata(context).announceShutdown(Trailer.LOST_DATA);
         } else if (stored && writes > 0 && !last) {
             log.warn(
@@ -126,17 +123,28 @@ final class Losses implements Feature {
         ShutdownReport before = report;
         int states = lostStates();
         if (before != null && states > 0) {
-            report = new Report(
+            Report outcome = new Report(
                     !before.lastMember(),
                     before.lastMember(),
                     before.unconfirmedWrites(),
                     before.entriesNotHandedOver(),
                     states,
                     before.abandonedTasks());
+            report = outcome;
+            if (outcome.lostData && !before.lostData()) {
+                logLoss(outcome);
+            }
         }
     }
 
-    private int lostStates() {
+    private void logLoss(Report outcome) {
+        log.error(
+                "member '{}' has failed to hand over its data, so whatever only this member had is lost ({}). Check that a ready member is reachable and has room, or raise the shutdown timeout",
+                context.name(),
+                outcome);
+    }
+
+    int lostStates() {
         return discardedBefore == null
                 ? 0
                 : (int) (discarded() - discardedBefore)

@@ -25,7 +25,8 @@ import java.util.Set;
  * one node at a time.
  *
  * <p>A record of version 9 says that the member is not among the voters that it names. It has their maximum term in
- * seconds: 2 bytes. A record of version 10 has 1 byte of flags about a shutdown: {@link #DRAINING} and {@link #LOST_DATA}.
+ * seconds: 2 bytes. A record of version 10 has 1 byte of flags about a shutdown: {@link #DRAINING}, {@link #LOST_DATA}
+ * and {@link #STOPPING}.
  *
  * @param capabilities what the member announced and is known here; immutable
  * @param skipped records of versions not known here, and one more if bytes are left that are no record
@@ -43,6 +44,9 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
 
     /** A shutdown flag: the member has failed to hand over its data. */
     public static final int LOST_DATA = 2;
+
+    /** The member stops after its drain period. Unlike {@link #DRAINING}, this flag does not change the member's status. */
+    public static final int STOPPING = 4;
 
     private static final int MAGIC = 'H' << 8 | 'S';
     private static final int HEADER = 4;

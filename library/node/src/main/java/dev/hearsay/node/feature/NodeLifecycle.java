@@ -77,6 +77,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private Bootstrap mode = Bootstrap.AUTO;
     private Wait ownWait = Wait.NONE;
     private int holds;
+    private boolean staysReady;
 
     /** Completes when this voter may vote. Null until {@link #ready} is called on a voter. */
     private @Nullable CompletableFuture<Void> voting;
@@ -239,6 +240,20 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     @Override
     public synchronized Bootstrap bootstrap() {
         return mode;
+    }
+
+    /**
+     * Keeps a later join that is refused from making a ready member wait. Unlike {@link #ignoreRefusals}, this does not
+     * declare the member a cluster of its own, so its shutdown still reports data that has reached no seed.
+     */
+    public synchronized void stayReady() {
+        staysReady = true;
+        loop.command(advance);
+    }
+
+    /** Returns the mode that a search follows. */
+    public synchronized Bootstrap searchMode() {
+        return staysReady && mode == Bootstrap.AUTO ? Bootstrap.ALWAYS : mode;
     }
 
     /** Keeps the member from bootstrapping for this long. Unlike a {@link #hold}, it does not delay those that join it. */

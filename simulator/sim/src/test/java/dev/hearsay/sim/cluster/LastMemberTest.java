@@ -1,0 +1,125 @@
+package dev.hearsay.sim.cluster;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.ShutdownReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stopping a whole cluster reports no loss, but stopping one side of a split does. */
+@Tag("slow")
+class LastMemberTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private SimulatedClusters pool;
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 20_000})
+    void stoppingAllAfterAReplacedCrashIsNoError(int millisApart) {
+        startThree("n0,n1").powerOff(2).run(MINUTE);
+        addFourth().run(MINUTE);
+
+        assertFalse(reportsLoss(millisApart, 3, 0, 1));
+    }
+
+    @Test
+    void shortJobDoesNotReplaceAMemberThatIsCutOff() {
+        startThree("n0,n1").isolate(2).run(MINUTE);
+        addFourth().run(ofSeconds(5));
+        assertFalse(reportsLoss(0, 3));
+        pool.run(MINUTE);
+
+        assertTrue(reportsLoss(5000, 0, 1));
+    }
+
+    @Test
+    void newMemberDoesNotReplaceASeedThatIsCutOff() {
+        startThree("n0,n1,n2").isolate(2).run(MINUTE);
+        addFourth().run(MINUTE);
+
+        assertTrue(reportsLoss(5000, 3, 0, 1));
+    }
+
+    @Test
+    void replacedMemberCountsAgainAfterItsReturn() {
+        startThree("n0,n1").isolate(2).run(MINUTE);
+        addFourth().run(MINUTE).heal().run(MINUTE).isolate(2).run(MINUTE);
+
+        assertTrue(reportsLoss(5000, 3, 0, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, true", "false, false"})
+    void stoppingPartitionHoldersWithTheirFrontEndsIsNoError(boolean holdersDrain, boolean frontEndsDrain) {
+        for (int seed = 1; seed <= 3; seed++) {
+            pool = SimulatedClusters.of(4)
+                    .seed(seed)
+                    .seeds(0)
+                    .tags(node -> Map.of("role", node < 2 ? "carts" : "web"))
+                    .start()
+                    .run(ofSeconds(5));
+            for (int node = 0; node < 4; node++) {
+                Cluster member = pool.cluster(node);
+                if (node < 2) {
+                    member.partitions()
+                            .among("role", "carts")
+                            .count(8)
+                            .onRelease(partition -> new byte[1])
+                            .build();
+                }
+                if (node < 2 ? holdersDrain : frontEndsDrain) {
+                    member.onShutdown(() -> {});
+                }
+            }
+            pool.run(ofSeconds(5));
+
+            assertFalse(reportsLoss(100, 0, 1, 2, 3), "seed " + seed);
+        }
+    }
+
+    @Test
+    void drainingMemberDoesNotExcuseAFailedHandoff() {
+        pool = SimulatedClusters.of(2).seed(1).seeds(0).start().run(ofSeconds(5));
+        pool.cluster(0).gracefulLeave().drainPeriod(MINUTE);
+        var unused = pool.cluster(0).shutdown();
+        pool.run(ofSeconds(1)).isolate(1).cluster(1).gracefulLeave().timeout(ofSeconds(2));
+
+        assertTrue(reportsLoss(0, 1));
+    }
+
+    private SimulatedClusters startThree(String seeds) {
+        pool = SimulatedClusters.of(4).seed(1).start();
+        pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of(seeds)));
+        return pool.run(ofSeconds(10));
+    }
+
+    private SimulatedClusters addFourth() {
+        pool.cluster(3).seeds(Seeds.of("n0"));
+        return pool;
+    }
+
+    /** Writes a key, stops the members in turn, and returns whether any of them reports a loss. */
+    private boolean reportsLoss(int millisApart, int... nodes) {
+        pool.await(pool.cluster(nodes[0]).state().map("flags", Codec.TEXT).put("k", "v"), MINUTE);
+        List<CompletableFuture<ShutdownReport>> reports = new ArrayList<>();
+        for (int node : nodes) {
+            reports.add(pool.cluster(node).shutdown());
+            pool.run(ofMillis(millisApart));
+        }
+        return reports.stream().anyMatch(report -> pool.await(report, MINUTE).lostData());
+    }
+}
