@@ -51,7 +51,7 @@ def locate(build: str) -> Path:
     with open(folder.with_suffix(".lock"), "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (folder / "built").exists():
-            print(f"building {name} in {folder}", flush=True)
+            print(f"building {name} in {folder}", file=sys.stderr)
             run("sh", "-ec", 'git archive "$0" | tar x -C "$1"', commit, folder, cwd=ROOT)
             # The last option turns Error Prone off in releases up to 0.4.
             run(*PACKAGE, "-Dspotless.check.skip", "-Dcompiler.checks=-g", cwd=folder, timeout=1800)
@@ -74,7 +74,8 @@ class Build:
         self.tarball = max(tarballs, key=os.path.getmtime)
         # Releases before 0.5 promise less about a member that joins or leaves.
         self.legacy = bool(re.match(r"hearsay-0\.[0-4]\.", self.tarball.name))
-        variant = "before-0.6" if re.match(r"hearsay-0\.[0-5]\.", self.tarball.name) else "current"
+        self.before_0_6 = bool(re.match(r"hearsay-0\.[0-5]\.", self.tarball.name))
+        variant = "before-0.6" if self.before_0_6 else "current"
         self.applications = sorted([*HERE.glob("applications/*.java"), *HERE.glob(f"applications/{variant}/*.java")])
         inputs = [self.tarball, *self.archives, *self.applications, Path(__file__), JDK / "release"]
         digest = hashlib.sha256(b"".join(file.read_bytes() for file in inputs)).hexdigest()

@@ -20,6 +20,8 @@ from values import MAX_STATE
 
 # The error level of the agent and of Logback, an uncaught exception, and a JVM's own errors.
 LOGGED_ERROR = re.compile(r"\[ERR\]| ERROR |^Exception in thread|java\.lang\.\w+Error\b")
+# Hearsay's default, and the number for releases before 0.6, which can lose states in a long handover.
+DEFAULT_PARTITIONS, FEW_PARTITIONS = 1024, 16
 
 
 @dataclass(frozen=True)
@@ -29,6 +31,7 @@ class Setup:
     stores: bool
     tls: bool
     soak: bool  # One agent and one application are never stopped. Values are small, so that a leak stands out.
+    slow_database: bool  # The callbacks of all partitions are slow, so the applications raise their concurrency.
 
     @property
     def lone(self) -> bool:
@@ -73,7 +76,7 @@ class Pool:
         self.folder, self.setup, self.build, self.earlier, self.random = folder, setup, build, earlier, chance
         self.history = History(folder / "history.jsonl")
         self.workload = Workload(self.history, large=not setup.soak)
-        self.partitions = 16 if earlier else 1024
+        self.partitions = DEFAULT_PARTITIONS
         self.numbers = itertools.count(1)
         self.members: list[Member] = []
         for kind in ("agent",) * setup.agents + setup.applications:
@@ -161,8 +164,14 @@ class Pool:
 
     def application_properties(self, revision: Revision) -> list[str]:
         largest = MAX_STATE // 16 if self.workload.large else 0
-        late = revision.build != self.build
-        return [f"-DsubscribesLate={late}", f"-Dpartitions={self.partitions}", f"-DstateBytes={largest}"]
+        late = revision.build.before_0_6 and revision.build != self.build
+        count = [] if self.partitions == DEFAULT_PARTITIONS else [f"-Dpartitions={self.partitions}"]
+        return [
+            f"-DsubscribesLate={late}",
+            f"-DslowDatabase={self.setup.slow_database}",
+            f"-DstateBytes={largest}",
+            *count,
+        ]
 
     def plain_command(self, revision: Revision) -> list[str]:
         properties = self.application_properties(revision)

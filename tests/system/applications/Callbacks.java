@@ -10,6 +10,7 @@ import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,7 +20,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Callbacks {
     static final String SERVICE = "application";
-    /** Whether the Spring application subscribes only once it has joined, as it does with an earlier release. */
+    /** Whether all partitions are slow to load and save, which needs more than the default concurrency. */
+    static final boolean SLOW_DATABASE = Boolean.getBoolean("slowDatabase");
+
+    private static final int SLOW_PARTITIONS = 16;
+    /** Whether the Spring application subscribes only once it has joined, as it does with a release before 0.6. */
     private static final boolean SUBSCRIBES_LATE = Boolean.getBoolean("subscribesLate");
 
     /** The least size of the next state that is released, in bytes. */
@@ -37,9 +42,9 @@ final class Callbacks {
     }
 
     static Partitions partitions(Cluster cluster) {
-        return Release.partitions(cluster)
-                .amongService(SERVICE)
-                .count(Integer.getInteger("partitions", 8))
+        Partitions.Builder builder = Release.partitions(cluster);
+        Optional.ofNullable(Integer.getInteger("partitions")).ifPresent(builder::count);
+        return builder.amongService(SERVICE)
                 .onAcquire(Callbacks::acquire)
                 .onRelease(Callbacks::release)
                 .onRequest("echo", request -> {
@@ -54,18 +59,30 @@ final class Callbacks {
     private static void acquire(int partition, byte[] state) {
         History.record(
                 "acquired", Map.of("partition", partition, "state", state.length == 0 ? "" : Payloads.label(state)));
-        awaitDatabase(50, 200);
+        awaitPartition(partition, 50, 200);
         LARGEST_STATE.accumulateAndGet(state.length, Math::max);
     }
 
     /** Partition 0 has the largest state, and each further one a sixteenth of the one before. */
     private static byte[] release(int partition) {
-        awaitDatabase(8, 32);
+        awaitPartition(partition, 8, 32);
         String label = History.PROCESS + " at " + History.now();
         int usual = (int) (Integer.getInteger("stateBytes", 0) / Math.pow(16, partition));
         int size = Math.max(usual, NEXT_STATE.getAndSet(0));
         History.record("released", Map.of("partition", partition, "state", label, "size", size));
         return Payloads.of(label, size);
+    }
+
+    /**
+     * By default, callbacks run one at a time, and the manual allows all releases half of the shutdown timeout. An
+     * outage takes up to 8 s of that half, so most partitions get a quick answer: 1,024 releases wait 2.3 s in all.
+     */
+    private static void awaitPartition(int partition, int minMillis, int maxMillis) {
+        if (SLOW_DATABASE || partition < SLOW_PARTITIONS) {
+            awaitDatabase(minMillis, maxMillis);
+        } else {
+            awaitDatabase(1, 3);
+        }
     }
 
     static void beforeJoin(Cluster cluster) {

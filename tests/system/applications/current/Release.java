@@ -15,6 +15,7 @@ final class Release {
     }
 
     static Partitions.Builder partitions(Cluster cluster) {
-        return Partitions.of(cluster).concurrency(32);
+        Partitions.Builder builder = Partitions.of(cluster);
+        return Callbacks.SLOW_DATABASE ? builder.concurrency(32) : builder;
     }
 }
