@@ -5,7 +5,7 @@ import static dev.hearsay.agent.StorePool.THIS_BUILD;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.zip.ZipFile;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -99,8 +99,11 @@ class RestoredStoreTest {
         if (jar.equals(THIS_BUILD)) {
             return;
         }
-        try (ZipFile classes = new ZipFile(jar)) {
-            if (classes.getEntry("dev/hearsay/core/state/VersionOrder.class") == null) {
+        try (JarFile classes = new JarFile(jar)) {
+            String version = classes.getManifest().getMainAttributes().getValue("Implementation-Version");
+            // Release 0.3 calls itself 0.2.0-SNAPSHOT, and is the only one with this class.
+            if (version.matches("0\\.[12]\\..*")
+                    && classes.getEntry("dev/hearsay/core/state/VersionOrder.class") == null) {
                 pool.awaitExchanges(2);
                 pool.kill(3);
                 pool.start(3, THIS_BUILD, 0);
