@@ -16,6 +16,8 @@ final class AgentFigures {
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
     /** Their values depend on who asked what, or on where the buckets are. */
     private static final Set<String> OPEN = Set.of("method", "route", "le");
+    /** Labels whose values depend on the release or the JVM. */
+    private static final Set<String> VARYING = Set.of("version", "vendor", "runtime", "id");
 
     private AgentFigures() {}
 
@@ -55,7 +57,8 @@ final class AgentFigures {
         boolean open = OPEN.stream().anyMatch(name -> text.contains(name + "="));
         Matcher label = LABEL.matcher(text);
         while (label.find()) {
-            labels.add(open ? label.group(1) : label.group(1) + "=" + label.group(2));
+            String name = label.group(1);
+            labels.add(open || VARYING.contains(name) ? name : name + "=" + label.group(2));
         }
         return labels;
     }

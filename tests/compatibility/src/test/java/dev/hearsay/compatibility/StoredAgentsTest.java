@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
 import dev.hearsay.repository.Repository;
 import java.io.IOException;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -277,6 +281,62 @@ class StoredAgentsTest {
             assertHas("{\"value\": 3}", agent.json("/v1/state/counters/refilled"));
             assertAbsent(agent, "/v1/state/sets/cleared/a");
         }
+    }
+
+    @Test
+    void backupWithConfirmedWritesAndRunsOfJobsOpens() throws Exception {
+        Path files = stored("9b5ff45b");
+        try (AgentRun agent = start(files, "empty", "127.94.84.3", "-state-file=restored.db")) {
+            assertHas(
+                    "{\"written\": 507, \"expired\": 1}",
+                    agent.upload("/v1/state/backup", files.resolve("state.backup")));
+        }
+        assertEquals(Files.readAllLines(files.resolve("closed.txt")), StoredState.read(files.resolve("restored.db")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"closed.db, , invoice", "killed.db, , invoice", "upgraded.db, billing, report"})
+    void jobThatRanWithinItsPeriodIsNotDue(String store, String group, String neverRun) throws Exception {
+        Hearsay.Builder builder = Hearsay.builder()
+                .name("jobs")
+                .bind("127.0.0.1", 0)
+                .voters("jobs")
+                .stateStore(stored("9b5ff45b").resolve(store));
+        Set<String> ran = ConcurrentHashMap.newKeySet();
+        AtomicInteger ticks = new AtomicInteger();
+        try (Cluster cluster = (group == null ? builder : builder.leaseGroup(group)).start()) {
+            for (String job : List.of("report", "invoice")) {
+                cluster.leases().every(job, Duration.ofDays(52 * 365), lease -> ran.add(job));
+            }
+            cluster.leases().every("hourly", Duration.ofHours(1), lease -> ran.add("hourly"));
+            cluster.leases().every("tick", Duration.ofSeconds(1), lease -> ticks.incrementAndGet());
+            Await.until("all jobs have had their turn", BOUND, () -> ran.size() >= 2 && ticks.get() >= 3);
+        }
+        assertEquals(Set.of("hourly", neverRun), ran);
+    }
+
+    /** The seed in {@code never.yaml} is the address of the other agent. */
+    @Test
+    void configurationWithBootstrapAndConfirmationsIsAccepted() throws Exception {
+        Path files = stored("9b5ff45b");
+        try (AgentRun never = start(
+                files, "never", "127.94.84.5", "-config-file=never.yaml", "-retry-interval=1s", "-join-wait=0s")) {
+            String refusal =
+                    assertThrows(IOException.class, () -> never.get("/readyz")).getMessage();
+            assertTrue(refusal.contains(" answers 503"), refusal);
+            try (AgentRun always = start(files, "always", "127.94.84.4", "-config-file=always.json")) {
+                Await.until(
+                        "both are ready", BOUND, () -> always.get("/readyz") != null && never.get("/readyz") != null);
+            }
+        }
+    }
+
+    @Test
+    void consulsBootstrapIsAccepted() throws Exception {
+        Path consul = stored("9b5ff45b").resolve("consul.hcl");
+        Path own = Files.writeString(scratch.resolve("own.json"), "{\"bind\": \"127.94.84.7\"}");
+        Build.Answer answer = build.run("validate", consul.toString(), own.toString());
+        assertEquals(0, answer.code(), answer.text());
     }
 
     private static Set<String> names(JsonNode object) {
