@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.wire.EncodedKey;
 import dev.hearsay.gossipsub.wire.PublicKey;
+import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.file.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
@@ -146,7 +147,9 @@ public final class Identity {
         }
         byte[] pair =
                 ByteBuffer.allocate(2 * KEY_BYTES).put(seed).put(publicKey).array();
-        Path draft = Files.createTempFile(folder, ".hearsay-", ".partial");
+        // The folder of a link's target is not created: it may be a volume that has the key and is not mounted yet.
+        Path target = AtomicFile.followLinks(file.toAbsolutePath());
+        Path draft = Files.createTempFile(target.resolveSibling(""), ".hearsay-", ".partial");
         try {
             Files.write(
                     draft,
@@ -156,7 +159,7 @@ public final class Identity {
             try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
-            publish(draft, file);
+            publish(draft, target);
         } catch (FileAlreadyExistsException ignored) {
             // Another process was first, and its key counts.
         } finally {

@@ -52,6 +52,16 @@ class IdentityTest {
     }
 
     @Test
+    void aNewKeyGoesToTheTargetOfALinkOnceItsFolderExists() throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("peer.key"), Path.of("volume/key"));
+        assertThrows(IOException.class, () -> Identity.loadOrCreate(link));
+
+        Path target = Files.createDirectory(folder.resolve("volume")).resolve("key");
+        assertEquals(Identity.loadOrCreate(link).peerId(), Identity.load(target).peerId());
+        assertTrue(Files.isSymbolicLink(link));
+    }
+
+    @Test
     void peersThatStartTogetherGetOneIdentity() throws Exception {
         Callable<PeerId> start =
                 () -> Identity.loadOrCreate(folder.resolve("peer.key")).peerId();

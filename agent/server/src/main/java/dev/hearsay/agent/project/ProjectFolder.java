@@ -241,10 +241,19 @@ final class ProjectFolder implements AutoCloseable {
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(old.folder, "{keyring.json,*.name}")) {
             for (Path file : files) {
-                Files.move(file, folder.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                moveKeepingLinks(file, folder.resolve(file.getFileName()));
             }
         }
         Files.delete(old.folder.resolve(ABOUT));
+    }
+
+    private static void moveKeepingLinks(Path source, Path target) throws IOException {
+        if (Files.isSymbolicLink(target) && Files.exists(source)) {
+            AtomicFile.saveOrOverwrite(target, Files.readAllBytes(source));
+            Files.delete(source);
+        } else {
+            Files.move(source, target, StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     /** Tells later processes how to join this one. Call it during the turn. */

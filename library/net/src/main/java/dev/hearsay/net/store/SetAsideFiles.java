@@ -62,9 +62,10 @@ public final class SetAsideFiles {
     }
 
     private Path create() throws IOException {
-        return store == null
-                ? Files.createTempFile("hearsay-state.set-aside-", "")
-                : Files.createTempFile(
-                        store.toAbsolutePath().resolveSibling(""), store.getFileName() + ".set-aside-", "");
+        if (store == null) {
+            return Files.createTempFile("hearsay-state.set-aside-", "");
+        }
+        Path target = AtomicFile.followLinks(store.toAbsolutePath());
+        return Files.createTempFile(target.resolveSibling(""), target.getFileName() + ".set-aside-", "");
     }
 }

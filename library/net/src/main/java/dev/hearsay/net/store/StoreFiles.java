@@ -31,17 +31,18 @@ final class StoreFiles {
 
     private StoreFiles() {}
 
-    /** An open store, and what was in it. */
-    record Opened(EntryStore store, Kept kept) {}
+    /** An open store, what was in it, and its file, which is no symbolic link. */
+    record Opened(EntryStore store, Kept kept, Path file) {}
 
     /**
      * Opens and reads the file, or makes it. A damaged file is moved aside, and replaced by one with its intact
-     * entries. Any other failure leaves the file as it is.
+     * entries. Any other failure leaves the file as it is. A symbolic link stays, and all this happens to its target.
      *
      * @throws HearsayException if it is in use, may not or cannot be read or written, or is another program's or a
      *     newer version's
      */
-    static Opened open(Path file, boolean sync) {
+    static Opened open(Path path, boolean sync) {
+        Path file = followLinks(path);
         checkAccess(file);
         boolean there = Files.exists(file, LinkOption.NOFOLLOW_LINKS);
         createIfMissing(file);
@@ -52,7 +53,7 @@ final class StoreFiles {
                 if (!there) {
                     Folders.sync(file);
                 }
-                return new Opened(store, kept);
+                return new Opened(store, kept, file);
             }
             store.abandon();
             requireReadable(file, DiskFault.reading(file), null);
@@ -63,6 +64,14 @@ final class StoreFiles {
             requireDamage(file, there, e);
             log.warn("state store {}: cannot be opened: {}", file, e.getMessage());
             return writeAnew(file, sync, new Kept(List.of(), Marks.NONE, 1), true);
+        }
+    }
+
+    private static Path followLinks(Path path) {
+        try {
+            return AtomicFile.followLinks(path);
+        } catch (IOException e) {
+            throw refused(path, DiskFault.describe(e), e);
         }
     }
 
@@ -162,7 +171,7 @@ final class StoreFiles {
                 log.warn("state store {}: is rewritten. The damaged file is kept as {}", file, aside);
             }
             AtomicFile.rename(fresh, file);
-            return new Opened(new MvStoreFile(file, sync), kept);
+            return new Opened(new MvStoreFile(file, sync), kept, file);
         } catch (IOException e) {
             throw new HearsayException(
                     "the state store " + file + " is damaged and cannot be rewritten: " + DiskFault.describe(e), e);

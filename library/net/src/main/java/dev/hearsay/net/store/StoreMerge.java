@@ -5,8 +5,10 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
+import dev.hearsay.node.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,14 +23,15 @@ public final class StoreMerge {
 
     /**
      * Moves all entries of one store into another, which need not exist. The source is deleted only when the disk has
-     * the target, so a crash loses nothing.
+     * the target, so a crash loses nothing. Symbolic links stay, and stand for their targets.
      *
      * @throws HearsayException if a store is in use, or cannot be read or written
      */
     public static void move(Path source, Path target) {
         try {
-            Files.deleteIfExists(DeletionReserve.beside(source));
-            if (Files.notExists(target)) {
+            Files.deleteIfExists(DeletionReserve.beside(AtomicFile.followLinks(source)));
+            // A link may lead to another disk, where a move is a copy that is not synced.
+            if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS) && !Files.isSymbolicLink(source)) {
                 Files.move(source, target);
                 return;
             }
@@ -43,7 +46,9 @@ public final class StoreMerge {
             } finally {
                 to.store().close();
             }
-            Files.delete(source);
+            if (!Files.isSameFile(source, target)) {
+                Files.delete(from.file());
+            }
         } catch (IOException e) {
             throw new HearsayException(
                     "cannot merge the state store " + source + " into " + target + ": " + DiskFault.describe(e), e);

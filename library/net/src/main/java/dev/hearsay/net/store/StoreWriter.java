@@ -122,7 +122,8 @@ public final class StoreWriter implements StateStore {
     public static StoreWriter open(Path file, boolean sync, ThreadFactory threads) {
         boolean wasEmpty = Files.isRegularFile(file) && file.toFile().length() == 0;
         StoreFiles.Opened opened = StoreFiles.open(file, sync);
-        StoreWriter writer = new StoreWriter(file.toString(), new DeletionReserve(opened.store(), file), opened.kept());
+        StoreWriter writer =
+                new StoreWriter(file.toString(), new DeletionReserve(opened.store(), opened.file()), opened.kept());
         writer.watched = new WatchedFile(file);
         writer.wasEmpty = wasEmpty;
         writer.start(threads);

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.h2.mvstore.MVStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,6 +123,55 @@ class OpeningTest {
         try (var files = Files.list(directory)) {
             assertEquals(2, files.count());
         }
+    }
+
+    @Test
+    void a_repair_keeps_a_link_and_later_writes_reach_its_target() throws IOException {
+        Path link = linkIntoVolume("state");
+        Files.write(link, new byte[100_000]);
+        written(link);
+
+        assertTrue(Files.isSymbolicLink(link));
+        assertEquals(ENTRIES, entries(directory.resolve("volume/state")));
+        assertEquals(Set.of("state", "volume"), Set.of(directory.toFile().list()));
+    }
+
+    @Test
+    void a_new_store_and_its_reserve_lie_at_the_target_of_a_link() throws IOException {
+        StoreWriter.open(linkIntoVolume("state"), false, Thread::new).close().join();
+        assertEquals(
+                Set.of("state", "state.reserve"),
+                Set.of(directory.resolve("volume").toFile().list()));
+    }
+
+    @Test
+    void a_merge_keeps_both_links() throws IOException {
+        Path source = written(linkIntoVolume("source"));
+        Path target = linkIntoVolume("target");
+        StoreMerge.move(source, target);
+
+        assertTrue(Files.isSymbolicLink(source) && Files.isSymbolicLink(target));
+        assertTrue(Files.notExists(source));
+        assertEquals(ENTRIES, entries(target));
+    }
+
+    @Test
+    void a_merge_into_a_link_to_the_source_loses_nothing() throws IOException {
+        Path link = written(linkIntoVolume("state"));
+        StoreMerge.move(directory.resolve("volume/state"), link);
+        assertEquals(ENTRIES, entries(link));
+    }
+
+    /** Makes a relative link whose target does not exist yet. */
+    private Path linkIntoVolume(String name) throws IOException {
+        Files.createDirectories(directory.resolve("volume"));
+        return Files.createSymbolicLink(directory.resolve(name), Path.of("volume", name));
+    }
+
+    private static int entries(Path file) {
+        StoreFiles.Opened opened = StoreFiles.open(file, false);
+        opened.store().close();
+        return opened.kept().entries().size();
     }
 
     /** Opens files until there are no more descriptors, and then a store. */

@@ -42,7 +42,10 @@ public final class AtomicFile {
         replace(file, content(bytes), true);
     }
 
-    /** Renames a finished draft to the target, and syncs their folder. */
+    /**
+     * Renames a finished draft to the target, and syncs their folder. A rename would replace a symbolic link, so take the
+     * target from {@link #followLinks}, and put the draft beside that target.
+     */
     public static void rename(Path draft, Path target) throws IOException {
         try {
             Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -71,7 +74,7 @@ public final class AtomicFile {
                 return content.writeTo(out);
             }
         }
-        Path target = followLinks(file);
+        Path target = followLinks(file.toAbsolutePath());
         Path folder = target.resolveSibling("");
         if (mayOverwrite && Files.exists(target) && !Files.isWritable(folder)) {
             return overwrite(target, content);
@@ -90,9 +93,12 @@ public final class AtomicFile {
         }
     }
 
-    /** Unlike {@link Path#toRealPath}, this works if the last target does not exist yet. */
-    private static Path followLinks(Path file) throws IOException {
-        Path target = file.toAbsolutePath();
+    /**
+     * Returns the file that a symbolic link leads to, or the path itself if it is no link. Unlike {@link Path#toRealPath},
+     * this works if the last target does not exist yet.
+     */
+    public static Path followLinks(Path file) throws IOException {
+        Path target = file;
         for (int links = 0; Files.isSymbolicLink(target); links++) {
             if (links == MAX_LINKS) {
                 throw new FileSystemLoopException(file.toString());

@@ -104,11 +104,12 @@ public final class ResultFolder {
     /** Writes all files. */
     public void write(RunResult result) throws IOException {
         for (Map.Entry<String, Content> file : FILES.entrySet()) {
-            Path part = folder.resolve(file.getKey() + UNFINISHED);
+            Path target = AtomicFile.followLinks(folder.resolve(file.getKey()));
+            Path part = target.resolveSibling(target.getFileName() + UNFINISHED);
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(part))) {
                 file.getValue().write(result, out);
             }
-            AtomicFile.rename(part, folder.resolve(file.getKey()));
+            AtomicFile.rename(part, target);
         }
     }
 }

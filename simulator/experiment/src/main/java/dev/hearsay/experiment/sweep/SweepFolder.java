@@ -61,13 +61,17 @@ final class SweepFolder {
 
     /** Writes a file so that nobody ever sees half of it. */
     static void write(Path file, Content content) throws SweepException {
-        // Shards may write at once into one folder, from machines that do not know of each other.
-        Path draft = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
         try {
-            content.writeTo(draft);
-            AtomicFile.rename(draft, file);
+            Path target = AtomicFile.followLinks(file);
+            // Shards may write at once into one folder, from machines that do not know of each other.
+            Path draft = target.resolveSibling(target.getFileName() + "." + UUID.randomUUID() + ".part");
+            try {
+                content.writeTo(draft);
+                AtomicFile.rename(draft, target);
+            } finally {
+                draft.toFile().delete();
+            }
         } catch (IOException e) {
-            draft.toFile().delete();
             throw new SweepException("cannot write " + file + ": " + e);
         }
     }

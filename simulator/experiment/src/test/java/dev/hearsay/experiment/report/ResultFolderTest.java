@@ -47,6 +47,14 @@ class ResultFolderTest {
     }
 
     @Test
+    void aLinkStaysAndItsTargetIsWritten(@TempDir Path volume) throws IOException {
+        Path link = Files.createSymbolicLink(parent.resolve(ResultFolder.SCENARIO), volume.resolve("latest"));
+        ResultFolder.at(parent).write(SampleRun.broken());
+        assertTrue(Files.isSymbolicLink(link));
+        assertEquals("name: alone\n", Files.readString(link));
+    }
+
+    @Test
     void aFileIsNoFolder() throws IOException {
         Path file = Files.createFile(parent.resolve("file"));
         assertTrue(assertThrows(ResultException.class, () -> ResultFolder.at(file))
