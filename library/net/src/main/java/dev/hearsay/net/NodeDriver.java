@@ -12,6 +12,7 @@ import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.net.callback.SpinningStrategy;
+import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.NodeFuture;
 import dev.hearsay.node.link.Connection;
@@ -392,6 +393,27 @@ final class NodeDriver implements NodeLoop, Outbox {
         return way == null || way.tls == null
                 ? dialer.apply(listener)
                 : RenewableLink.dial(way.tls.links(), dialer, listener);
+    }
+
+    @Override
+    public void redialStalled() {
+        if (tcp != null) {
+            tcp.packets.redialStalled();
+        }
+    }
+
+    @Override
+    public void afterHandshakes(Runnable action) {
+        if (tcp == null) {
+            action.run();
+        } else {
+            tcp.packets.afterHandshakes(action);
+        }
+    }
+
+    @Override
+    public boolean isOffline() {
+        return Interfaces.hasOnlyLoopback();
     }
 
     /** Returns the TCP transport; null if the node has none. */

@@ -20,11 +20,13 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +93,35 @@ final class TcpPackets {
         }
     }
 
+    /**
+     * Replaces the connections that an outage may have stalled. TCP doubles its pauses between retries, so such a
+     * connection can stay silent for seconds after the outage, while a new one works at once.
+     */
+    void redialStalled() {
+        long now = System.nanoTime();
+        for (Sender sender : List.copyOf(open)) {
+            if (sender.equals(peers.find(sender.to)) && sender.isStalled(now)) {
+                sender.redial(now);
+            }
+        }
+    }
+
+    /**
+     * Runs the action when each new connection that a peer has accepted has given its first receipt, or has ended. A hung
+     * peer and Alertmanager give none, so a connection counts as new for only the leave timeout.
+     */
+    void afterHandshakes(Runnable action) {
+        List<CompletableFuture<Void>> pending = new ArrayList<>();
+        for (Sender sender : open) {
+            long left = sender.dialedAt + config.leaveTimeoutNanos() - System.nanoTime();
+            if (left > 0 && sender.isConnected() && !sender.settled.isDone()) {
+                pending.add(sender.settled);
+                node.driver().schedule(() -> sender.settled.complete(null), left);
+            }
+        }
+        CompletableFuture.allOf(pending.toArray(new CompletableFuture<?>[0])).thenRun(action);
+    }
+
     void close() {
         List.copyOf(open).forEach(Sender::close);
     }
@@ -99,7 +130,12 @@ final class TcpPackets {
     final class Sender extends ByteToMessageDecoder {
         private final Address to;
         private final Deque<Waiting> queue = new ArrayDeque<>(2);
+
+        /** Completes at the first receipt, or when waiting for that receipt is pointless. */
+        private final CompletableFuture<Void> settled = new CompletableFuture<>();
+
         private @Nullable ChannelFuture ready;
+        private long dialedAt;
         private long readyAt;
         private int queuedBytes;
         private boolean renewing;
@@ -133,12 +169,16 @@ final class TcpPackets {
         }
 
         private void send(byte[] frame) {
+            send(new Waiting(Unpooled.wrappedBuffer(frame), System.nanoTime()));
+        }
+
+        private void send(Waiting waiting) {
             while (queuedBytes > MAX_QUEUED_BYTES) {
                 take();
                 node.traffic().count(Traffic.Kind.PACKETS_OUT_DROPPED);
             }
-            queue.add(new Waiting(Unpooled.wrappedBuffer(frame), System.nanoTime()));
-            queuedBytes += frame.length;
+            queue.add(waiting);
+            queuedBytes += waiting.frame().readableBytes();
             if (ready == null) {
                 dial();
             }
@@ -152,6 +192,7 @@ final class TcpPackets {
             dialing.add(this);
             open.add(this);
             node.traffic().count(Traffic.Kind.PACKET_DIALS);
+            dialedAt = System.nanoTime();
             ready = connector.apply(to, this);
             ready.addListener((ChannelFutureListener) done -> {
                 dialing.remove(this);
@@ -164,6 +205,29 @@ final class TcpPackets {
                     close();
                 }
             });
+        }
+
+        private boolean isConnected() {
+            return ready != null && ready.channel().isActive();
+        }
+
+        /** A TLS handshake is costly to repeat, so it gets as much time as a receipt. */
+        private boolean isStalled(long now) {
+            return dialing.contains(this)
+                    ? !isConnected() || now - dialedAt >= config.protocolPeriodNanos()
+                    : peers.isOverdue(to, now);
+        }
+
+        /** The queue moves only if nothing has been sent, because a connection cannot begin with a short frame. */
+        private void redial(long now) {
+            List<Waiting> unsent = new ArrayList<>();
+            while (dialing.contains(this) && !queue.isEmpty()) {
+                unsent.add(take());
+            }
+            close();
+            if (!unsent.isEmpty()) {
+                unsent.forEach(peers.use(to, now, () -> new Sender(to))::send);
+            }
         }
 
         private void drain() {
@@ -184,6 +248,7 @@ final class TcpPackets {
 
         private void onReceipt(boolean outdated) {
             readsShortFrames = true;
+            settled.complete(null);
             Sender old = predecessor;
             if (old != null) {
                 predecessor = null;
@@ -218,6 +283,7 @@ final class TcpPackets {
             peers.onClosed(to, this);
             node.traffic().add(Traffic.Kind.PACKETS_OUT_FAILED, queue.size());
             queue.clear();
+            settled.complete(null);
             if (ready != null && ready.channel().isRegistered()) {
                 ready.channel().close();
             }

@@ -38,19 +38,16 @@ public final class Child {
             throws IOException, InterruptedException {
         String setting =
                 "ip link set lo up mtu 1500 && tc qdisc add dev lo root tbf rate " + rate + " burst 16kb latency 500ms";
-        return runInNetwork(setting, main, arguments);
+        return runInOwnNetwork(setting, main, arguments);
     }
 
-    private static String runInNetwork(String setting, Class<?> main, String... arguments)
+    /** The same with a network and mounts of its own. Skips the test where the setting fails. */
+    static String runInOwnNetwork(String setting, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
-        Process probe = new ProcessBuilder("unshare", "-r", "-n", "sh", "-c", setting).start();
-        Assumptions.assumeTrue(probe.waitFor() == 0, "this fails in a network namespace here: " + setting);
-        return say(List.of("unshare", "-r", "-n", "sh", "-c", setting + " && exec \"$@\"", "sh"), main, arguments);
-    }
-
-    /** The same in a network of its own, where the class may run {@code nft}. Skips the test where that is not possible. */
-    static String runWithFirewall(Class<?> main, String... arguments) throws IOException, InterruptedException {
-        return runInNetwork("ip link set lo up && nft add table ip t", main, arguments);
+        Process probe = new ProcessBuilder("unshare", "-r", "-n", "-m", "sh", "-c", setting).start();
+        Assumptions.assumeTrue(probe.waitFor() == 0, "no network namespace can be made here with: " + setting);
+        return say(
+                List.of("unshare", "-r", "-n", "-m", "sh", "-c", setting + " && exec \"$@\"", "sh"), main, arguments);
     }
 
     private static String say(List<String> before, Class<?> main, String... arguments)

@@ -29,7 +29,7 @@ class LossReportTest {
     @ParameterizedTest
     @ValueSource(strings = {"shutdown", "close"})
     void memberWhoseConnectionsAreRefusedReportsItsLoss(String ending) throws Exception {
-        String output = Child.runWithFirewall(Refused.class, ending);
+        String output = Child.runInOwnNetwork("ip link set lo up && nft add table ip t", Refused.class, ending);
 
         assertTrue(output.contains("lostData true, lastMember false"), output);
     }

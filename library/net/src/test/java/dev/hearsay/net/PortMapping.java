@@ -33,6 +33,7 @@ final class PortMapping implements AutoCloseable {
     private final AtomicLong streamBytes = new AtomicLong();
     private final Queue<Integer> diversions = new ConcurrentLinkedQueue<>();
     private volatile int target;
+    private volatile int lostStreams;
 
     /** Packets pass on the loop of the nodes. A thread of their own could be held up alone, which would look like loss. */
     PortMapping(EventLoop loop) throws IOException {
@@ -59,6 +60,11 @@ final class PortMapping implements AutoCloseable {
     /** Passes the next streams on to these ports, one each, as a load balancer does. */
     void divert(Integer... ports) {
         diversions.addAll(List.of(ports));
+    }
+
+    /** Makes the streams so far lose their data without telling either end. New streams work. */
+    void stallStreams() {
+        lostStreams = streams.get();
     }
 
     /** Streams that came through. */
@@ -103,19 +109,21 @@ final class PortMapping implements AutoCloseable {
             Socket inside =
                     new Socket(InetAddress.getLoopbackAddress(), Objects.requireNonNullElse(diversions.poll(), target));
             open.addAll(List.of(outside, inside));
-            streams.incrementAndGet();
-            start(() -> copy(outside, inside));
-            start(() -> copy(inside, outside));
+            int number = streams.incrementAndGet();
+            start(() -> copy(outside, inside, number));
+            start(() -> copy(inside, outside, number));
         }
     }
 
-    private void copy(Socket from, Socket to) throws IOException {
+    private void copy(Socket from, Socket to, int number) throws IOException {
         InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream();
         byte[] buffer = new byte[8192];
         for (int length; (length = in.read(buffer)) >= 0; ) {
             streamBytes.addAndGet(length);
-            out.write(buffer, 0, length);
+            if (number > lostStreams) {
+                out.write(buffer, 0, length);
+            }
         }
         to.shutdownOutput();
     }

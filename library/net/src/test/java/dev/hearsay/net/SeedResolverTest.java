@@ -125,6 +125,10 @@ class SeedResolverTest {
         "orders.test, orders.test, 0, false",
         "orders, orders.shop.test, 2, true",
         "orders, orders, 2, false",
+        "orders.svc.cluster.local, orders.svc.cluster.local, 5, false",
+        "orders.svc.cluster.local, orders.svc.cluster.local, 2, true",
+        "orders.local.test, orders.local.test, 5, true",
+        "_gossip._tcp.orders.local, _gossip._tcp.orders.local, 5, false",
         "_gossip._tcp.orders.test, _gossip._tcp.orders.test, 2, true",
         "_gossip._tcp.orders.test, _gossip._tcp.orders.test, 3, false"
     })

@@ -432,6 +432,7 @@ final class Departure implements GracefulLeave, Feature {
             // A leave message has only a name, so the others would remove that name's holder.
             arrival.withdraw(this::onLeft);
         } else {
+            loop.redialStalled();
             loop.turn((node, now, out) -> node.leave(now, out));
         }
     }
@@ -439,6 +440,7 @@ final class Departure implements GracefulLeave, Feature {
     private void sayRestart(int seconds, CompletableFuture<Void> result) {
         NodeLoop.Input announce = (node, now, out) ->
                 node.updateMeta(Trailer.announceRestart(node.self().meta(), seconds), now, out);
+        loop.redialStalled();
         if (context.promises().attempt(result, announce)) {
             loop.publish();
             after(Step.GOODBYE, () -> context.promises().complete(result, null));

@@ -502,7 +502,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                     news.add(new ListenerEvent(event, query));
                 } else if (event instanceof Event.LeaveCompleted) {
                     tell(news);
-                    joins.withdraw(departure::onLeft);
+                    joins.withdraw(() -> driver.afterHandshakes(departure::onLeft));
 
                 } else {
                     onUpper(event);

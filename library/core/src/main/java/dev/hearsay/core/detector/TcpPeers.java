@@ -117,7 +117,13 @@ public final class TcpPeers<C> {
     /** Returns whether the connection to an address has given receipts, and has owed none for a whole period. */
     public boolean isConfirmed(Address to, long now) {
         Peer<C> peer = peers.get(to);
-        return peer != null && peer.givesReceipts && (peer.doubtedAt == null || now - peer.doubtedAt < periodNanos);
+        return peer != null && peer.givesReceipts && !isOverdue(to, now);
+    }
+
+    /** Returns whether the connection to an address has been in doubt for a whole period. */
+    public boolean isOverdue(Address to, long now) {
+        Peer<C> peer = peers.get(to);
+        return peer != null && peer.doubtedAt != null && now - peer.doubtedAt >= periodNanos;
     }
 
     /**

@@ -35,6 +35,7 @@ final class FailedQuestions {
         private final DnsQuestion question;
         private final String key;
         private boolean sent;
+        private boolean toLoopback;
 
         Query(DnsQuestion question) {
             this.question = question;
@@ -44,6 +45,7 @@ final class FailedQuestions {
         @Override
         public void queryWritten(InetSocketAddress server, ChannelFuture future) {
             sent = true;
+            toLoopback = !server.isUnresolved() && server.getAddress().isLoopbackAddress();
         }
 
         /** Netty also reports "no such name" and an empty answer here, and that it has no server left to ask. */
@@ -56,10 +58,20 @@ final class FailedQuestions {
             }
         }
 
-        /** systemd-resolved reports an error for an unknown name without a domain. That counts as an answer, as in c-ares. */
+        /**
+         * systemd-resolved reports an error for names that it does not forward: those without a domain, which c-ares
+         * excuses too, and those in {@code .local}. A refusal from another machine may be a fault of Kubernetes' DNS.
+         */
+        private boolean meansUnknownName(DnsResponseCode code) {
+            return question.name().matches("[^.]*\\.?")
+                    || (toLoopback
+                            && code.equals(DnsResponseCode.REFUSED)
+                            && question.name().matches("(?i).*\\.local\\.?"));
+        }
+
         @Override
         public DnsQueryLifecycleObserver queryNoAnswer(DnsResponseCode code) {
-            if (question.name().matches("[^.]*\\.?")) {
+            if (meansUnknownName(code)) {
                 querySucceed();
             } else {
                 results.putIfAbsent(key, "DNS answers " + code);

@@ -62,6 +62,20 @@ public final class Interfaces {
         return found == null ? List.of() : addresses(found, passing(IPV6));
     }
 
+    /** Returns whether loopback is the only interface that is up and has an address; false if that cannot be told. */
+    public static boolean hasOnlyLoopback() {
+        try {
+            for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
+                if (!each.isLoopback() && each.isUp() && each.getInetAddresses().hasMoreElements()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (SocketException e) {
+            return false;
+        }
+    }
+
     /** Returns whether this machine has that address, on an interface that is up. */
     public static boolean has(InetAddress ip) {
         try {

@@ -147,7 +147,9 @@ final class JoinRun {
         if (addresses == null) {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             String error = cause instanceof Seed.Unresolved ? cause.getMessage() : null;
-            boolean unknown = cause instanceof Seed.Unresolved unresolved && unresolved.isLookupFailure();
+            // Without a network, DNS cannot work, and hides no cluster that this member could reach.
+            boolean unknown =
+                    cause instanceof Seed.Unresolved unresolved && unresolved.isLookupFailure() && !loop.isOffline();
             slots.add(failed(index, error == null ? String.valueOf(cause) : error)
                     .withKind(unknown ? Kind.LOOKUP_FAILED : Kind.ABSENT));
             finishIfComplete();

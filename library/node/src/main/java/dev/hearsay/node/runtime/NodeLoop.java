@@ -94,6 +94,19 @@ public interface NodeLoop {
     /** Forgets a join. */
     void abandonJoin(long join);
 
+    /** Replaces the connections on which packets would wait for TCP's next retry. A goodbye has no time for that. */
+    default void redialStalled() {}
+
+    /** Runs the action once no packet waits for a connection's handshake, or after a bounded time. */
+    default void afterHandshakes(Runnable action) {
+        action.run();
+    }
+
+    /** Returns whether the machine has no network but loopback. */
+    default boolean isOffline() {
+        return false;
+    }
+
     /** Stops the node, once; {@code NodeHost.onStopped} follows. */
     void stop(@Nullable Throwable cause);
 
