@@ -17,12 +17,6 @@ final class Confirmations {
     /** How often waiting rounds look at the time and the member list. */
     private static final long TICK_NANOS = Tally.PATIENCE_NANOS / 5;
 
-    /** Just below the pause before a request is repeated, so that each repetition can lead to new comparisons. */
-    private static final long COMPARISON_WINDOW_NANOS = Tally.PATIENCE_NANOS - TICK_NANOS;
-
-    /** Comparisons of member lists in one window, whatever the number of members and rounds. A guess. */
-    private static final int MAX_COMPARISONS = 4;
-
     final EntryExchange exchange;
 
     private final FeatureContext context;
@@ -30,9 +24,6 @@ final class Confirmations {
 
     /** The live members that were late, and have not confirmed over a direct link since. */
     private final Set<String> late = new LinkedHashSet<>();
-
-    /** The members whose lists were compared in the current window. */
-    private final Set<String> compared = new LinkedHashSet<>();
 
     private boolean ticking;
 
@@ -72,19 +63,6 @@ final class Confirmations {
         late.removeIf(member -> !exchange.roster().canAsk(member));
         List.copyOf(rounds).forEach(Round::advance);
         scheduleTick();
-    }
-
-    /**
-     * Compares member lists, because gossip may have missed either side, and the periodic push/pull can come after a
-     * write's timeout. A comparison above the limit is dropped: the round asks again, and finds any remaining difference.
-     */
-    private void compareMembers(String member) {
-        if (compared.isEmpty()) {
-            context.loop().schedule(compared::clear, COMPARISON_WINDOW_NANOS);
-        }
-        if (compared.size() < MAX_COMPARISONS && compared.add(member)) {
-            context.loop().turn((node, now, out) -> node.compareMembers(member, out));
-        }
     }
 
     private final class Round implements Tally.Peers {
@@ -147,9 +125,8 @@ final class Confirmations {
                 return;
             }
             // A forwarder that cannot reach the member may know that the member has left.
-            boolean listsMayDiffer = standing == Standing.KNOWS_OTHERS || (!direct && standing == Standing.UNREACHABLE);
-            if (listsMayDiffer && quorum.comparesRosters()) {
-                compareMembers(receiver);
+            if (!direct && standing == Standing.UNREACHABLE && quorum.comparesRosters()) {
+                exchange.compareMembers(receiver);
             }
             if (tally.onAnswer(member, direct, standing, reply.standing() == Standing.LEAVING)) {
                 advance();

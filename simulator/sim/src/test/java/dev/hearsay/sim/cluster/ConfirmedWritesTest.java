@@ -232,6 +232,13 @@ class ConfirmedWritesTest {
         pool.await(map(at(0).confirmedByAll()).put("k", "v"), ofSeconds(1));
     }
 
+    @Test
+    void allNeedsNoPeriodicRepairIfAMemberBehindACutLinkHasMissedALeave() {
+        startWithALeaveMissedBy(1);
+        pool.cutLink(0, 1);
+        pool.await(map(at(0).confirmedByAll()).put("k", "v"), ofSeconds(2));
+    }
+
     private void startWithALeaveMissedBy(int... nodes) {
         start(members(9).config(NO_REPAIR));
         pool.isolate(nodes);
