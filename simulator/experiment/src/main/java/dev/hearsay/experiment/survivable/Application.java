@@ -15,6 +15,7 @@ import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.survivable.Script.Trait;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -32,8 +33,8 @@ final class Application {
     /** The name of the map, topic, cache, service and requests, and the tag of replicas. */
     static final String NAME = "shop";
 
-    private static final Codec<Long> NUMBER =
-            Codec.of(number -> Codec.TEXT.encode(number.toString()), bytes -> Long.valueOf(Codec.TEXT.decode(bytes)));
+    /** In a run with large values, the share of the writes, requests and messages that carry one. */
+    private static final int LARGE_PERCENT = 10;
 
     /** The time that callers get to notice a deregistration. */
     private static final int DRAIN_MILLIS = 1_000;
@@ -56,6 +57,8 @@ final class Application {
     private @Nullable Partitions partitions;
     private @Nullable ClusterCache<Integer, String> cache;
     private int subscribedAt = Integer.MAX_VALUE;
+    private int servingSince = Integer.MAX_VALUE;
+    private boolean heardOfGap;
     private boolean replica;
     private boolean cacheHasHit;
     private boolean stopping;
@@ -115,19 +118,21 @@ final class Application {
     }
 
     private Partitions startPartitions() {
-        return Partitions.of(cluster)
-                .among("role", NAME)
-                .count(script.partitions())
-                .concurrency(script.concurrency())
-                .onAcquire(NUMBER, (partition, state) -> {
+        Partitions.Builder builder = Partitions.of(cluster).among("role", NAME);
+        if (!script.hasDefaultPartitions()) {
+            builder.count(script.partitions()).concurrency(script.concurrency());
+        }
+        Codec<Long> data = numbers(script.setup().hasLargeValues() ? Setup.DATA_BYTES / script.partitions() : 0);
+        return builder.onAcquire(data, (partition, state) -> {
                     ledger.onAcquire(machine, partition, state.orElse(0L));
                     waitForDatabase(script.pace().onAcquire());
                 })
-                .onRelease(NUMBER, partition -> {
+                .onRelease(data, partition -> {
                     waitForDatabase(script.pace().onRelease());
                     return ledger.onRelease(machine, partition);
                 })
                 .onRequest(NAME, request -> {
+                    ledger.onHandlerBegun(machine, request.partition());
                     waitForDatabase(script.pace().keyHandler());
                     ledger.onUpdate(machine, request.partition());
                     return request.payload();
@@ -137,7 +142,7 @@ final class Application {
 
     private void subscribe() {
         subscribedAt = ledger.nextId();
-        cluster.topic(NAME, NUMBER).subscribe(new TopicListener<>() {
+        cluster.topic(NAME, numbers(0)).subscribe(new TopicListener<>() {
             @Override
             public void onMessage(TopicMessage<Long> message) {
                 received.add(message.payload().intValue());
@@ -146,9 +151,22 @@ final class Application {
 
             @Override
             public void onGap(Gap gap) {
+                heardOfGap = true;
                 ledger.onDisruption(machine, "a topic has a gap: " + gap.count() + " messages of " + gap.publisher());
             }
         });
+    }
+
+    /** Returns a codec that pads each number to at least that many bytes. */
+    private static Codec<Long> numbers(int size) {
+        return Codec.of(
+                number -> ByteBuffer.allocate(Math.max(Long.BYTES, size)).putLong(number).array(),
+                bytes -> ByteBuffer.wrap(bytes).getLong());
+    }
+
+    /** Draws the size of a payload, or 0 for a small one. */
+    int nextSize() {
+        return script.setup().hasLargeValues() && dice.chance(LARGE_PERCENT) ? script.setup().largeBytes() : 0;
     }
 
     private void waitForDatabase(int mostMillis) {
@@ -176,17 +194,18 @@ final class Application {
         if (!isServing()) {
             return;
         }
-        track("a write", write(1));
+        verifyReadiness();
+        track("a write", write(newValues(1, nextSize())));
         if (script.has(Trait.CONFIRMS_WRITES)) {
             track("a confirmed write", confirmed.writeWithOneCopy());
             track("a write for all", confirmed.writeAndReadEverywhere());
         }
         if (partitions != null) {
-            track("a request to a key", partitions.request("cart-" + ledger.nextId(), NAME, new byte[0]));
+            track("a request to a key", partitions.request("cart-" + ledger.nextId(), NAME, new byte[nextSize()]));
         }
         cluster.services()
                 .roundRobin(NAME)
-                .ifPresent(instance -> track("a request", cluster.request(instance.member(), NAME, new byte[0])));
+                .ifPresent(instance -> track("a request", cluster.request(instance.member(), NAME, new byte[nextSize()])));
         if (script.has(Trait.TOPIC)) {
             publish();
         }
@@ -195,8 +214,23 @@ final class Application {
         }
     }
 
-    void load(int keys) {
-        track("a write", write(keys));
+    /** Writes the data that each later replica must have when it becomes ready. */
+    void loadInitialData() {
+        Map<String, String> values = newValues(script.fault().kind().isOfPlatform() ? Platform.KEYS : 1);
+        if (script.setup().hasLargeValues()) {
+            int size = script.setup().largeBytes();
+            values.putAll(newValues(Setup.DATA_BYTES / size, size));
+        }
+        ledger.onInitialData(values.keySet());
+        track("a write", write(values));
+    }
+
+    /** Judges a replica when it is first seen serving. */
+    void verifyReadiness() {
+        if (isServing() && servingSince == Integer.MAX_VALUE) {
+            servingSince = ledger.nextId();
+            ledger.verifyReady(machine, this::has);
+        }
     }
 
     /** Keeps a writer of confirmed writes busy for the last milliseconds of its process. */
@@ -207,23 +241,27 @@ final class Application {
     }
 
     Map<String, String> newValues(int count) {
+        return newValues(count, 0);
+    }
+
+    Map<String, String> newValues(int count, int size) {
+        String value = size == 0 ? "value" : "x".repeat(size);
         Map<String, String> values = new LinkedHashMap<>();
         while (values.size() < count) {
-            values.put("key " + ledger.nextId() + " of n" + machine, "value");
+            values.put("key " + ledger.nextId() + " of n" + machine, value);
         }
         return values;
     }
 
-    private CompletableFuture<Void> write(int count) {
-        Map<String, String> values = newValues(count);
-        return map.putAll(values).thenRun(() -> ledger.onWritten(values.keySet()));
+    private CompletableFuture<Void> write(Map<String, String> values) {
+        return map.putAll(values).thenRun(() -> ledger.onWritten(machine, values.keySet()));
     }
 
     private void publish() {
         int message = ledger.nextId();
         track(
                 "a publish",
-                cluster.topic(NAME, NUMBER).publish((long) message).thenRun(() -> ledger.onPublished(message)));
+                cluster.topic(NAME, numbers(nextSize())).publish((long) message).thenRun(() -> ledger.onPublished(machine, message)));
     }
 
     private void use(ClusterCache<Integer, String> rows) {
@@ -254,7 +292,7 @@ final class Application {
         if (script.jobsPublish()) {
             publish();
         } else {
-            load(script.burst());
+            track("a write", write(newValues(script.burst())));
         }
         return script.has(Trait.JOBS_ONLY_CLOSE) ? openCalls : openCalls.thenCompose(done -> cluster.leave());
     }
@@ -302,7 +340,7 @@ final class Application {
 
     /** A background thread, which knows nothing of the leave. The leave must refuse a write, or keep it. */
     private void writeUntilRefused(int count) {
-        write(count).thenRun(() -> later((int) dice.spread(1, 200), () -> writeUntilRefused(1)));
+        write(newValues(count)).thenRun(() -> later((int) dice.spread(1, 200), () -> writeUntilRefused(1)));
     }
 
     private void later(int millis, Runnable task) {
@@ -327,6 +365,9 @@ final class Application {
     void verify() {
         ledger.verifyWrites(machine, keys());
         ledger.verifyMessages(machine, subscribedAt, received);
+        if (!heardOfGap) {
+            ledger.verifyNoSilentLoss(machine, Math.max(subscribedAt, servingSince), received);
+        }
         subscribedAt = Math.max(subscribedAt, ledger.nextId());
         cacheHasHit &= script.isFaultless();
     }

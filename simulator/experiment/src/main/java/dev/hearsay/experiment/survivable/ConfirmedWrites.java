@@ -49,17 +49,21 @@ final class ConfirmedWrites {
 
     /**
      * Writes a key, and then reads it at every serving replica. Where replicas can be apart, it reads only at those that the
-     * writer has listed as live from the write's start to its end. A restarted sole seed is apart until the others find it.
+     * writer has listed as live from the write's start to its end. Those replicas must also have saved the key.
      */
     CompletableFuture<Void> writeAndReadEverywhere() {
-        boolean together = script.isFaultless() && script.seeding() != Script.Seeding.FIRST_REPLICA;
+        boolean together = script.isFaultless() && !script.waives(Exclusion.EMPTY_SOLE_SEED);
         List<Application> peers = livePeers();
-        Map<String, String> values = writer.newValues(1);
+        Map<String, String> values = writer.newValues(1, writer.nextSize());
         return byAll.putAll(values).thenRun(() -> {
-            ledger.onWritten(values.keySet());
+            ledger.onWritten(writer.machine(), values.keySet());
             for (Application reader : running) {
-                if (reader.isServing() && (together || (peers.contains(reader) && writer.lists(reader)))) {
+                boolean wasAsked = peers.contains(reader) && writer.lists(reader);
+                if (reader.isServing() && (together || wasAsked)) {
                     values.keySet().forEach(key -> ledger.verifyRead(reader.machine(), key, reader.has(key)));
+                }
+                if (reader.isServing() && wasAsked) {
+                    ledger.verifySaved(reader.machine(), values.keySet());
                 }
             }
         });

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +24,19 @@ final class Ledger {
     private static final int NOBODY = -1;
 
     private final SimulatedClusters clusters;
-    private final boolean faultless;
+    private final Script script;
     private final List<Partition> partitions;
+    private final List<String> initialData = new ArrayList<>();
     private final Set<String> writes = new LinkedHashSet<>();
     private final Set<String> writtenOff = new LinkedHashSet<>();
 
     /** By process, the keys that another member has confirmed to it. */
     private final Map<Integer, Set<String>> confirmed = new TreeMap<>();
 
-    private final List<Integer> published = new ArrayList<>();
+    /** The publisher of each acknowledged message. */
+    private final Map<Integer, Integer> published = new TreeMap<>();
+
+    private int killed = NOBODY;
     private int lastId;
     private int lostAtKill;
     private boolean finalRound;
@@ -43,11 +48,12 @@ final class Ledger {
         long updates;
         long acquiredWith;
         boolean writtenOff;
+        boolean handlerRuns;
     }
 
     Ledger(SimulatedClusters clusters, Script script) {
         this.clusters = clusters;
-        this.faultless = script.isFaultless();
+        this.script = script;
         this.partitions =
                 Stream.generate(Partition::new).limit(script.partitions()).toList();
     }
@@ -57,12 +63,38 @@ final class Ledger {
         return ++lastId;
     }
 
-    void onWritten(Collection<String> keys) {
+    void onInitialData(Collection<String> keys) {
+        initialData.addAll(keys);
+    }
+
+    /** Returns how many keys of the initial data a process lacks. */
+    long lacking(Predicate<String> has) {
+        return initialData.stream().filter(has.negate()).count();
+    }
+
+    void verifyReady(int process, Predicate<String> has) {
+        long lacking = lacking(has);
+        if (lacking > 0 && !script.waives(Exclusion.EMPTY_SOLE_SEED) && !script.waives(Exclusion.EMPTY_SECOND_CLUSTER)) {
+            fail(process, "the replica is ready without the data: it lacks " + lacking + " of " + initialData.size() + " keys");
+        }
+    }
+
+    void onWritten(int process, Collection<String> keys) {
         writes.addAll(keys);
+        verifySaved(process, keys);
+    }
+
+    /** Demands that a kill at this instant would leave the keys in the store of a process that has acknowledged them. */
+    void verifySaved(int process, Collection<String> keys) {
+        for (String key : keys) {
+            if (script.setup().hasStores() && !clusters.hasSaved(process, Application.NAME, key)) {
+                fail(process, "a write is acknowledged before it is saved: " + key);
+            }
+        }
     }
 
     void onConfirmed(int process, Collection<String> keys) {
-        onWritten(keys);
+        onWritten(process, keys);
         confirmed.computeIfAbsent(process, none -> new LinkedHashSet<>()).addAll(keys);
     }
 
@@ -73,8 +105,8 @@ final class Ledger {
         }
     }
 
-    void onPublished(int message) {
-        published.add(message);
+    void onPublished(int process, int message) {
+        published.put(message, process);
     }
 
     /** Counts as an update, so that the loss of any state shows. */
@@ -94,10 +126,21 @@ final class Ledger {
         partition.acquiredWith = updates;
         partition.updates = updates + 1;
         partition.writtenOff = false;
+        partition.handlerRuns = false;
+    }
+
+    void onHandlerBegun(int process, int index) {
+        Partition partition = heldBy(process, index);
+        if (partition.handlerRuns) {
+            fail(process, "two handlers of partition " + index + " overlap");
+        }
+        partition.handlerRuns = true;
     }
 
     void onUpdate(int process, int index) {
-        heldBy(process, index).updates++;
+        Partition partition = heldBy(process, index);
+        partition.updates++;
+        partition.handlerRuns = false;
     }
 
     /** Returns the state to hand over. */
@@ -119,6 +162,7 @@ final class Ledger {
      * have been on their way to or from it.
      */
     void onKilled(int process, Set<String> soleCopies) {
+        killed = process;
         writtenOff.addAll(soleCopies);
         writtenOff.removeAll(confirmed.getOrDefault(process, Collections.emptySet()));
         for (Partition partition : partitions) {
@@ -151,7 +195,7 @@ final class Ledger {
 
     /** Reports a failed call, a gap or a cleared cache, which only a fault may cause. */
     void onDisruption(int process, String what) {
-        if (faultless || finalRound) {
+        if (script.isFaultless() || finalRound) {
             fail(process, what);
         }
     }
@@ -180,10 +224,21 @@ final class Ledger {
 
     /** Demands each acknowledged message that was published after the one with that number. */
     void verifyMessages(int process, int since, Set<Integer> received) {
-        for (int message : published) {
+        for (int message : published.keySet()) {
             if (message > since && !received.contains(message)) {
                 onDisruption(process, "a topic has a gap: message " + message + " is missing without notice");
             }
+        }
+    }
+
+    /** Judges a subscriber that has heard of no gap. Even under a fault, only a killed publisher's messages may be missing. */
+    void verifyNoSilentLoss(int process, int since, Set<Integer> received) {
+        if (!script.waives(Exclusion.SILENT_TOPIC_LOSS)) {
+            published.forEach((message, publisher) -> {
+                if (message > since && publisher != killed && !received.contains(message)) {
+                    fail(process, "message " + message + " of n" + publisher + " is lost without a gap");
+                }
+            });
         }
     }
 

@@ -10,15 +10,17 @@ import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault.Kind;
 import dev.hearsay.experiment.survivable.Script.Pace;
 import dev.hearsay.experiment.survivable.Script.Trait;
+import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Starts the processes of a script with their names, heaps and seeds, and gets one of these wrong during a faulty rollout. */
+/** Starts the processes of a script with their network, disks, names, heaps and seeds. A faulty rollout gets one of the last three wrong. */
 final class Platform implements AutoCloseable {
     /** How many keys the cluster has before a faulty rollout. */
     static final int KEYS = 200;
@@ -44,12 +46,23 @@ final class Platform implements AutoCloseable {
         this.replicas = Script.machines(script.steps(), Action.START, Action.START_AND_ABORT).stream()
                 .distinct()
                 .toList();
+        Setup setup = script.setup();
         SimulatedClustersBuilder builder = SimulatedClusters.of(
                         Collections.max(Script.machines(script.steps(), Action.values())) + 1)
                 .seed(script.seed())
+                .network(Network.lan().withBandwidth(setup.megabits() * 1_000_000L / Byte.SIZE))
+                .durable(machine -> setup.hasStores())
                 .stateOf(machine -> fault == Kind.SMALLER_HEAP ? SMALL_HEAP : StateConfig.DEFAULTS)
                 .tags(machine -> replicas.contains(machine) ? Map.of("role", Application.NAME) : Map.of());
         this.clusters = (script.pace().equals(Pace.INSTANT) ? builder : builder.callbackThreads()).start();
+        if (setup.tcp()) {
+            clusters.simulation().tcp().enable(false);
+        }
+        if (setup.hasStores()) {
+            for (int machine = 0; machine < clusters.size(); machine++) {
+                clusters.delaySaves(machine, Duration.ofMillis(setup.saveMillis()));
+            }
+        }
         this.balancer = clusters.loadBalancer(() -> dice.pick(endpoints()));
         clusters.dns(name -> endpoints());
     }

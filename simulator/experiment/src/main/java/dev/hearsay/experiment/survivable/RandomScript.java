@@ -1,6 +1,8 @@
 package dev.hearsay.experiment.survivable;
 
+import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.survivable.Exclusion.Effect;
 import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault;
 import dev.hearsay.experiment.survivable.Script.Pace;
@@ -18,6 +20,9 @@ final class RandomScript {
     /** No further operation follows this many steps. Many short runs meet more overlaps than a few long ones. */
     private static final int ENOUGH_STEPS = 4;
 
+    /** The most milliseconds for the {@code onAcquire} calls of all partitions, to keep runs short: 200 for each of 1,024. */
+    private static final int ALL_LOADS = 204_800;
+
     private final Dice dice;
     private final Fault.Kind kind;
     private final Seeding seeding;
@@ -33,14 +38,16 @@ final class RandomScript {
         this.machines = seeding == Seeding.SEPARATE_MEMBER ? 1 : 0;
     }
 
-    /** Draws until a script is inside the limits and not switched off. The kind of fault stays, so that each kind gets its share. */
+    /** Draws until a script is not excluded. The kind of fault stays, so that each kind gets its share. */
     static Script draw(long number, SwitchedOff off) {
         Dice dice = new Dice(number);
         Fault.Kind kind = dice.chance(25) ? Fault.Kind.NONE : dice.pick(Fault.Kind.values());
         while (true) {
             Script script = new RandomScript(dice, kind).script();
-            if (Limits.allow(script) && !off.excludes(script)) {
-                return script;
+            script = script.with(Setup.draw(script), List.of());
+            boolean cutsNothing = kind == Fault.Kind.CUT_LINK && script.fault().victim() == script.fault().peer();
+            if (!cutsNothing && off.matching(script, Effect.NOT_DRAWN).isEmpty()) {
+                return script.with(script.setup(), off.matching(script, Effect.WAIVES_CHECK));
             }
         }
     }
@@ -52,12 +59,12 @@ final class RandomScript {
         Fault fault = addOperationsAndFault();
         Set<Trait> traits = EnumSet.allOf(Trait.class);
         traits.removeIf(trait -> dice.chance(50));
-        int partitions = dice.pick(0, 8, 64, 1024);
+        int partitions = dice.pick(0, 8, 64, PartitionSettings.DEFAULT.count());
         int burst = dice.chance(3) ? 2_000 : (int) dice.spread(1, 20);
         long seed = dice.nextLong();
         Pace pace = pace(partitions);
         return new Script(
-                seed, seeding, traits, partitions, dice.pick(1, 1, 4, 64), burst, pace, List.copyOf(steps), fault);
+                seed, seeding, traits, partitions, dice.pick(1, 1, 4, 64), burst, pace, List.copyOf(steps), fault, Setup.PLAIN, List.of());
     }
 
     private Fault addOperationsAndFault() {
@@ -152,8 +159,8 @@ final class RandomScript {
                 upTo(50),
                 upTo(5_000),
                 upTo(20),
-                upTo(Math.min(2_000, Limits.ALL_LOADS / count)),
-                upTo(Limits.ALL_RELEASES / count));
+                upTo(Math.min(2_000, ALL_LOADS / count)),
+                upTo(Exclusion.ALL_RELEASES / count));
     }
 
     private int upTo(int millis) {
@@ -169,7 +176,7 @@ final class RandomScript {
         int offset = dice.chance(60) ? -dice.between(0, 8_000) : (int) dice.spread(1, 3_000);
         List<Integer> replicas = Script.replicasAfter(steps.subList(0, step));
         int lasts = switch (kind) {
-            case PAUSE, ISOLATE -> dice.chance(50) ? Limits.OUTAGE : dice.between(100, Limits.OUTAGE);
+            case PAUSE, ISOLATE -> dice.chance(50) ? Exclusion.OUTAGE : dice.between(100, Exclusion.OUTAGE);
             case CUT_LINK, PACKET_LOSS -> dice.between(1_000, 40_000);
             default -> 0;
         };

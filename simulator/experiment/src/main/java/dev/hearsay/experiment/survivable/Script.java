@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.survivable;
 
+import dev.hearsay.api.partition.PartitionSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
  * @param partitions their count; 0 if the application has none
  * @param concurrency how many partitions run their callbacks side by side
  * @param burst how many keys a process writes just before it stops
+ * @param waivers the known faults for which this run skips a check
  */
 record Script(
         long seed,
@@ -24,7 +26,9 @@ record Script(
         int burst,
         Pace pace,
         List<Step> steps,
-        Fault fault) {
+        Fault fault,
+        Setup setup,
+        List<Exclusion> waivers) {
     /** The supervisor's grace period, and so the longest time for which a process outlives its stop signal. */
     static final int GRACE = 30_000;
 
@@ -119,6 +123,19 @@ record Script(
         }
     }
 
+    Script with(Setup newSetup, List<Exclusion> newWaivers) {
+        return new Script(seed, seeding, traits, partitions, concurrency, burst, pace, steps, fault, newSetup, newWaivers);
+    }
+
+    boolean waives(Exclusion known) {
+        return waivers.contains(known);
+    }
+
+    /** Returns whether the application sets neither the partitions' count nor their concurrency. */
+    boolean hasDefaultPartitions() {
+        return partitions == PartitionSettings.DEFAULT.count() && concurrency == 1;
+    }
+
     /** Returns the longest time that one member needs to acquire all partitions. */
     int allLoads() {
         return partitions * pace.onAcquire;
@@ -128,9 +145,9 @@ record Script(
         return traits.contains(trait);
     }
 
-    /** Returns whether jobs publish instead of writing. They write under a fault, where a missing message would not count. */
+    /** Returns whether jobs publish instead of writing. They write where a missing message would not count. */
     boolean jobsPublish() {
-        return isFaultless() && has(Trait.TOPIC) && has(Trait.JOBS_PUBLISH);
+        return !waives(Exclusion.SILENT_TOPIC_LOSS) && has(Trait.TOPIC) && has(Trait.JOBS_PUBLISH);
     }
 
     /** Returns whether a new replica may stay unready, which stops the rollout. */
@@ -191,7 +208,7 @@ record Script(
 
     /** Describes the application. A run's history shows the steps and the fault. */
     String describe() {
-        return "seeds: " + words(seeding) + "\napplication: " + partitions + " partitions, " + concurrency
+        return "seeds: " + words(seeding) + "\nsetup: " + setup.describe() + "\napplication: " + partitions + " partitions, " + concurrency
                 + " at a time, bursts of " + burst
                 + " writes"
                 + traits.stream().map(trait -> ", " + words(trait)).collect(Collectors.joining())

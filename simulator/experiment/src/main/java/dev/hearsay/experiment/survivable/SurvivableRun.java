@@ -105,11 +105,13 @@ public final class SurvivableRun {
         }
         perform(script.steps().get(0));
         platform.onInstalled();
-        if (script.fault().kind().isOfPlatform()) {
-            running.values().iterator().next().load(Platform.KEYS);
-        }
+        running.values().iterator().next().loadInitialData();
         // The operations meet a service that has loaded its partitions.
         clusters.run(Duration.ofMillis(5_000 + (long) script.allLoads()));
+        clusters.await(
+                "the initial data has not spread",
+                () -> running.values().stream().allMatch(each -> ledger.lacking(each::has) == 0),
+                PATIENCE);
         serving = true;
         serveSteadily();
         for (int index = 1; index < script.steps().size() && !rolloutStopped; index++) {
@@ -223,6 +225,7 @@ public final class SurvivableRun {
                     () -> application.isReady() || !running.containsKey(machine),
                     PATIENCE);
             note(machine, application.isReady() ? "is ready" : "was never ready");
+            application.verifyReadiness();
         }
     }
 

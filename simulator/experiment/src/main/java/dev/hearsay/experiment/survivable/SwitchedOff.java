@@ -1,49 +1,46 @@
 package dev.hearsay.experiment.survivable;
 
-import static java.util.Objects.requireNonNull;
-
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.hearsay.experiment.survivable.Exclusion.Effect;
+import dev.hearsay.experiment.survivable.Exclusion.Issue;
+import dev.hearsay.experiment.survivable.Exclusion.Limit;
 import java.util.Collection;
 import java.util.List;
 
-/** The cases that the generator does not draw, because Hearsay is known to fail them. Immutable. */
+/** The cases that survivable runs leave out: known faults, which can be switched on, and the manual's limits. Immutable. */
 public final class SwitchedOff {
-    private static final String FILE = "switched-off.txt";
+    private final List<Exclusion> cases;
 
-    private final List<OpenCase> cases;
-
-    SwitchedOff(List<OpenCase> cases) {
+    private SwitchedOff(List<Exclusion> cases) {
         this.cases = cases;
     }
 
-    /** Returns the cases in {@code switched-off.txt}. */
+    /** Returns all cases of {@code Exclusion}. */
     public static SwitchedOff listed() {
-        try (InputStream file = requireNonNull(SwitchedOff.class.getResourceAsStream(FILE), FILE)) {
-            return new SwitchedOff(new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> OpenCase.named(line.split(" ", 2)[0]))
-                    .toList());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new SwitchedOff(List.of(Exclusion.values()));
     }
 
-    /** Returns the names of the cases, in the order of the list. */
+    /** Returns the names of the known faults, in the order of the list. */
     public List<String> names() {
-        return cases.stream().map(OpenCase::key).toList();
+        return names(Issue.class);
     }
 
-    /** Returns a copy in which the cases with these names are switched on. Other names have no effect. */
+    private List<String> names(Class<? extends Exclusion.Ground> ground) {
+        return cases.stream().filter(each -> ground.isInstance(each.ground)).map(Exclusion::key).toList();
+    }
+
+    /** Returns the names of the cases beyond the manual's limits. */
+    public List<String> limits() {
+        return names(Limit.class);
+    }
+
+    /** Returns a copy in which the known faults with these names are switched on. Other names have no effect. */
     public SwitchedOff except(Collection<String> names) {
-        return new SwitchedOff(
-                cases.stream().filter(each -> !names.contains(each.key())).toList());
+        return new SwitchedOff(cases.stream()
+                .filter(each -> each.ground instanceof Limit || !names.contains(each.key()))
+                .toList());
     }
 
-    boolean excludes(Script script) {
-        return cases.stream().anyMatch(each -> each.appliesTo(script));
+    List<Exclusion> matching(Script script, Effect effect) {
+        return cases.stream().filter(each -> each.effect == effect && each.appliesTo(script)).toList();
     }
 }

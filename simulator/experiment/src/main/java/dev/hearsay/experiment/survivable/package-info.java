@@ -2,8 +2,8 @@
  * Runs that Hearsay must survive without loss: graceful operations, and at most one fault inside the documented limits.
  *
  * <p>{@code RandomScript} draws a {@code Script}, and {@link dev.hearsay.experiment.survivable.SurvivableRun} performs it. Each
- * process runs an {@code Application}, which reports to the {@code Ledger}. The ledger has no excuses, because the conditions of
- * the promises are in the generator: {@code Limits} has those of the manual, and {@code OpenCase} those of known faults.
+ * process runs an {@code Application}, which reports to the {@code Ledger}. The ledger has no excuses of its own: {@code
+ * Exclusion} lists the limits of the manual and the known faults, and the generator applies that list.
  */
 @NullMarked
 package dev.hearsay.experiment.survivable;

@@ -18,7 +18,7 @@ class LedgerTest {
 
     private final SimulatedClusters clusters = SimulatedClusters.of(3).start();
     private final Ledger ledger =
-            new Ledger(clusters, new Script(1, Seeding.ALL_REPLICAS, Set.of(), 2, 1, 1, Pace.INSTANT, List.of(), KILL));
+            new Ledger(clusters, new Script(1, Seeding.ALL_REPLICAS, Set.of(), 2, 1, 1, Pace.INSTANT, List.of(), KILL, Setup.PLAIN, List.of()));
 
     @Test
     void killDoesNotWriteOffThePartitionOfASurvivor() {
@@ -51,7 +51,7 @@ class LedgerTest {
 
     @Test
     void killWritesOffOnlySoleCopies() {
-        ledger.onWritten(List.of("sole", "shared"));
+        ledger.onWritten(0, List.of("sole", "shared"));
         ledger.onKilled(0, Set.of("sole"));
         ledger.verifyWrites(1, Set.of());
         assertRunFails("n1: an acknowledged write is lost: shared, and 0 more");

@@ -78,6 +78,17 @@ class SurvivableRunTest {
                 script.hasFault(Fault.Kind.POWER_OFF) && script.has(Trait.CONFIRMS_WRITES) && script.partitions() == 0);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void faultMeetsEverySetupAndTheDefaults(Fault.Kind kind) {
+        List<Script> scripts = SCRIPTS.stream().filter(script -> script.hasFault(kind)).toList();
+        List<Setup> setups = scripts.stream().map(Script::setup).toList();
+        assertTrue(setups.stream().anyMatch(Setup::tcp));
+        assertTrue(setups.stream().anyMatch(Setup::hasStores));
+        assertTrue(setups.stream().anyMatch(setup -> setup.hasLargeValues() && setup.megabits() > 0));
+        assertTrue(scripts.stream().anyMatch(script -> script.hasDefaultPartitions() && script.setup().equals(Setup.PLAIN)));
+    }
+
     /** Runs the first matching script, and returns its history. */
     private static String passFirst(Predicate<Script> wanted) {
         SurvivableRun.Result result =

@@ -4,42 +4,67 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.fuzz.Fuzzer;
+import dev.hearsay.experiment.survivable.Exclusion.Issue;
+import dev.hearsay.experiment.survivable.Exclusion.Limit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class SwitchedOffTest {
+    private static final Path ROOT = Path.of("../..");
+    private static final SwitchedOff LISTED = SwitchedOff.listed();
     private static final int MAX_DRAWS = 100_000;
     private static final int MAX_RUNS = 200;
 
-    @Test
-    void listAndConditionsNameTheSameCases() {
-        assertEquals(
-                OpenCase.ALL.stream().map(OpenCase::key).toList(),
-                SwitchedOff.listed().names());
-    }
-
-    @Test
-    void caseIsDrawnOnlyWhenSwitchedOn() {
-        OpenCase sharded = new OpenCase("sharded", "", script -> script.partitions() > 0);
-        SwitchedOff off = new SwitchedOff(List.of(sharded));
-        assertTrue(scripts(off).limit(MAX_RUNS).noneMatch(sharded::appliesTo));
-        assertTrue(scripts(off.except(List.of("sharded"))).anyMatch(sharded::appliesTo));
-    }
-
-    @Test
-    void everyListedCaseStillFails() {
-        for (OpenCase open : OpenCase.ALL) {
-            boolean fails = scripts(SwitchedOff.listed().except(List.of(open.key())))
-                    .filter(open::appliesTo)
-                    .limit(MAX_RUNS)
-                    .anyMatch(script ->
-                            SurvivableRun.run(script).violation().orElse("").contains(open.symptom()));
-            assertTrue(fails, open.key() + " no longer fails: delete it from switched-off.txt and OpenCase");
+    @ParameterizedTest
+    @EnumSource
+    void caseNamesAPassageOfTheManualOrAnIssueWithWhichItStillFails(Exclusion excluded) throws IOException {
+        if (excluded.ground instanceof Issue issue) {
+            assertStillFails(excluded, issue);
+        } else {
+            assertExists(((Limit) excluded.ground).passage());
         }
+    }
+
+    private static void assertStillFails(Exclusion excluded, Issue issue) {
+        boolean fails = scripts(LISTED.except(List.of(excluded.key())))
+                .filter(excluded::appliesTo)
+                .limit(MAX_RUNS)
+                .flatMap(script -> SurvivableRun.run(script).violation().orElse("").lines().limit(1))
+                .anyMatch(Pattern.compile(issue.symptom()).asPredicate());
+        assertTrue(fails, excluded + " of issue " + issue.number() + " no longer fails: delete it from Exclusion");
+    }
+
+    private static void assertExists(String passage) throws IOException {
+        String[] parts = passage.split("#", 2);
+        List<String> anchors = Files.readAllLines(ROOT.resolve(parts[0])).stream()
+                .filter(line -> line.startsWith("#"))
+                .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").strip().replace(' ', '-'))
+                .toList();
+        assertTrue(anchors.contains(parts[1]), passage + " is not among " + anchors);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void listedCaseIsEitherNotDrawnOrWaived(Exclusion excluded) {
+        scripts(LISTED).limit(MAX_RUNS).forEach(script -> assertEquals(excluded.appliesTo(script), script.waives(excluded), script::describe));
+    }
+
+    @Test
+    void onlyKnownFaultsCanBeSwitchedOn() {
+        SwitchedOff rest = LISTED.except(LISTED.names()).except(LISTED.limits());
+        assertEquals(List.of(), rest.names());
+        assertEquals(LISTED.limits(), rest.limits());
     }
 
     private static Stream<Script> scripts(SwitchedOff off) {

@@ -19,6 +19,9 @@ final class Machine {
 
     long seedSourceDelayNanos;
 
+    /** How long its store takes to save a batch. */
+    long saveNanos;
+
     /** Whether its DNS server is unreachable. */
     boolean lookupsFail;
 

@@ -4,8 +4,12 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bounds;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.serf.SerfDelegate;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
@@ -371,6 +375,32 @@ public final class SimulatedClusters implements AutoCloseable {
         requireDown(node);
         machine(node).store = new VirtualStore(copy);
         return note(node, "store replaced, " + copy.entries.size() + " entries");
+    }
+
+    /**
+     * Makes the machine's state store take this long for each batch of changes, as a disk does. Changes for which nobody waits
+     * first gather for 100 ms, and a crash drops what is unsaved. With zero, the default, each change is saved at once.
+     *
+     * @throws IllegalArgumentException if the delay is negative
+     * @throws IllegalStateException if the machine has no store
+     */
+    public SimulatedClusters delaySaves(int node, Duration delay) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("delay is " + delay + ": must not be negative");
+        }
+        store(node);
+        machine(node).saveNanos = delay.toNanos();
+        return note(node, "saves take " + delay);
+    }
+
+    /**
+     * Returns whether a crash at this moment would leave a value for that key of a shared map in the machine's state store.
+     *
+     * @throws IllegalStateException if the machine has no store
+     */
+    public boolean hasSaved(int node, String map, String key) {
+        Entry saved = store(node).saved(EntryId.first(StateKind.MAP, map, Bytes.of(key)));
+        return saved != null && saved.holds(clock(node).millis());
     }
 
     private VirtualStore store(int node) {

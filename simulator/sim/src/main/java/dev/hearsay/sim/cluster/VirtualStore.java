@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -16,11 +17,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine's state store in memory. Entries are saved at once. The stamp of the last synchronization is saved only now and
- * then, as in the file of {@code net}, so a killed process leaves an old one.
+ * A machine's state store in memory. Entries are saved at once, unless {@linkplain SimulatedClusters#delaySaves saves take time}.
+ * The store then works like the file of {@code net}: all that arrives during one save is the next batch, and a kill drops both.
+ *
+ * <p>The stamp of the last synchronization is saved only now and then, so a killed process leaves an old one.
  */
 final class VirtualStore implements StateStore {
     private static final long SAVE_STAMP_NANOS = 30_000_000_000L;
+
+    /** How long changes gather while nobody waits for them, as in {@code net}. */
+    private static final long GATHER_NANOS = 100_000_000;
 
     private final Map<EntryId, Entry> entries = new TreeMap<>();
     private long mark;
@@ -29,6 +35,14 @@ final class VirtualStore implements StateStore {
     private long stamp;
     private long savedAt;
     private @Nullable VirtualProcess user;
+    private @Nullable Batch gathering;
+    private @Nullable Batch saving;
+
+    private static final class Batch {
+        final Map<EntryId, Optional<Entry>> changes = new TreeMap<>();
+        final List<Consumer<@Nullable IOException>> waiting = new ArrayList<>();
+        boolean due;
+    }
 
     VirtualStore(StoreCopy content) {
         content.entries.forEach(entry -> entries.put(entry.id(), entry));
@@ -43,6 +57,10 @@ final class VirtualStore implements StateStore {
         stamp = savedStamp;
         savedAt = process.nanos();
         return this;
+    }
+
+    @Nullable Entry saved(EntryId id) {
+        return entries.get(id);
     }
 
     StoreCopy copy() {
@@ -84,6 +102,52 @@ final class VirtualStore implements StateStore {
 
     @Override
     public void changed(EntryId id, @Nullable Entry after) {
+        if (user == null || (user.machine().saveNanos == 0 && isIdle())) {
+            save(id, after);
+        } else {
+            nextBatch(user).changes.put(id, Optional.ofNullable(after));
+        }
+    }
+
+    private boolean isIdle() {
+        return gathering == null && saving == null;
+    }
+
+    private Batch nextBatch(VirtualProcess process) {
+        if (gathering == null) {
+            gathering = new Batch();
+            saveAfter(GATHER_NANOS, gathering, process);
+        }
+        return gathering;
+    }
+
+    private void saveAfter(long nanos, Batch batch, VirtualProcess process) {
+        process.later(nanos, () -> {
+            batch.due = true;
+            beginSave(process);
+        });
+    }
+
+    private void beginSave(VirtualProcess process) {
+        if (saving == null && gathering != null && gathering.due) {
+            saving = gathering;
+            gathering = null;
+            process.later(saving.changes.isEmpty() ? 0 : process.machine().saveNanos, () -> {
+                save(saving);
+                saving = null;
+                beginSave(process);
+            });
+        }
+    }
+
+    private void save(@Nullable Batch batch) {
+        if (batch != null) {
+            batch.changes.forEach((id, after) -> save(id, after.orElse(null)));
+            batch.waiting.forEach(done -> done.accept(null));
+        }
+    }
+
+    private void save(EntryId id, @Nullable Entry after) {
         if (after == null) {
             entries.remove(id);
         } else {
@@ -102,14 +166,25 @@ final class VirtualStore implements StateStore {
 
     @Override
     public void whenKept(Consumer<@Nullable IOException> done) {
-        done.accept(null);
+        if (user == null || isIdle()) {
+            done.accept(null);
+        } else {
+            Batch batch = nextBatch(user);
+            batch.waiting.add(done);
+            saveAfter(0, batch, user);
+        }
     }
 
+    /** Takes no time, because a real {@code close()} returns only when the file is complete. A kill also ends here. */
     @Override
     public CompletableFuture<Void> close() {
         if (user != null && user.alive()) {
             savedStamp = stamp;
+            save(saving);
+            save(gathering);
         }
+        saving = null;
+        gathering = null;
         return CompletableFuture.completedFuture(null);
     }
 

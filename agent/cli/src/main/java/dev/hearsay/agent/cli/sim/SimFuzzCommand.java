@@ -186,6 +186,9 @@ final class SimFuzzCommand extends SimTask {
             findings.report();
             line.clear();
             fuzzer.coverage().table().forEach(out::println);
+            if (runners.survivable() != null) {
+                out.println("Left out, because they exceed the manual's limits: " + String.join(", ", off.limits()));
+            }
             if (runners.survivable() != null && !off.names().isEmpty()) {
                 out.println("Switched off, because they are known to fail (see -switch-on): "
                         + String.join(", ", off.names()));

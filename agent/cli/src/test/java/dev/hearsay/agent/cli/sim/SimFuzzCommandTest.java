@@ -62,6 +62,7 @@ class SimFuzzCommandTest {
         assertTrue(text.contains("\n3 scenarios, 3 survivable runs, "), text);
         assertTrue(text.endsWith(": nothing went wrong\n"), text);
         assertEquals(!SwitchedOff.listed().names().isEmpty(), text.contains("\nSwitched off, "), text);
+        assertTrue(text.contains("limits: sole-seed-stays-down, "), text);
         assertFalse(Files.exists(kept));
     }
 

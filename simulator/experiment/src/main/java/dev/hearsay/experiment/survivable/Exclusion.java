@@ -1,0 +1,179 @@
+package dev.hearsay.experiment.survivable;
+
+import dev.hearsay.experiment.survivable.Script.Action;
+import dev.hearsay.experiment.survivable.Script.Fault;
+import dev.hearsay.experiment.survivable.Script.Fault.Kind;
+import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.experiment.survivable.Script.Step;
+import dev.hearsay.experiment.survivable.Script.Trait;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Every case that survivable runs leave out. Each names the issue that removes it, or the passage of the manual that states the limit.
+ * The generator does not draw a matching script, unless the case only waives one check. Times are in milliseconds.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // The grounds are records, and the conditions are pure functions.
+enum Exclusion {
+    // ---- known faults
+
+    /** A restarted sole seed bootstraps alone and acquires all partitions, even without a fault. */
+    SOLE_SEED_WITH_PARTITIONS(
+            new Issue(109, "two holders|lost updates"), script -> soleSeedStops(script) && script.partitions() > 0),
+
+    /** A member that starts while the sole seed is unreachable bootstraps alone. */
+    SOLE_SEED_WITH_FAULT(
+            new Issue(109, "two holders|is lost|is ready without"),
+            script -> script.seeding() == Seeding.FIRST_REPLICA && !script.isFaultless()),
+
+    /** A restarted sole seed is ready and empty until the others find it. Waives the checks of its reads during that time. */
+    EMPTY_SOLE_SEED(new Issue(109, "is ready without|is stale"), Effect.WAIVES_CHECK, Exclusion::soleSeedStops),
+
+    /** Lagging DNS or a load balancer leads newcomers only to each other, so they bootstrap and acquire all partitions. */
+    SECOND_CLUSTER_WITH_PARTITIONS(
+            new Issue(109, "two holders|lost updates"),
+            script -> newcomersMayBootstrap(script) && script.partitions() > 0),
+
+    /** Those newcomers are also ready and empty until the clusters meet. Waives the check that a ready replica has the data. */
+    EMPTY_SECOND_CLUSTER(new Issue(109, "is ready without"), Effect.WAIVES_CHECK, Exclusion::newcomersMayBootstrap),
+
+    /** Under a fault, a message can vanish without a gap. Waives that check until the final round, and lets jobs write instead. */
+    SILENT_TOPIC_LOSS(
+            new Issue(111, "is lost without a gap"),
+            Effect.WAIVES_CHECK,
+            script -> script.has(Trait.TOPIC) && !script.isFaultless()),
+
+    // ---- limits
+
+    /** A starting member must be able to reach a seed. */
+    SOLE_SEED_STAYS_DOWN(new Limit("docs/run/lifecycle.md#what-else-can-go-wrong"), Exclusion::soleSeedStaysDown),
+
+    /** An old member may stop only while another is ready, and the fault's victim does not count. */
+    VICTIM_IS_LAST_REPLICA(new Limit("docs/reference/guarantees.md#rolling-updates"), Exclusion::victimIsLastReplica),
+
+    /** A member that is cut off cannot hand its data over. */
+    ISOLATED_MEMBER_STOPS(
+            new Limit("docs/run/lifecycle.md#when-a-shutdown-loses-data"),
+            script -> script.hasFault(Kind.ISOLATE)
+                    && !script.replicasThroughoutFault().contains(script.fault().victim())),
+
+    /** Without a third replica that relays, a cut link is a split. */
+    CUT_WITHOUT_RELAY(new Limit("docs/reference/guarantees.md#an-example"), Exclusion::cutHasNoRelay),
+
+    /** A holder that is silent for {@code failoverDelay} is replaced. */
+    LONG_OUTAGE(
+            new Limit("docs/reference/guarantees.md#sharding"),
+            script -> script.hasFault(Kind.PAUSE, Kind.ISOLATE) && script.fault().lasts() > Exclusion.OUTAGE),
+
+    /** The shutdown timeout must be twice as long as all releases and transfers take. */
+    SLOW_RELEASES(
+            new Limit("docs/build/partitions.md#handoff"),
+            script -> script.partitions() * script.pace().onRelease() > Exclusion.ALL_RELEASES),
+
+    /** A request waits for its partition's load, and no request may time out in a run without a fault. */
+    SLOW_LOADS(new Limit("docs/build/partitions.md#what-can-go-wrong"), Exclusion::loadsOutlastRequests),
+
+    /** On a slow link, a topic's backlog can outlast a shutdown. */
+    SLOW_LINK(
+            new Limit("docs/reference/known-issues.md#requests-and-pubsub"),
+            script -> script.setup().megabits() > 0 && script.setup().megabits() < Exclusion.LEAST_MEGABITS),
+
+    /** A plain {@code close()} acts like a crash, so it may clear the caches in a run without a fault. */
+    PLAIN_CLOSE_WITH_CACHE(
+            new Limit("docs/internals/lifecycle-reference.md#java-methods"),
+            script -> script.isFaultless()
+                    && script.has(Trait.CACHE)
+                    && script.has(Trait.JOBS_ONLY_CLOSE)
+                    && !script.machines(Action.RUN_JOB).isEmpty());
+
+    /** The longest pause or isolation: less than {@code failoverDelay}. */
+    static final int OUTAGE = 12_000;
+
+    /** The most time for the {@code onRelease} calls of all partitions. Twice that time and a fault fit into {@code leaveTimeout}. */
+    static final int ALL_RELEASES = 4_000;
+
+    static final int LEAST_MEGABITS = 10;
+
+    /** Each step brings three customers to every replica, beside the steady ones. */
+    private static final int CUSTOMERS_AT_ONCE = 20;
+
+    private static final int REQUEST_TIMEOUT = 10_000;
+
+    /** Why a case is left out. */
+    sealed interface Ground {}
+
+    /** @param symptom a regular expression, to be found in the first line of the failure */
+    record Issue(int number, String symptom) implements Ground {}
+
+    /** @param passage a page of the manual, and the anchor of a heading */
+    record Limit(String passage) implements Ground {}
+
+    enum Effect {
+        NOT_DRAWN,
+        /** The script runs, and the check asks {@link Script#waives}. */
+        WAIVES_CHECK
+    }
+
+    final Ground ground;
+    final Effect effect;
+    private final Predicate<Script> condition;
+
+    Exclusion(Ground ground, Predicate<Script> condition) {
+        this(ground, Effect.NOT_DRAWN, condition);
+    }
+
+    Exclusion(Ground ground, Effect effect, Predicate<Script> condition) {
+        this.ground = ground;
+        this.effect = effect;
+        this.condition = condition;
+    }
+
+    /** Returns the name on the command line. */
+    String key() {
+        return Script.words(this).replace(' ', '-');
+    }
+
+    boolean appliesTo(Script script) {
+        return condition.test(script);
+    }
+
+    private static boolean soleSeedStops(Script script) {
+        return script.seeding() == Seeding.FIRST_REPLICA
+                && script.machines(Action.STOP).contains(0);
+    }
+
+    private static boolean soleSeedStaysDown(Script script) {
+        List<Step> steps = script.steps();
+        return script.seeding() == Seeding.FIRST_REPLICA
+                && IntStream.range(0, steps.size())
+                        .filter(i -> steps.get(i).action() == Action.STOP && steps.get(i).machines().contains(0))
+                        .anyMatch(i -> i + 1 == steps.size() || !steps.get(i + 1).machines().contains(0));
+    }
+
+    private static boolean newcomersMayBootstrap(Script script) {
+        return script.hasFault(Kind.DNS_LAGS, Kind.LOAD_BALANCER) && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN);
+    }
+
+    private static boolean victimIsLastReplica(Script script) {
+        Fault fault = script.fault();
+        int untilStep = switch (fault.kind()) {
+            case KILL, POWER_OFF -> script.steps().size();
+            case PAUSE, ISOLATE -> fault.step() + script.stepsDuringFault().size();
+            default -> -1;
+        };
+        return IntStream.rangeClosed(fault.step(), untilStep)
+                .mapToObj(step -> Script.replicasAfter(script.steps().subList(0, step)))
+                .anyMatch(List.of(fault.victim())::equals);
+    }
+
+    private static boolean cutHasNoRelay(Script script) {
+        return script.hasFault(Kind.CUT_LINK)
+                && List.of(script.fault().victim(), script.fault().peer()).containsAll(script.replicasThroughoutFault());
+    }
+
+    private static boolean loadsOutlastRequests(Script script) {
+        int loads = Math.min(script.partitions(), CUSTOMERS_AT_ONCE);
+        return script.isFaultless() && loads * script.pace().onAcquire() / script.concurrency() > REQUEST_TIMEOUT;
+    }
+}
