@@ -122,7 +122,7 @@ final class Application {
         if (!script.hasDefaultPartitions()) {
             builder.count(script.partitions()).concurrency(script.concurrency());
         }
-        Codec<Long> data = numbers(script.setup().hasLargeValues() ? Setup.DATA_BYTES / script.partitions() : 0);
+        Codec<Long> data = numbers(script.setup().hasLargeValues() ? Setup.PARTITION_BYTES / script.partitions() : 0);
         return builder.onAcquire(data, (partition, state) -> {
                     ledger.onAcquire(machine, partition, state.orElse(0L));
                     waitForDatabase(script.pace().onAcquire());
@@ -214,15 +214,15 @@ final class Application {
         }
     }
 
-    /** Writes the data that each later replica must have when it becomes ready. */
-    void loadInitialData() {
+    /** Writes the data that each later replica must have when it becomes ready, and returns the number of keys. */
+    int loadInitialData() {
         Map<String, String> values = newValues(script.fault().kind().isOfPlatform() ? Platform.KEYS : 1);
         if (script.setup().hasLargeValues()) {
-            int size = script.setup().largeBytes();
-            values.putAll(newValues(Setup.DATA_BYTES / size, size));
+            values.putAll(newValues(Setup.LARGE_VALUES, script.setup().largeBytes()));
         }
         ledger.onInitialData(values.keySet());
         track("a write", write(values));
+        return values.size();
     }
 
     /** Judges a replica when it is first seen serving. */
@@ -355,6 +355,10 @@ final class Application {
 
     boolean has(String key) {
         return map.get(key) != null;
+    }
+
+    int keyCount() {
+        return map.size();
     }
 
     Set<String> keys() {

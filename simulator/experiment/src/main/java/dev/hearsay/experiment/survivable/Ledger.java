@@ -67,13 +67,8 @@ final class Ledger {
         initialData.addAll(keys);
     }
 
-    /** Returns how many keys of the initial data a process lacks. */
-    long lacking(Predicate<String> has) {
-        return initialData.stream().filter(has.negate()).count();
-    }
-
     void verifyReady(int process, Predicate<String> has) {
-        long lacking = lacking(has);
+        long lacking = initialData.stream().filter(has.negate()).count();
         if (lacking > 0 && !script.waives(Exclusion.EMPTY_SOLE_SEED) && !script.waives(Exclusion.EMPTY_SECOND_CLUSTER)) {
             fail(process, "the replica is ready without the data: it lacks " + lacking + " of " + initialData.size() + " keys");
         }

@@ -4,6 +4,10 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.survivable.Script.Action;
+import dev.hearsay.experiment.survivable.Script.Fault.Kind;
+import dev.hearsay.experiment.survivable.Script.Step;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The network, the disks and the size of the data in one run.
@@ -16,24 +20,40 @@ import dev.hearsay.experiment.survivable.Script.Action;
 record Setup(boolean tcp, int saveMillis, int megabits, int largeBytes) {
     static final Setup PLAIN = new Setup(false, 0, 0, 0);
 
-    /** With large values, the size of the initial shared state, and of all partitions' data. The slowest link needs 1.6 s for each. */
-    static final int DATA_BYTES = 2_000_000;
+    /** With large values, the size of all partitions' data. */
+    static final int PARTITION_BYTES = 2_000_000;
+
+    /** How many large values the shared state starts with. The slowest link needs up to 5 s for them. */
+    static final int LARGE_VALUES = 100;
+
+    /** About how long a replica still runs after its stop signal. */
+    private static final int STOP_MILLIS = 1_000;
 
     /** Has random numbers of its own, so the rest of a script does not depend on the setup. */
     static Setup draw(Script script) {
         Dice dice = new Dice(Prng.mix(script.seed()));
-        // Only a fetch that takes seconds is still running when the fault strikes.
-        boolean slowFetch = faultFollowsStart(script) && dice.chance(60);
+        // Only a fetch that takes seconds is still running when its source is known to be gone. Such runs cost the most.
+        boolean slowFetch = killFollowsStart(script) ? dice.chance(60) : startFollowsStop(script) && dice.chance(20);
         int slowest = Exclusion.LEAST_MEGABITS;
+        int largest = StateConfig.DEFAULTS.maxValueBytes();
         return new Setup(
                 dice.chance(25),
                 dice.chance(30) ? (int) dice.spread(1, 50) : 0,
                 slowFetch ? slowest : dice.pick(0, 0, 0, slowest, 100),
-                slowFetch || dice.chance(15) ? dice.pick(2_000, 10_000, StateConfig.DEFAULTS.maxValueBytes()) : 0);
+                slowFetch ? largest : dice.chance(15) ? dice.pick(2_000, 10_000, largest) : 0);
     }
 
-    private static boolean faultFollowsStart(Script script) {
-        return script.fault().offset() > 0
+    private static boolean startFollowsStop(Script script) {
+        List<Step> steps = script.steps();
+        return IntStream.range(1, steps.size())
+                .anyMatch(i -> steps.get(i - 1).action() == Action.STOP
+                        && steps.get(i).action() == Action.START
+                        && steps.get(i).pause() < STOP_MILLIS
+                        && !steps.get(i).machines().equals(steps.get(i - 1).machines()));
+    }
+
+    private static boolean killFollowsStart(Script script) {
+        return script.hasFault(Kind.KILL, Kind.POWER_OFF) && script.fault().offset() > 0
                 && script.steps().get(script.fault().step()).action() == Action.START;
     }
 

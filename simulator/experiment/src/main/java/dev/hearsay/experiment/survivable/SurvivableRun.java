@@ -105,12 +105,12 @@ public final class SurvivableRun {
         }
         perform(script.steps().get(0));
         platform.onInstalled();
-        running.values().iterator().next().loadInitialData();
+        int initialKeys = running.values().iterator().next().loadInitialData();
         // The operations meet a service that has loaded its partitions.
         clusters.run(Duration.ofMillis(5_000 + (long) script.allLoads()));
         clusters.await(
                 "the initial data has not spread",
-                () -> running.values().stream().allMatch(each -> ledger.lacking(each::has) == 0),
+                () -> running.values().stream().allMatch(each -> each.keyCount() == initialKeys),
                 PATIENCE);
         serving = true;
         serveSteadily();
