@@ -160,13 +160,17 @@ final class Application {
     /** Returns a codec that pads each number to at least that many bytes. */
     private static Codec<Long> numbers(int size) {
         return Codec.of(
-                number -> ByteBuffer.allocate(Math.max(Long.BYTES, size)).putLong(number).array(),
+                number -> ByteBuffer.allocate(Math.max(Long.BYTES, size))
+                        .putLong(number)
+                        .array(),
                 bytes -> ByteBuffer.wrap(bytes).getLong());
     }
 
     /** Draws the size of a payload, or 0 for a small one. */
     int nextSize() {
-        return script.setup().hasLargeValues() && dice.chance(LARGE_PERCENT) ? script.setup().largeBytes() : 0;
+        return script.setup().hasLargeValues() && dice.chance(LARGE_PERCENT)
+                ? script.setup().largeBytes()
+                : 0;
     }
 
     private void waitForDatabase(int mostMillis) {
@@ -205,7 +209,8 @@ final class Application {
         }
         cluster.services()
                 .roundRobin(NAME)
-                .ifPresent(instance -> track("a request", cluster.request(instance.member(), NAME, new byte[nextSize()])));
+                .ifPresent(
+                        instance -> track("a request", cluster.request(instance.member(), NAME, new byte[nextSize()])));
         if (script.has(Trait.TOPIC)) {
             publish();
         }
@@ -261,7 +266,9 @@ final class Application {
         int message = ledger.nextId();
         track(
                 "a publish",
-                cluster.topic(NAME, numbers(nextSize())).publish((long) message).thenRun(() -> ledger.onPublished(machine, message)));
+                cluster.topic(NAME, numbers(nextSize()))
+                        .publish((long) message)
+                        .thenRun(() -> ledger.onPublished(machine, message)));
     }
 
     private void use(ClusterCache<Integer, String> rows) {

@@ -64,7 +64,8 @@ enum Exclusion {
     /** A holder that is silent for {@code failoverDelay} is replaced. */
     LONG_OUTAGE(
             new Limit("docs/reference/guarantees.md#sharding"),
-            script -> script.hasFault(Kind.PAUSE, Kind.ISOLATE) && script.fault().lasts() > Exclusion.OUTAGE),
+            script ->
+                    script.hasFault(Kind.PAUSE, Kind.ISOLATE) && script.fault().lasts() > Exclusion.OUTAGE),
 
     /** The shutdown timeout must be twice as long as all releases and transfers take. */
     SLOW_RELEASES(
@@ -147,8 +148,10 @@ enum Exclusion {
         List<Step> steps = script.steps();
         return script.seeding() == Seeding.FIRST_REPLICA
                 && IntStream.range(0, steps.size())
-                        .filter(i -> steps.get(i).action() == Action.STOP && steps.get(i).machines().contains(0))
-                        .anyMatch(i -> i + 1 == steps.size() || !steps.get(i + 1).machines().contains(0));
+                        .filter(i -> steps.get(i).action() == Action.STOP
+                                && steps.get(i).machines().contains(0))
+                        .anyMatch(i -> i + 1 == steps.size()
+                                || !steps.get(i + 1).machines().contains(0));
     }
 
     private static boolean newcomersMayBootstrap(Script script) {
@@ -169,7 +172,8 @@ enum Exclusion {
 
     private static boolean cutHasNoRelay(Script script) {
         return script.hasFault(Kind.CUT_LINK)
-                && List.of(script.fault().victim(), script.fault().peer()).containsAll(script.replicasThroughoutFault());
+                && List.of(script.fault().victim(), script.fault().peer())
+                        .containsAll(script.replicasThroughoutFault());
     }
 
     private static boolean loadsOutlastRequests(Script script) {

@@ -69,8 +69,13 @@ final class Ledger {
 
     void verifyReady(int process, Predicate<String> has) {
         long lacking = initialData.stream().filter(has.negate()).count();
-        if (lacking > 0 && !script.waives(Exclusion.EMPTY_SOLE_SEED) && !script.waives(Exclusion.EMPTY_SECOND_CLUSTER)) {
-            fail(process, "the replica is ready without the data: it lacks " + lacking + " of " + initialData.size() + " keys");
+        if (lacking > 0
+                && !script.waives(Exclusion.EMPTY_SOLE_SEED)
+                && !script.waives(Exclusion.EMPTY_SECOND_CLUSTER)) {
+            fail(
+                    process,
+                    "the replica is ready without the data: it lacks " + lacking + " of " + initialData.size()
+                            + " keys");
         }
     }
 

@@ -45,7 +45,8 @@ final class RandomScript {
         while (true) {
             Script script = new RandomScript(dice, kind).script();
             script = script.with(Setup.draw(script), List.of());
-            boolean cutsNothing = kind == Fault.Kind.CUT_LINK && script.fault().victim() == script.fault().peer();
+            boolean cutsNothing = kind == Fault.Kind.CUT_LINK
+                    && script.fault().victim() == script.fault().peer();
             if (!cutsNothing && off.matching(script, Effect.NOT_DRAWN).isEmpty()) {
                 return script.with(script.setup(), off.matching(script, Effect.WAIVES_CHECK));
             }
@@ -64,7 +65,17 @@ final class RandomScript {
         long seed = dice.nextLong();
         Pace pace = pace(partitions);
         return new Script(
-                seed, seeding, traits, partitions, dice.pick(1, 1, 4, 64), burst, pace, List.copyOf(steps), fault, Setup.PLAIN, List.of());
+                seed,
+                seeding,
+                traits,
+                partitions,
+                dice.pick(1, 1, 4, 64),
+                burst,
+                pace,
+                List.copyOf(steps),
+                fault,
+                Setup.PLAIN,
+                List.of());
     }
 
     private Fault addOperationsAndFault() {

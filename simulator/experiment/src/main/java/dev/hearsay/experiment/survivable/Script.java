@@ -124,7 +124,8 @@ record Script(
     }
 
     Script with(Setup newSetup, List<Exclusion> newWaivers) {
-        return new Script(seed, seeding, traits, partitions, concurrency, burst, pace, steps, fault, newSetup, newWaivers);
+        return new Script(
+                seed, seeding, traits, partitions, concurrency, burst, pace, steps, fault, newSetup, newWaivers);
     }
 
     boolean waives(Exclusion known) {
@@ -208,7 +209,8 @@ record Script(
 
     /** Describes the application. A run's history shows the steps and the fault. */
     String describe() {
-        return "seeds: " + words(seeding) + "\nsetup: " + setup.describe() + "\napplication: " + partitions + " partitions, " + concurrency
+        return "seeds: " + words(seeding) + "\nsetup: " + setup.describe() + "\napplication: " + partitions
+                + " partitions, " + concurrency
                 + " at a time, bursts of " + burst
                 + " writes"
                 + traits.stream().map(trait -> ", " + words(trait)).collect(Collectors.joining())

@@ -32,7 +32,8 @@ record Setup(boolean tcp, int saveMillis, int megabits, int largeBytes) {
     /** Has random numbers of its own, so the rest of a script does not depend on the setup. */
     static Setup draw(Script script) {
         Dice dice = new Dice(Prng.mix(script.seed()));
-        // Only a fetch that takes seconds is still running when its source is known to be gone. Such runs cost the most.
+        // Only a fetch that takes seconds is still running when its source is known to be gone. Such runs cost the
+        // most.
         boolean slowFetch = killFollowsStart(script) ? dice.chance(60) : startFollowsStop(script) && dice.chance(20);
         int slowest = Exclusion.LEAST_MEGABITS;
         int largest = StateConfig.DEFAULTS.maxValueBytes();
@@ -53,7 +54,8 @@ record Setup(boolean tcp, int saveMillis, int megabits, int largeBytes) {
     }
 
     private static boolean killFollowsStart(Script script) {
-        return script.hasFault(Kind.KILL, Kind.POWER_OFF) && script.fault().offset() > 0
+        return script.hasFault(Kind.KILL, Kind.POWER_OFF)
+                && script.fault().offset() > 0
                 && script.steps().get(script.fault().step()).action() == Action.START;
     }
 

@@ -25,7 +25,10 @@ public final class SwitchedOff {
     }
 
     private List<String> names(Class<? extends Exclusion.Ground> ground) {
-        return cases.stream().filter(each -> ground.isInstance(each.ground)).map(Exclusion::key).toList();
+        return cases.stream()
+                .filter(each -> ground.isInstance(each.ground))
+                .map(Exclusion::key)
+                .toList();
     }
 
     /** Returns the names of the cases beyond the manual's limits. */
@@ -41,6 +44,8 @@ public final class SwitchedOff {
     }
 
     List<Exclusion> matching(Script script, Effect effect) {
-        return cases.stream().filter(each -> each.effect == effect && each.appliesTo(script)).toList();
+        return cases.stream()
+                .filter(each -> each.effect == effect && each.appliesTo(script))
+                .toList();
     }
 }

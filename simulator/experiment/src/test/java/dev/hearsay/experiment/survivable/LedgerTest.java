@@ -17,8 +17,10 @@ class LedgerTest {
     private static final Fault KILL = new Fault(Fault.Kind.KILL, 0, 0, 1, 0, 0);
 
     private final SimulatedClusters clusters = SimulatedClusters.of(3).start();
-    private final Ledger ledger =
-            new Ledger(clusters, new Script(1, Seeding.ALL_REPLICAS, Set.of(), 2, 1, 1, Pace.INSTANT, List.of(), KILL, Setup.PLAIN, List.of()));
+    private final Ledger ledger = new Ledger(
+            clusters,
+            new Script(
+                    1, Seeding.ALL_REPLICAS, Set.of(), 2, 1, 1, Pace.INSTANT, List.of(), KILL, Setup.PLAIN, List.of()));
 
     @Test
     void killDoesNotWriteOffThePartitionOfASurvivor() {

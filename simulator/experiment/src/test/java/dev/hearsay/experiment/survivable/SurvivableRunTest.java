@@ -81,12 +81,15 @@ class SurvivableRunTest {
     @ParameterizedTest
     @EnumSource
     void faultMeetsEverySetupAndTheDefaults(Fault.Kind kind) {
-        List<Script> scripts = SCRIPTS.stream().filter(script -> script.hasFault(kind)).toList();
+        List<Script> scripts =
+                SCRIPTS.stream().filter(script -> script.hasFault(kind)).toList();
         List<Setup> setups = scripts.stream().map(Script::setup).toList();
         assertTrue(setups.stream().anyMatch(Setup::tcp));
         assertTrue(setups.stream().anyMatch(Setup::hasStores));
         assertTrue(setups.stream().anyMatch(setup -> setup.hasLargeValues() && setup.megabits() > 0));
-        assertTrue(scripts.stream().anyMatch(script -> script.hasDefaultPartitions() && script.setup().equals(Setup.PLAIN)));
+        assertTrue(scripts.stream()
+                .anyMatch(script ->
+                        script.hasDefaultPartitions() && script.setup().equals(Setup.PLAIN)));
     }
 
     /** Runs the first matching script, and returns its history. */

@@ -40,7 +40,8 @@ class SwitchedOffTest {
         boolean fails = scripts(LISTED.except(List.of(excluded.key())))
                 .filter(excluded::appliesTo)
                 .limit(MAX_RUNS)
-                .flatMap(script -> SurvivableRun.run(script).violation().orElse("").lines().limit(1))
+                .flatMap(script ->
+                        SurvivableRun.run(script).violation().orElse("").lines().limit(1))
                 .anyMatch(Pattern.compile(issue.symptom()).asPredicate());
         assertTrue(fails, excluded + " of issue " + issue.number() + " no longer fails: delete it from Exclusion");
     }
@@ -49,7 +50,10 @@ class SwitchedOffTest {
         String[] parts = passage.split("#", 2);
         List<String> anchors = Files.readAllLines(ROOT.resolve(parts[0])).stream()
                 .filter(line -> line.startsWith("#"))
-                .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").strip().replace(' ', '-'))
+                .map(line -> line.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9 -]", "")
+                        .strip()
+                        .replace(' ', '-'))
                 .toList();
         assertTrue(anchors.contains(parts[1]), passage + " is not among " + anchors);
     }
@@ -57,7 +61,9 @@ class SwitchedOffTest {
     @ParameterizedTest
     @EnumSource
     void listedCaseIsEitherNotDrawnOrWaived(Exclusion excluded) {
-        scripts(LISTED).limit(MAX_RUNS).forEach(script -> assertEquals(excluded.appliesTo(script), script.waives(excluded), script::describe));
+        scripts(LISTED)
+                .limit(MAX_RUNS)
+                .forEach(script -> assertEquals(excluded.appliesTo(script), script.waives(excluded), script::describe));
     }
 
     @Test
