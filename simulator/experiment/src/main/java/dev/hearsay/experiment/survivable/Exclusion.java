@@ -146,12 +146,14 @@ enum Exclusion {
 
     private static boolean soleSeedStaysDown(Script script) {
         List<Step> steps = script.steps();
-        return script.seeding() == Seeding.FIRST_REPLICA
-                && IntStream.range(0, steps.size())
-                        .filter(i -> steps.get(i).action() == Action.STOP
-                                && steps.get(i).machines().contains(0))
-                        .anyMatch(i -> i + 1 == steps.size()
-                                || !steps.get(i + 1).machines().contains(0));
+        boolean killed =
+                script.hasFault(Kind.KILL, Kind.POWER_OFF) && script.fault().victim() == 0;
+        boolean stopped = IntStream.range(0, steps.size())
+                .filter(i -> steps.get(i).action() == Action.STOP
+                        && steps.get(i).machines().contains(0))
+                .anyMatch(i ->
+                        i + 1 == steps.size() || !steps.get(i + 1).machines().contains(0));
+        return script.seeding() == Seeding.FIRST_REPLICA && (killed || stopped);
     }
 
     private static boolean newcomersMayBootstrap(Script script) {
