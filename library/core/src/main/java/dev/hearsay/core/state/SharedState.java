@@ -541,4 +541,10 @@ public final class SharedState {
                 merging.horizon(),
                 exchange.fetching());
     }
+
+    /** Returns whether the data exceeds the limits, as after a start from a store that was written with higher ones. */
+    public boolean exceedsLimits() {
+        return table.size() - table.facts() > config.maxEntries()
+                || table.bytes() - table.factBytes() > config.maxBytes();
+    }
 }

@@ -52,7 +52,7 @@ final class CatchUp {
         if (survey.hasRestarted(source)
                 || (!complete && (member == null || !member.state().live()))) {
             fetches.remove(name);
-        } else if (!complete && context.loop().conditions().has(ConditionKind.STATE_FULL) && survey.hasMoreRoom(name)) {
+        } else if (lacksRoom(complete) && survey.hasMoreRoom(name)) {
             fetches.put(name, Fetch.NO_ROOM);
             context.loop().schedule(() -> fetch(source), RETRY_NANOS);
         } else {
@@ -60,6 +60,12 @@ final class CatchUp {
         }
         context.loop().publish();
         onEnd.run();
+    }
+
+    /** A store is loaded whole, so a member can complete its fetch and still have to refuse the cluster's next write. */
+    private boolean lacksRoom(boolean complete) {
+        return context.feature(NodeSharedState.class).exceedsLimits()
+                || (!complete && context.loop().conditions().has(ConditionKind.STATE_FULL));
     }
 
     Fetch furthest() {

@@ -612,6 +612,11 @@ public final class NodeSharedState implements State, Feature {
         return watchers;
     }
 
+    /** On the loop: returns whether the member has more data than its limits allow. */
+    public boolean exceedsLimits() {
+        return core.exceedsLimits();
+    }
+
     UnreadableValues unreadable() {
         return unreadable;
     }

@@ -80,13 +80,6 @@ enum Exclusion {
             new Limit("docs/reference/known-issues.md#requests-and-pubsub"),
             script -> script.setup().megabits() > 0 && script.setup().megabits() < Exclusion.LEAST_MEGABITS),
 
-    /** A member whose store has all data becomes ready although that data exceeds its limits, and then misses later writes. */
-    STORE_EXCEEDS_SMALLER_HEAP(
-            new Limit("docs/reference/known-issues.md#shared-state"),
-            script -> script.hasFault(Kind.SMALLER_HEAP)
-                    && script.setup().hasStores()
-                    && script.steps().get(script.fault().step()).action() == Action.STOP),
-
     /** A plain {@code close()} acts like a crash, so it may clear the caches in a run without a fault. */
     PLAIN_CLOSE_WITH_CACHE(
             new Limit("docs/internals/lifecycle-reference.md#java-methods"),

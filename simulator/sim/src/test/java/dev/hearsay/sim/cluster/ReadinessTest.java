@@ -199,6 +199,26 @@ class ReadinessTest {
     }
 
     @Test
+    void smallerHeapStopsTheUpdateAlthoughTheStoreHasAllData() {
+        StateConfig[] limits = {StateConfig.DEFAULTS};
+        clusters = SimulatedClusters.of(2)
+                .seed(1)
+                .stateOf(node -> limits[0])
+                .durable()
+                .start();
+        fill(0, "k");
+        assertReadyWithData(1, start(1, "n0"), AT_ONCE);
+        limits[0] = StateConfig.DEFAULTS.with(small -> small.maxEntries = 30);
+        clusters.crash(1).restart(1);
+        assertWaits(1, start(1, "n0"), "no room");
+
+        // With equal limits, waiting would not help.
+        clusters.crash(0).crash(1).restart(0);
+        clusters.restart(1);
+        clusters.await(CompletableFuture.allOf(start(0, "n1"), start(1, "n0")), ofSeconds(30));
+    }
+
+    @Test
     void fullClusterCanBeRestarted() {
         StateConfig tight = StateConfig.DEFAULTS.with(limits -> limits.maxEntries = KEYS);
         clusters = SimulatedClusters.of(3).seed(1).state(tight).durable().start();
