@@ -18,8 +18,9 @@ public final class JvmExit {
 
     /** Prints a loss to standard error during the exit, because Log4j 2 and the JDK's logging stop in hooks of their own. */
     static void printLoss(String member, ShutdownReport report) {
-        if (report.lostData() && hasBegun()) {
-            System.err.println("Hearsay: member '" + member + "' has failed to hand over its data (" + report + ")");
+        if ((report.lostData() || report.abandonedTasks() > 0) && hasBegun()) {
+            String loss = report.lostData() ? "has failed to hand over its data" : "has abandoned running work";
+            System.err.println("Hearsay: member '" + member + "' " + loss + " (" + report + ")");
         }
     }
 }

@@ -8,8 +8,10 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.ShutdownReport;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -75,6 +77,32 @@ class LossReportTest {
                         .filter(line -> line.startsWith("Hearsay: member 'job' has failed to hand over its data"))
                         .count(),
                 output);
+    }
+
+    @Test
+    void periodicJobThatTheExitCutsShortIsPrintedToStandardError() throws Exception {
+        String output = Child.run("exec >/dev/null", Scheduler.class);
+
+        assertTrue(output.contains("Hearsay: member 'cron' has abandoned running work"), output);
+    }
+
+    /** Exits while a periodic job runs. */
+    static final class Scheduler {
+        private Scheduler() {}
+
+        public static void main(String[] args) throws Exception {
+            Cluster cron = member("cron")
+                    .voters("cron")
+                    .shutdownTimeout(Duration.ofSeconds(2))
+                    .open();
+            CountDownLatch started = new CountDownLatch(1);
+            cron.leases().every("invoices", Duration.ofDays(1), lease -> {
+                started.countDown();
+                new CountDownLatch(1).await();
+            });
+            started.await();
+            System.exit(0);
+        }
     }
 
     /** Writes while its seed is down, and gets SIGTERM. */
