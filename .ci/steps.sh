@@ -38,7 +38,7 @@ begin() {
     done
     # Outside the checkout, because a build deletes target.
     mkdir -p "$cache/logs"
-    logs=$(mktemp -d "$cache/logs/$check-$(date +%Y%m%d-%H%M)-XXX")
+    logs=$(mktemp -d "$cache/logs/$check-$(date +%Y%m%d-%H%M)-XXXXXX")
     echo "The logs are in $logs."
     trap finish INT TERM HUP
 }
