@@ -69,7 +69,7 @@
 
   <properties>
     <!-- The version of everything. Readers copy it from documents and from examples/spring-orders: ReleaseTest names those that have another. -->
-    <revision>0.6.1</revision>
+    <revision>0.7.0-SNAPSHOT</revision>
     <!-- The domain that the group id claims: whoever publishes has to own it, and serves the source there. -->
     <home>https://hearsay.dev</home>
     <!-- What is published says false: the modules that library/bom/pom.xml lists, and that list. -->
