@@ -26,6 +26,17 @@ at_lowest_priority() {
     wait "$!"
 }
 
+# Runs random scenarios on a copy of the jar, because the tests beside them build the jar again.
+simulate() {
+    local copy=target/simulator
+    if [ ! -f "$logs/simulator.copied" ]; then
+        mkdir -p "$copy"
+        cp --parents hearsay deploy/packaging/lib/launch.sh agent/cli/target/hearsay.jar "$copy"
+        touch "$logs/simulator.copied"
+    fi
+    at_lowest_priority "$copy/hearsay" sim fuzz -out=target/findings "$@"
+}
+
 # begin CHECK [STEP...]: chooses the steps, by default all.
 # shellcheck disable=SC2154 # The caller sets steps.
 begin() {
