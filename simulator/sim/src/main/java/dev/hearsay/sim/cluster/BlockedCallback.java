@@ -17,13 +17,14 @@ final class BlockedCallback extends Error {
 
     BlockedCallback(StackTraceElement[] stack) {
         super("the callback " + name(stack) + " does not return, so virtual time cannot pass. It may wait only in "
-                + "SimulatedClusters.sleep, and never for a lock that a sleeping callback holds. If it "
+                + "SimulatedClusters.sleep or for a future that the fixture has made, which excludes that of allOf, "
+                + "and never for a lock that a sleeping callback holds. If it "
                 + "only needs more real time, raise blockingLimit");
         setStackTrace(stack);
     }
 
     /** Returns the outermost frame of the application above the process that has called it. */
-    private static String name(StackTraceElement[] stack) {
+    static String name(StackTraceElement[] stack) {
         String name = "at the top of the cause's stack";
         for (StackTraceElement frame : stack) {
             if (ENTRIES.contains(frame.getClassName() + "." + frame.getMethodName())) {

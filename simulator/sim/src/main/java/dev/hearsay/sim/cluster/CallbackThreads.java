@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,30 @@ final class CallbackThreads {
         if (closed) {
             throw new Closed();
         }
+    }
+
+    /** Like {@link #sleep}, and also ends when the future is done. */
+    void sleepUntilDone(CompletableFuture<?> future, long nanos) {
+        Worker worker = requireNonNull(running);
+        long sleptIn = worker.turns;
+        worker.waiting = true;
+        var unused = future.whenComplete((value, failure) -> {
+            if (!closed && worker.asleep && worker.turns == sleptIn) {
+                worker.wakeAfter(0);
+            }
+        });
+        sleep(nanos);
+        worker.waiting = false;
+    }
+
+    /** Names the callbacks of running processes that wait for a future. */
+    List<String> waiting() {
+        return workers.stream()
+                .filter(worker ->
+                        worker.waiting && requireNonNull(worker.process).alive())
+                .map(worker -> BlockedCallback.name(worker.getStackTrace()))
+                .distinct()
+                .toList();
     }
 
     /** Ends the threads, one after the other. */
@@ -113,6 +138,7 @@ final class CallbackThreads {
         Runnable callback = () -> {};
         long turns;
         boolean asleep;
+        boolean waiting;
         boolean abandoned;
 
         Worker() {

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * A test fixture that runs one {@link Cluster} per machine in virtual time. Nodes are named {@code n0}, {@code n1} and
  * so on, and join by name or by {@link #address}.
  *
- * <p>Everything happens on the caller's thread, and time passes only in {@link #run} and the {@code await} methods.
+ * <p>Everything happens on the caller's thread, and time passes only in {@link #run}, in the {@code await} methods,
+ * and while the test waits for a member's future with {@code get} or {@code join}.
  * These call the listeners and complete the futures, one at a time and each at its moment. An application's code takes
  * no time. If it takes its timers from {@link #scheduler} and its time from {@link #clock}, the settings, the seed and
  * the order of calls decide everything, and equal {@linkplain Simulation#traceHash() hashes} mean equal runs. Calls
@@ -50,7 +51,8 @@ import org.jspecify.annotations.Nullable;
  * {@link InvariantViolation}, whereas production logs it. So a listener may contain assertions. A callback that
  * {@linkplain SimulatedClustersBuilder#blockingLimit does not return} fails the test in the same way.
  *
- * <p>With {@link SimulatedClustersBuilder#callbackThreads}, callbacks run on other threads, and can {@link #sleep}.
+ * <p>With {@link SimulatedClustersBuilder#callbackThreads}, callbacks run on other threads, and can {@link #sleep}
+ * and wait for futures.
  */
 public final class SimulatedClusters implements AutoCloseable {
     private final FixtureSettings settings;
@@ -67,6 +69,7 @@ public final class SimulatedClusters implements AutoCloseable {
     private boolean closed;
 
     final Watchdog watchdog;
+    final Waits waits;
 
     /** Null if callbacks run on the test's thread. */
     final @Nullable CallbackThreads threads;
@@ -77,6 +80,7 @@ public final class SimulatedClusters implements AutoCloseable {
     SimulatedClusters(SimulatedClustersBuilder builder) {
         this.settings = builder.common();
         this.watchdog = new Watchdog(builder.blockingLimit);
+        this.waits = new Waits(this, builder.blockingLimit);
         this.threads = builder.callbackThreads ? new CallbackThreads(watchdog) : null;
         this.timeline = new Timeline(
                 new Simulation.Listener() {
@@ -594,7 +598,7 @@ public final class SimulatedClusters implements AutoCloseable {
     public <T> T await(CompletableFuture<T> future, Duration within) {
         long start = timeline.now();
         if (!pass(start + within.toNanos(), future::isDone)) {
-            throw timeline.violation(null, "the future is not done " + within + " after " + Duration.ofNanos(start));
+            throw timedOut("the future is not done " + within + " after " + Duration.ofNanos(start));
         }
         return future.join();
     }
@@ -615,7 +619,7 @@ public final class SimulatedClusters implements AutoCloseable {
         long last = start + within.toNanos();
         while (!holds(condition)) {
             if (timeline.now() >= last) {
-                throw timeline.violation(null, otherwise + ", " + within + " after " + Duration.ofNanos(start));
+                throw timedOut(otherwise + ", " + within + " after " + Duration.ofNanos(start));
             }
             pass(Math.min(last, timeline.now() + Simulation.LOOK_NANOS), () -> false);
         }
@@ -663,11 +667,22 @@ public final class SimulatedClusters implements AutoCloseable {
 
     // ---- inside
 
+    boolean isPassing() {
+        return runner != null;
+    }
+
+    /** Returns the failure of a wait. Callbacks that wait are often the cause, so the message names them. */
+    InvariantViolation timedOut(String what) {
+        List<String> waiting = threads == null ? List.of() : threads.waiting();
+        return timeline.violation(
+                null, waiting.isEmpty() ? what : what + ". Callbacks that wait for a future: " + waiting);
+    }
+
     /**
      * Advances time to that moment, or until the condition holds, which is checked after each event. Returns whether it
      * holds.
      */
-    private boolean pass(long until, BooleanSupplier over) {
+    boolean pass(long until, BooleanSupplier over) {
         if (runner != null) {
             throw new IllegalStateException(
                     "time is already passing: call run and await from the test, not from listeners and timers");
@@ -675,6 +690,7 @@ public final class SimulatedClusters implements AutoCloseable {
         if (closed) {
             throw new IllegalStateException("the simulation is closed");
         }
+        waits.onTimePasses();
         runner = Thread.currentThread();
         try {
             boolean holds = over.getAsBoolean();

@@ -209,7 +209,8 @@ public final class SimulatedClustersBuilder {
 
     /**
      * Runs the applications' callbacks on other threads than the test's, so that they can {@linkplain SimulatedClusters#sleep take
-     * virtual time}. Only one thread runs at a time, and a seed still repeats the run. {@link SimulatedClusters#close} ends the threads.
+     * virtual time} and wait for futures. Only one thread runs at a time,
+     * and a seed still repeats the run. {@link SimulatedClusters#close} ends the threads.
      */
     public SimulatedClustersBuilder callbackThreads() {
         callbackThreads = true;

@@ -13,12 +13,13 @@ final class Supervisor {
     private final VirtualCluster cluster;
     private final VirtualProcess process;
     private final SimulatedClusters clusters;
-    private final CompletableFuture<Boolean> exited = new VirtualFuture<>();
+    private final CompletableFuture<Boolean> exited;
 
     Supervisor(VirtualCluster cluster) {
         this.cluster = cluster;
         this.process = cluster.process();
         this.clusters = process.clusters();
+        this.exited = clusters.waits.newFuture(() -> true);
     }
 
     /** See {@link SimulatedClusters#terminate(int, Duration, Supplier)}. */

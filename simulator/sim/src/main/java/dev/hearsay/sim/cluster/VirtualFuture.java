@@ -4,37 +4,68 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
-/** A future that completes in virtual time. It refuses to block, because that would never end. Internal. */
+/** A future that completes in virtual time. Waiting for the future lets that time pass. Internal. */
 public final class VirtualFuture<T> extends CompletableFuture<T> {
+    private final @Nullable Waits waits;
+    private final BooleanSupplier canComplete;
+
+    /** Makes a future of a fixture that cannot wait. Such a future refuses to block. */
+    public VirtualFuture() {
+        this(null, () -> true);
+    }
+
+    VirtualFuture(@Nullable Waits waits, BooleanSupplier canComplete) {
+        this.waits = waits;
+        this.canComplete = canComplete;
+    }
+
+    /** A dependent future can outlive this future's process, because {@code thenCompose} may continue in another. */
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new VirtualFuture<>();
+        return new VirtualFuture<>(waits, () -> true);
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        refuse(isDone());
+        if (!isDone()) {
+            waits().untilDone(this, canComplete, /* interruptible= */ true);
+            checkInterrupt();
+        }
         return super.get();
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        refuse(isDone());
-        return super.get(timeout, unit);
+        if (!isDone()) {
+            waits().atMost(this, unit.toNanos(timeout));
+            checkInterrupt();
+        }
+        return super.get(0, unit);
     }
 
     @Override
     public T join() {
-        refuse(isDone());
+        if (!isDone()) {
+            waits().untilDone(this, canComplete, /* interruptible= */ false);
+        }
         return super.join();
     }
 
-    static void refuse(boolean done) {
-        if (!done) {
+    private void checkInterrupt() throws InterruptedException {
+        if (!isDone() && Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    private Waits waits() {
+        if (waits == null) {
             throw new IllegalStateException(
                     "not done yet, and waiting here would never end: virtual time passes only while "
                             + "the test advances it; use the fixture's await, or whenComplete");
         }
+        return waits;
     }
 }

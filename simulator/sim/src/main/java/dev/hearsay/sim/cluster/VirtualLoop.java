@@ -125,7 +125,7 @@ final class VirtualLoop implements NodeLoop {
 
     @Override
     public <T> CompletableFuture<T> promise() {
-        return new VirtualFuture<>();
+        return process.newFuture();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.hearsay.sim.cluster;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Timeline;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
 /** One process on a machine, from its start to its end. An application's tasks run only while the process exists. */
@@ -48,6 +49,11 @@ final class VirtualProcess {
     /** Returns whether the process exists, paused or not. Closing its node does not end it, but a kill does. */
     boolean alive() {
         return timeline.starts(node) == start && (node.isUp() || closed);
+    }
+
+    /** Makes a future that this process completes. */
+    <T> CompletableFuture<T> newFuture() {
+        return clusters.waits.newFuture(this::alive);
     }
 
     /** Closes the node on behalf of its application. */

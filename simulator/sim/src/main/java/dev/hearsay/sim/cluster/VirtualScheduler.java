@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -146,8 +147,8 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     }
 
     private static UnsupportedOperationException blocks(String method) {
-        return new UnsupportedOperationException(method
-                + " waits for its tasks, and virtual time does not pass while somebody waits: submit them instead");
+        return new UnsupportedOperationException(
+                method + " cannot wait for its tasks in virtual time: submit them instead");
     }
 
     @Override
@@ -185,7 +186,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
         return shutdown && pending.isEmpty() && ready.isEmpty();
     }
 
-    /** Returns at once whether all tasks are done, because time does not pass while the caller waits. */
+    /** Returns at once whether all tasks are done. To let time pass, wait for a task's future. */
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) {
         return isTerminated();
@@ -195,6 +196,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     private final class Task<V> extends FutureTask<V> implements RunnableScheduledFuture<V> {
         private final long period;
         private final boolean telling;
+        private final CompletableFuture<Void> ended = process.newFuture();
         private long due;
 
         Task(Runnable command, long delay, long period) {
@@ -225,6 +227,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
         @Override
         protected void done() {
             pending.remove(this);
+            ended.complete(null);
         }
 
         @Override
@@ -237,13 +240,17 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
 
         @Override
         public V get() throws InterruptedException, ExecutionException {
-            VirtualFuture.refuse(isDone());
+            if (!isDone() && Thread.currentThread().equals(running)) {
+                throw new IllegalStateException(
+                        "not done yet, and waiting here would never end: a task waits for another task of the scheduler's only thread");
+            }
+            ended.get();
             return super.get();
         }
 
         @Override
         public V get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-            VirtualFuture.refuse(isDone());
+            ended.get(timeout, unit);
             return super.get(timeout, unit);
         }
 

@@ -150,17 +150,6 @@ class SimulatedClustersTest {
     }
 
     @Test
-    void waiting_as_on_threads_is_refused() {
-        SimulatedClusters clusters = three();
-        CompletableFuture<Void> sent = clusters.cluster(0).event("e", new byte[0]);
-        for (var way : List.<org.junit.jupiter.api.function.Executable>of(
-                sent::get, sent::join, sent.thenApply(x -> x)::join)) {
-            Exception e = assertThrows(IllegalStateException.class, way);
-            assertTrue(e.getMessage().contains("virtual time passes only while the test advances it"), e::getMessage);
-        }
-    }
-
-    @Test
     void a_wait_that_fails_says_seed_time_and_what_happened_last() {
         SimulatedClusters clusters = SimulatedClusters.of(3).seed(77).together().start();
         clusters.cluster(1).event("deployed", new byte[0]);

@@ -77,8 +77,6 @@ class VirtualSchedulerTest {
     @Test
     void results_and_failures_are_where_one_looks_for_them() {
         Future<String> result = scheduler.submit(() -> "r");
-        assertThrows(IllegalStateException.class, result::get);
-        assertThrows(IllegalStateException.class, () -> result.get(1, MILLISECONDS));
         Future<String> failing = scheduler.submit(() -> {
             throw new IllegalArgumentException("in the future");
         });
@@ -111,7 +109,7 @@ class VirtualSchedulerTest {
     void what_would_wait_for_ever_is_refused() {
         assertTrue(assertThrows(UnsupportedOperationException.class, () -> scheduler.invokeAll(List.of()))
                 .getMessage()
-                .contains("virtual time does not pass while somebody waits"));
+                .contains("cannot wait for its tasks in virtual time"));
         assertThrows(UnsupportedOperationException.class, () -> scheduler.invokeAny(List.of()));
         assertThrows(
                 IllegalArgumentException.class, () -> scheduler.scheduleAtFixedRate(doing("x"), 0, 0, MILLISECONDS));
