@@ -10,4 +10,7 @@ public interface CooldownStore {
 
     /** Starts or ends a cooldown. */
     CompletableFuture<Void> start(String name, Duration time);
+
+    /** Returns the same cooldowns, which live members confirm even if there are voters. */
+    CooldownStore withoutVoters();
 }

@@ -71,6 +71,7 @@ public final class FigureMeters {
     private static final String OURS = "hearsay.";
     private static final String DROPPED = "dropped_";
     private static final String CONDITION = "condition_";
+    private static final String JOB = "job_last_success_ms.";
     private static final String MILLIS = "_ms";
 
     /** Micrometer does not announce a scrape. Reads within this time count as one. */
@@ -79,6 +80,7 @@ public final class FigureMeters {
     private final MeterRegistry registry;
     private final Supplier<Map<String, ?>> source;
     private final Map<String, Double> values = new ConcurrentHashMap<>();
+    private final Map<String, Gauge> jobs = new ConcurrentHashMap<>();
     private volatile long refreshed;
 
     public FigureMeters(MeterRegistry registry, Supplier<Map<String, ?>> source) {
@@ -89,7 +91,14 @@ public final class FigureMeters {
     /** Reads the figures anew. */
     public void refresh() {
         refreshed = registry.config().clock().monotonicTime();
-        source.get().forEach((figure, counted) -> {
+        Map<String, ?> figures = source.get();
+        jobs.forEach((name, gauge) -> {
+            if (!figures.containsKey(OURS + name) && jobs.remove(name, gauge)) {
+                registry.remove(gauge);
+                values.remove(name);
+            }
+        });
+        figures.forEach((figure, counted) -> {
             String name = name(figure);
             Double value = number(counted);
             if (value != null && !ELSEWHERE.contains(name) && values.put(name, value) == null) {
@@ -120,6 +129,13 @@ public final class FigureMeters {
                     .description("1 while the member has the condition")
                     .tag("name", name.substring(CONDITION.length()))
                     .register(registry);
+        } else if (name.startsWith(JOB)) {
+            Gauge gauge = Gauge.builder(
+                            OURS + "job_last_success_timestamp_seconds", values, from -> value(from, name) / 1000)
+                    .description("When the periodic job last returned at this member; 0 if it has not")
+                    .tag("name", name.substring(JOB.length()))
+                    .register(registry);
+            jobs.put(name, gauge);
         } else if (name.startsWith(DROPPED)) {
             FunctionCounter.builder(OURS + "packets.rejected", values, from -> value(from, name))
                     .description("Incoming packets that were dropped, by reason")

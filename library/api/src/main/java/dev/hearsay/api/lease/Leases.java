@@ -89,6 +89,27 @@ public interface Leases {
         CompletableFuture<Optional<Lease>> tryHold(String name, Duration timeout);
     }
 
+    /** Work that runs while its member holds a claim. */
+    @FunctionalInterface
+    interface ClaimJob {
+        /** Works until it is done or interrupted, or until {@link Claim#isHeld} is false. */
+        void run(Claim claim) throws Exception;
+    }
+
+    /** Runs jobs under claims. <b>Each side of a split may run the job.</b> Any thread may call any method, and none blocks. */
+    interface WithClaims {
+        /** Like {@link Leases#lead}, under the claim of that name. When two leaders meet after a split, one is interrupted. */
+        Cluster.Subscription lead(String name, ClaimJob job);
+
+        /**
+         * Like {@link Leases#every}, under the claim of that name. Live members record the runs instead of the voters.
+         *
+         * @throws IllegalArgumentException if the period is not from 1 second to 100 years, or the name has more than 512 bytes
+         * @throws IllegalStateException if this member runs without shared state
+         */
+        Cluster.Subscription every(String name, Duration period, ClaimJob job);
+    }
+
     // ---- leases
 
     /**
@@ -205,6 +226,15 @@ public interface Leases {
     CompletableFuture<Void> ready();
 
     // ---- claims
+
+    /**
+     * Chooses claims for {@code lead} and {@code every}. Such jobs need neither voters nor stable member names, and keep running
+     * when the cluster shrinks to one member. <b>Each side of a split may run the job.</b> All members must make the same choice
+     * for a job, because a lease does not exclude a claim.
+     */
+    default WithClaims withClaims() {
+        throw new UnsupportedOperationException("these leases cannot run jobs under claims");
+    }
 
     /** Claims one name; see {@link #tryClaim(Collection)}. */
     default CompletableFuture<Optional<Claim>> tryClaim(String name) {

@@ -1,8 +1,9 @@
 package dev.hearsay.node.lease;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Competes for a lease repeatedly, to run a job under it. On the loop. */
+/** Competes for a lease or claim repeatedly, to run a job under it. On the loop. */
 interface Contender extends Requester {
     /** Requests the lease of a contender. */
     @FunctionalInterface
@@ -13,6 +14,9 @@ interface Contender extends Requester {
 
     /** Begins to compete. */
     void compete();
+
+    /** Any thread. */
+    default void addFigures(Map<String, Object> figures) {}
 
     /** Stops for good. The result completes on the loop when the job has returned and the lease is released. */
     CompletableFuture<Void> resign();

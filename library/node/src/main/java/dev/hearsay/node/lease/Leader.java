@@ -1,25 +1,24 @@
 package dev.hearsay.node.lease;
 
-import dev.hearsay.api.lease.Leases.Job;
 import dev.hearsay.node.feature.FeatureContext;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a job whenever this member holds a lease. The lease is released only when the job has returned. On the loop. */
+/** Runs a job whenever this member holds a lease or claim, which is released only when the job has returned. On the loop. */
 final class Leader implements Contender {
     /** The pause after a job, which lets others have a turn and keeps a failing job from spinning. */
     private static final long REST = Time.SECOND;
 
     private final FeatureContext context;
     private final String name;
-    private final Job job;
+    private final JobRun.Body job;
     private final Bid bid;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private Runnable withdraw = () -> {};
     private @Nullable JobRun running;
     private boolean resigned;
 
-    Leader(FeatureContext context, String name, Job job, Bid bid) {
+    Leader(FeatureContext context, String name, JobRun.Body job, Bid bid) {
         this.context = context;
         this.name = name;
         this.job = job;
@@ -47,7 +46,7 @@ final class Leader implements Contender {
 
     @Override
     public void onGranted(Handle handle) {
-        running = new JobRun(context, (Handle.OfLease) handle);
+        running = new JobRun(context, handle);
         running.start(job, this::rest);
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.internal.CooldownStore;
 import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.lease.Holder;
 import dev.hearsay.api.lease.Lease;
@@ -25,6 +26,7 @@ import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Capability;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +61,10 @@ public final class NodeLeases implements Leases, HandsOver {
     private final LeaseDriver driver;
     private final Counters<JobRun.Outcome> jobOutcomes = new Counters<>("hearsay.jobs_", JobRun.Outcome.class);
 
+    /** Changed on the loop. */
+    private final Set<Contender> contenders = Collections.synchronizedSet(new LinkedHashSet<>());
+
     // On the loop.
-    private final Set<Contender> contenders = new LinkedHashSet<>();
     private boolean starting;
 
     /** Starts nothing. Any thread. */
@@ -82,7 +86,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
     private Subscription lead(String name, long term, Job job) {
         checkLease(name);
-        return enter(new Leader(context, name, requireNonNull(job, "job is null"), bid(name, term)));
+        return enter(new Leader(context, name, body(job), bid(name, term)));
     }
 
     @Override
@@ -90,13 +94,49 @@ public final class NodeLeases implements Leases, HandsOver {
         return withTerm(TERM).every(name, period, job);
     }
 
+    @Override
+    public WithClaims withClaims() {
+        return new WithClaims() {
+            @Override
+            public Subscription lead(String name, ClaimJob job) {
+                return enter(new Leader(context, checkName(name), claimBody(job), claimBid(name)));
+            }
+
+            @Override
+            public Subscription every(String name, Duration period, ClaimJob job) {
+                checkPeriodicJob(checkName(name), period);
+                CooldownStore cooldowns = context.feature(CooldownStore.class).withoutVoters();
+                return enter(
+                        new PeriodicJob(context, name, period, claimBody(job), claimBid(name), cooldowns, jobOutcomes));
+            }
+        };
+    }
+
+    private static JobRun.Body body(Job job) {
+        requireNonNull(job, "job is null");
+        return grant -> job.run((Lease) grant);
+    }
+
+    private static JobRun.Body claimBody(ClaimJob job) {
+        requireNonNull(job, "job is null");
+        return grant -> job.run((Claim) grant);
+    }
+
     private Contender.Bid bid(String name, long term) {
+        return bid(name, id -> driver.askForLease(id, name, term, true));
+    }
+
+    private Contender.Bid bid(String name, LongConsumer ask) {
         return requester -> {
             long id = driver.newId();
             driver.open(id, List.of(name), requester);
-            driver.askForLease(id, name, term, true);
+            ask.accept(id);
             return () -> driver.release(id);
         };
+    }
+
+    private Contender.Bid claimBid(String name) {
+        return bid(name, id -> driver.askForClaim(id, List.of(name), true));
     }
 
     private Subscription enter(Contender contender) {
@@ -142,9 +182,11 @@ public final class NodeLeases implements Leases, HandsOver {
 
             @Override
             public Subscription every(String name, Duration period, Job job) {
+                checkLease(name);
                 checkPeriodicJob(name, period);
-                return enter(new PeriodicJob(
-                        context, name, period, requireNonNull(job, "job is null"), bid(name, nanos), jobOutcomes));
+                CooldownStore cooldowns = context.feature(CooldownStore.class);
+                return enter(
+                        new PeriodicJob(context, name, period, body(job), bid(name, nanos), cooldowns, jobOutcomes));
             }
 
             @Override
@@ -348,12 +390,13 @@ public final class NodeLeases implements Leases, HandsOver {
     private void checkLease(String name) {
         checkName(name);
         if (voters.names().isEmpty()) {
-            throw new IllegalStateException("no lease '" + name + "': " + Surveys.NO_VOTERS);
+            throw new IllegalStateException(
+                    "no lease '" + name + "': " + Surveys.NO_VOTERS
+                            + ": use withClaims() for every and lead, or tryClaim for a lock, if each side of a split may have a holder");
         }
     }
 
     private void checkPeriodicJob(String name, Duration period) {
-        checkLease(name);
         int bytes = name.getBytes(UTF_8).length;
         if (bytes > EntryId.MAX_KEY_BYTES) {
             throw new IllegalArgumentException(
@@ -439,6 +482,7 @@ public final class NodeLeases implements Leases, HandsOver {
     public void addFigures(Map<String, Object> figures) {
         driver.addFigures(figures);
         jobOutcomes.addTo(figures);
+        contenders.forEach(contender -> contender.addFigures(figures));
     }
 
     @Override

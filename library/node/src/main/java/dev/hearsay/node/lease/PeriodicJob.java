@@ -3,7 +3,6 @@ package dev.hearsay.node.lease;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.CooldownStore;
 import dev.hearsay.api.lease.Cooldowns;
-import dev.hearsay.api.lease.Leases.Job;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -13,6 +12,7 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.LogLimit;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A member bids for the lease only while its own copy of the cooldown has expired, so nothing is sent between runs. That
  * copy may be stale, so the holder asks the voters, and records the next cooldown with them before the job starts. From then
- * on no other member will do this period's run, which is why resigning does not interrupt it. On the loop.
+ * on no other member will do this period's run, which is why resigning does not interrupt it.
+ * A claim and the live members can take the place of the lease and the voters. On the loop.
  */
 final class PeriodicJob implements Contender {
     private static final Logger log = LoggerFactory.getLogger(PeriodicJob.class);
@@ -35,7 +36,7 @@ final class PeriodicJob implements Contender {
     private final FeatureContext context;
     private final String name;
     private final Duration period;
-    private final Job job;
+    private final JobRun.Body job;
     private final Bid bid;
     private final Counters<JobRun.Outcome> outcomes;
     private final CooldownStore cooldowns;
@@ -51,8 +52,17 @@ final class PeriodicJob implements Contender {
 
     private boolean resigned;
 
+    /** When a run last returned at this member, by the wall clock; 0 if none has. */
+    private volatile long succeededMillis;
+
     PeriodicJob(
-            FeatureContext context, String name, Duration period, Job job, Bid bid, Counters<JobRun.Outcome> outcomes) {
+            FeatureContext context,
+            String name,
+            Duration period,
+            JobRun.Body job,
+            Bid bid,
+            CooldownStore cooldowns,
+            Counters<JobRun.Outcome> outcomes) {
         String group = context.setup().voters().group();
         this.context = context;
         this.name = name;
@@ -60,7 +70,7 @@ final class PeriodicJob implements Contender {
         this.job = job;
         this.bid = bid;
         this.outcomes = outcomes;
-        this.cooldowns = context.feature(CooldownStore.class);
+        this.cooldowns = cooldowns;
         this.cooldown =
                 EntryId.first(StateKind.MAP, Cooldowns.MAP + (group.isEmpty() ? "" : "." + group), Bytes.of(name));
     }
@@ -92,10 +102,10 @@ final class PeriodicJob implements Contender {
 
     @Override
     public void onGranted(Handle handle) {
-        JobRun run = new JobRun(context, (Handle.OfLease) handle);
+        JobRun run = new JobRun(context, handle);
         running = run;
         await(cooldowns.isActive(name), active -> {
-            if (active || resigned || !run.holdsLease()) {
+            if (active || resigned || !run.holdsGrant()) {
                 release();
             } else {
                 await(cooldowns.start(name, period), recorded -> start(run));
@@ -108,9 +118,19 @@ final class PeriodicJob implements Contender {
             outcomes.add(outcome, 1);
             if (outcome == JobRun.Outcome.INTERRUPTED) {
                 reportInterruption(run);
+            } else if (outcome == JobRun.Outcome.FINISHED) {
+                succeededMillis = context.loop().wallMillis();
             }
         });
         run.start(job, this::release);
+    }
+
+    @Override
+    public void addFigures(Map<String, Object> figures) {
+        figures.merge(
+                "hearsay.job_last_success_ms." + name,
+                succeededMillis,
+                (one, other) -> Math.max((long) one, (long) other));
     }
 
     /** Any thread. */
@@ -126,7 +146,7 @@ final class PeriodicJob implements Contender {
                 name,
                 stopping
                         ? "The member is shutting down: shorten the job, or raise the shutdown timeout"
-                        : "The lease has ended: check that a majority of the voters is reachable");
+                        : run.describeLoss());
     }
 
     private <T> void await(CompletableFuture<T> step, Consumer<T> next) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Asks the voters who holds leases, and works out why nobody can. */
 final class Surveys {
     static final String NO_VOTERS = "this member names no voters: give every member the same three, with voters(...)"
-            + " on the builder or -voters=a,b,c on the agent. Claims need none";
+            + " on the builder, hearsay.voters in Spring or -voters=a,b,c on the agent. Claims need none";
 
     /** For a survey that needs only the voters' states. The empty name would fetch all leases. */
     static final String ANY_NAME = "?";

@@ -28,13 +28,24 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     private final FeatureContext context;
     private final NodeSharedState state;
     private final String map;
+    private final List<String> voters;
 
     /** Starts nothing. Any thread. */
     public NodeCooldowns(FeatureContext context) {
+        this(context, context.setup().voters().names());
+    }
+
+    private NodeCooldowns(FeatureContext context, List<String> voters) {
         String group = context.setup().voters().group();
         this.context = context;
         this.state = context.feature(NodeSharedState.class);
         this.map = group.isEmpty() ? Cooldowns.MAP : Cooldowns.MAP + "." + group;
+        this.voters = voters;
+    }
+
+    @Override
+    public CooldownStore withoutVoters() {
+        return new NodeCooldowns(context, List.of());
     }
 
     @Override
@@ -126,7 +137,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     }
 
     private List<String> voters() {
-        return context.setup().voters().names().stream()
+        return voters.stream()
                 .filter(voter ->
                         context.members().find(voter).map(Roster::sharesState).orElse(true))
                 .toList();
