@@ -63,6 +63,33 @@ public final class Lab {
         return Strangers.story(forger);
     }
 
+    /**
+     * Runs the three failure detectors, and returns JSON with a sample for each {@code step}. Times are in milliseconds, and -1
+     * stands for no value.
+     *
+     * @param jitter the longest random delay of a packet, 0 to 5,000
+     * @param timeout the silence after which plain heartbeats raise a suspicion, 1,000 to 20,000
+     * @param threshold the value of phi that raises one, 1 to 100
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    @JSExport
+    public static String detectors(int jitter, int timeout, int threshold, int seed) {
+        return DetectorScene.json(jitter, timeout, threshold, seed);
+    }
+
+    /**
+     * Runs a counter through a split, and returns JSON as {@link #detectors} does.
+     *
+     * @param cut how many of the ten members are cut off, 1 to 9
+     * @param seconds how long the split lasts, 1 to 300
+     * @param loss the percentage of lost packets, 0 to 50
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    @JSExport
+    public static String counter(int cut, int seconds, int loss, int seed) {
+        return CounterScene.json(cut, seconds, loss, seed);
+    }
+
     /** Runs {@link TenNodes}, so that a test can compare JavaScript's result with the JVM's. */
     @JSExport
     public static String tenNodes() {

@@ -60,6 +60,13 @@ class SameInJavaScriptTest {
         assertEquals(String.join("\n", expected), EngineScript.run(program.toString()));
     }
 
+    @Test
+    void scenes_are_the_same() throws IOException, InterruptedException {
+        assertEquals(
+                Lab.detectors(800, 3000, 8, 2) + Lab.counter(4, 20, 10, 2),
+                EngineScript.run("console.log(engine.detectors(800, 3000, 8, 2) + engine.counter(4, 20, 10, 2));"));
+    }
+
     private static String story(String link) {
         LabLink.Parsed parsed = LabLink.parse(link);
         Run run = new Run(parsed.settings());

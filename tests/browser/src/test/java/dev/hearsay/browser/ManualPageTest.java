@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** The manual, as {@code hearsay docs --export} writes it, behind any web server. */
@@ -50,6 +52,19 @@ class ManualPageTest {
         browser.size(360, 740).fits().picture("manual-search-phone");
         browser.find("#search-field").sendKeys(Keys.ARROW_DOWN, Keys.ENTER);
         browser.says("h1", "Eureka");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "epidemic, How Hearsay works",
+        "fanout, How Hearsay works",
+        "O(log N), How Hearsay works",
+        "k8s, Kubernetes",
+        "address already in use, Troubleshooting"
+    })
+    void searchPutsTheRightPageFirst(String words, String page) {
+        browser.size(1280, 900).open(server.page(GUIDE));
+        search(words).says("#search-results li:first-child b", page);
     }
 
     @Test

@@ -3,10 +3,12 @@ package dev.hearsay.agent.cli.sim;
 import dev.hearsay.agent.cli.args.FlagValues;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.core.Config;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.rumor.RumorResult;
 import dev.hearsay.sim.rumor.RumorSpread;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -85,10 +87,12 @@ final class SimRumorCommand extends SimTask {
         long began = System.nanoTime();
         RumorResult result = (mail ? spread : spread.withoutMail()).run();
         double seconds = (System.nanoTime() - began) / 1e9;
+        // Production forwards at once and then with growing pauses, so its times cannot be counted in rounds.
+        RumorResult plain = spread.withoutMail().forwardDelay(Duration.ZERO).run();
         if (json) {
-            out.println(GoJson.show(fields(result)));
+            out.println(GoJson.show(fields(result, plain)));
         } else {
-            print(result, seconds);
+            print(result, plain, seconds);
         }
         return PASSED;
     }
@@ -108,7 +112,7 @@ final class SimRumorCommand extends SimTask {
         throw UsageException.invalid("-loss", loss, "must be a share, 0 % to below 100 %, or 0 to below 1");
     }
 
-    private void print(RumorResult result, double seconds) {
+    private void print(RumorResult result, RumorResult plain, double seconds) {
         line(
                 "%,d members, fan-out %d, seed %s; trace %016x",
                 result.nodes(), result.fanout(), seed, result.traceHash());
@@ -129,15 +133,22 @@ final class SimRumorCommand extends SimTask {
                 "  %-22s %,d, in %.1f s: %.1f million a second",
                 "packets and timers", result.events(), seconds, result.events() / seconds / 1e6);
         line(
+                "  %-22s %.1f rounds to the last of %,d, in a second run that sends only once a round",
+                "measured", rounds(plain), plain.informed());
+        line(
                 "  %-22s %.1f rounds to the last, if all march in step and never stop (Pittel 1987)",
                 "theory", RumorResult.pittelRounds(result.nodes(), result.fanout()));
+    }
+
+    private static double rounds(RumorResult plain) {
+        return (double) plain.lastNanos() / Config.lan().gossipIntervalNanos();
     }
 
     private void line(String form, Object... values) {
         out.println(String.format(Locale.ROOT, form, values));
     }
 
-    private static Map<String, Object> fields(RumorResult result) {
+    private static Map<String, Object> fields(RumorResult result, RumorResult plain) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("members", result.nodes());
         fields.put("fanout", result.fanout());
@@ -150,6 +161,8 @@ final class SimRumorCommand extends SimTask {
         fields.put("events", result.events());
         fields.put("most_sent", result.mostSent());
         fields.put("most_copies", result.mostCopies());
+        fields.put("rounds", rounds(plain));
+        fields.put("theory_rounds", RumorResult.pittelRounds(result.nodes(), result.fanout()));
         return fields;
     }
 }

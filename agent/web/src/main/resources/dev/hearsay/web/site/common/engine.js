@@ -51,6 +51,11 @@ export class Engine {
     return this.#ask("strangers", [forger]);
   }
 
+  /** The samples of the scene "detectors" or "counter". The settings are the arguments of that method in Lab.java. */
+  scene(name, settings) {
+    return this.#ask("scene", [name, settings]);
+  }
+
   /** A run that stands at 0 ms. Rejected if a setting is out of its range. */
   async create(settings) {
     return new Run(await this.#ask("create", [settings]), (op, args, run) => this.#ask(op, args, run));

@@ -16,6 +16,7 @@ const ofEngine = {
   link: (settings, actions) => engine.link(JSON.stringify(settings), JSON.stringify(actions)),
   scenario: (settings, actions) => engine.scenario(JSON.stringify(settings), JSON.stringify(actions)),
   strangers: (forger) => JSON.parse(engine.strangers(forger)),
+  scene: (name, settings) => JSON.parse(engine[name](...settings)),
   create: (settings) => {
     if (runs.size >= RUNS_MOST) {
       throw new Error(`${RUNS_MOST} runs are open, which is the limit: close one first`);

@@ -8,7 +8,7 @@ export function firstExample() {
 
 /** A click on an example loads it and plays it, also if it is the one that is loaded. */
 export function offerExamples(session) {
-  for (const link of byId("examples").querySelectorAll("a")) {
+  for (const link of byId("examples").querySelectorAll("a[data-example]")) {
     link.addEventListener("click", async (event) => {
       event.preventDefault();
       await session.loadLink(link.hash, { playing: !matchMedia("(prefers-reduced-motion: reduce)").matches });

@@ -1,0 +1,58 @@
+/** What the pages of single scenes share: settings in a form and in the address, and a new run after each change. */
+import { byId, setText } from "../common/dom.js";
+import { Engine } from "../common/engine.js";
+import "../common/theme.js";
+
+/**
+ * Turns samples into the points of a plot. A negative sample stands for no value.
+ * @param {number[]} samples
+ * @param {number} step milliseconds between two samples
+ */
+export function points(samples, step) {
+  return samples.map((value, i) => [i * step, value]).filter(([, value]) => value >= 0);
+}
+
+/**
+ * Runs the scene with the form's values, in their order.
+ * @param {string} name
+ * @param {(scene: object, settings: Record<string, number>) => void} draw
+ */
+export function showScene(name, draw) {
+  const form = byId("scene-settings");
+  const inputs = [...form.elements];
+  const engine = Engine.start();
+  let redraw = () => {};
+
+  function readLink() {
+    const link = new URLSearchParams(location.hash.slice(1));
+    inputs.forEach((input) => (input.value = link.get(input.name) ?? input.defaultValue));
+    const unknown = [...link.keys()].find((key) => !form.elements.namedItem(key));
+    if (unknown !== undefined) {
+      throw new Error(`The link has “${unknown}”, which is none of the settings: ${inputs.map((input) => input.name).join(", ")}.`);
+    }
+    const wrong = inputs.find((input) => !input.validity.valid);
+    if (wrong) {
+      throw new Error(`“${wrong.labels[0].textContent.trim()}” must be a whole number from ${wrong.min} to ${wrong.max}.`);
+    }
+    return Object.fromEntries(inputs.map((input) => [input.name, input.valueAsNumber]));
+  }
+
+  async function run() {
+    let problem = "";
+    try {
+      const settings = readLink();
+      const scene = await (await engine).scene(name, Object.values(settings));
+      redraw = () => draw(scene, settings);
+      redraw();
+    } catch (e) {
+      problem = e.message;
+    }
+    setText(byId("problem"), problem);
+    byId("problem").hidden = !problem;
+  }
+
+  form.addEventListener("change", () => location.replace(`#${new URLSearchParams(new FormData(form))}`));
+  addEventListener("hashchange", run);
+  addEventListener("resize", () => redraw());
+  run();
+}
