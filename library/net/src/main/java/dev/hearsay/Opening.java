@@ -69,8 +69,10 @@ final class Opening {
         });
     }
 
-    private static void installHook(Cluster cluster) {
-        Thread hook = new Thread(cluster::close, "hearsay-shutdown");
+    private static void installHook(NetCluster cluster) {
+        String advice = "Hearsay's shutdown hook has stopped the member. If a framework finishes requests at SIGTERM,"
+                + " set shutdownHook(false), and have the framework close the cluster";
+        Thread hook = new Thread(() -> cluster.closeWithAdvice(advice), "hearsay-shutdown");
         try {
             Runtime.getRuntime().addShutdownHook(hook);
         } catch (IllegalStateException e) {

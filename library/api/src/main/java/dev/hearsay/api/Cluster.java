@@ -243,6 +243,7 @@ public interface Cluster extends AutoCloseable {
      * {@link Partitions} over. Then it refuses writes with {@link NodeLeavingException}, and hands the shared state off.
      * A callback that calls this method gets one second to finish. {@link GracefulLeave} limits the time.
      * The future completes normally even if the handoff fails: {@link #shutdown} reports that.
+     * A member from {@code open()} needs only {@link #close}.
      */
     CompletableFuture<Void> leave();
 
@@ -557,7 +558,8 @@ public interface Cluster extends AutoCloseable {
     CompletableFuture<Void> closed();
 
     /**
-     * Stops the member. A member from {@code open()} or with {@code leaveOnClose} {@linkplain #leave leaves} first. Any
+     * Stops the member. The recommended way is to start with {@code open()} and to stop with this method.
+     * A member from {@code open()} or with {@code leaveOnClose} {@linkplain #leave leaves} first. Any
      * other member finishes its own requests and publishes, and hands its unconfirmed writes over. The others then see
      * it as failed, unless it has left or {@linkplain #announceRestart announced a restart}.
      * Returns when the member's ports and files are free, so that another member can use them. It waits at most 10 seconds

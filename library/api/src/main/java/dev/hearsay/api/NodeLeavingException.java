@@ -11,7 +11,13 @@ public final class NodeLeavingException extends IllegalStateException {
 
     /** Creates a refusal that may concern only the rest of a bulk write. */
     public NodeLeavingException(String node, boolean partlyApplied) {
+        this(node, partlyApplied, "");
+    }
+
+    /** Creates a refusal whose message ends with a sentence of advice, unless the advice is empty. */
+    public NodeLeavingException(String node, boolean partlyApplied, String advice) {
         super("member '" + node + "' is leaving, and accepts no more writes: use another member"
-                + (partlyApplied ? ". A part of the write may have been applied" : ""));
+                + (partlyApplied ? ". A part of the write may have been applied" : "")
+                + (advice.isEmpty() ? "" : ". " + advice));
     }
 }

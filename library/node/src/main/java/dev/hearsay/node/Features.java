@@ -187,16 +187,6 @@ final class Features implements Feature {
         }
     }
 
-    /** Has the features take a step side by side, and completes when all have. */
-    CompletableFuture<Void> all(Function<HandsOver, CompletableFuture<Void>> step) {
-        return CompletableFuture.allOf(handing().map(step).toArray(CompletableFuture<?>[]::new));
-    }
-
-    /** Returns how long {@link HandsOver#closing} may take, in nanoseconds. Any thread. */
-    long closingNanos() {
-        return handing().mapToLong(HandsOver::closingNanos).max().orElse(0);
-    }
-
     /** Returns the started features that take part in a leave. */
     Stream<HandsOver> handing() {
         return Arrays.stream(running).filter(HandsOver.class::isInstance).map(HandsOver.class::cast);

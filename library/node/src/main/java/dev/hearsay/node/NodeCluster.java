@@ -45,6 +45,8 @@ import dev.hearsay.node.runtime.Reading;
 import dev.hearsay.node.runtime.Readings;
 import dev.hearsay.node.serf.SerfLayer;
 import dev.hearsay.node.service.CheckRunner;
+import dev.hearsay.node.shutdown.Losses;
+import dev.hearsay.node.shutdown.NodeShutdown;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
 import java.time.Duration;
@@ -88,9 +90,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     private final RejectedCalls rejected;
     private final FeatureContext context = new Context();
     private final OwnMetadata metadata = new OwnMetadata(context);
-    private final Deadlines deadlines = new Deadlines();
-    private final Departure departure;
-    private final Shutdown shutdown;
+    private final NodeShutdown shutdown;
     private final CompletableFuture<Void> closed;
     private final Promises promises;
 
@@ -112,14 +112,12 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.setup = setup;
         this.driver = parts.driver(new Dispatcher());
         this.closed = driver.promise();
-        Servers servers = new Servers(context);
-        this.shutdown = new Shutdown(context, servers);
         Callbacks given = setup.callbacks();
         FallbackExecutor following = new FallbackExecutor(setup.name(), given.following(), setup.fallback());
         this.rejected = new RejectedCalls(setup.name(), driver);
         this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected)
                 .withHandlers(following.listeners(given.handlers()));
-        this.promises = new Promises(setup.name(), driver, following, setup.fallback(), shutdown::refusesCalls);
+        this.promises = new Promises(setup.name(), driver, following, setup.fallback());
         this.lifecycle = new NodeLifecycle(
                 context, () -> context.feature(NodeArrival.class).step());
         this.members = new Members(driver);
@@ -129,9 +127,9 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.features = FeatureList.of(
                 context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
         this.state = features.get(NodeSharedState.class);
-        this.departure = new Departure(context, features, deadlines, servers, this::onLeave);
-        features.add(Departure.class, any -> departure);
-        features.get(Departure.class);
+        features.add(NodeShutdown.class, node -> new NodeShutdown(node, features::handing, this::onLeave));
+        this.shutdown = features.get(NodeShutdown.class);
+        features.get(Losses.class);
     }
 
     @Override
@@ -236,23 +234,23 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
     @Override
     public CompletableFuture<Void> leave() {
-        return departure.leave();
+        return shutdown.leave();
     }
 
     @Override
     public CompletableFuture<ShutdownReport> shutdown() {
-        deadlines.drainByDefault();
+        shutdown.drainByDefault();
         return super.shutdown();
     }
 
     @Override
     public CompletableFuture<Void> announceRestart(Duration within) {
-        return departure.announceRestart(within);
+        return shutdown.announceRestart(within);
     }
 
     @Override
     public Subscription beforeLeave(Runnable action) {
-        return departure.beforeLeave(action);
+        return shutdown.beforeLeave(action);
     }
 
     @Override
@@ -298,7 +296,13 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
     @Override
     public void close() {
-        shutdown.begin(departure, features);
+        shutdown.close();
+    }
+
+    /** Closes the member, and adds the advice to the message of each call that fails for that reason. */
+    public final void closeWithAdvice(String advice) {
+        promises.setClosingAdvice(advice);
+        close();
     }
 
     /**
@@ -307,24 +311,23 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
      * @throws IllegalArgumentException if it is negative
      */
     public final void leaveOnClose(Duration atMost) {
-        shutdown.goodbyeWithin(atMost);
+        shutdown.leaveOnClose(atMost);
     }
 
     /** Makes {@link #close()} drain and leave, as for a member from {@code open()}. */
     public final void closeGracefully() {
-        deadlines.drainByDefault();
-        shutdown.beGraceful();
+        shutdown.closeGracefully();
     }
 
     /** Unlike {@link GracefulLeave#of}, this also works on bare memberlist. */
     @Override
     public final GracefulLeave gracefulLeave() {
-        return departure;
+        return shutdown;
     }
 
     /** Returns how many nanoseconds {@link #close()} may take to hand over and say goodbye. */
     protected final long goodbyeNanos() {
-        return Math.max(shutdown.goodbyeNanos(), features.closingNanos());
+        return shutdown.goodbyeNanos();
     }
 
     @Override
@@ -502,7 +505,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                     news.add(new ListenerEvent(event, query));
                 } else if (event instanceof Event.LeaveCompleted) {
                     tell(news);
-                    joins.withdraw(() -> driver.afterHandshakes(departure::onLeft));
+                    joins.withdraw(() -> driver.afterHandshakes(shutdown::onLeft));
 
                 } else {
                     onUpper(event);
@@ -520,7 +523,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
         @Override
         public void onStopped(@Nullable Throwable cause) {
-            shutdown.onStopped();
+            promises.refuseCalls();
             joins.stop();
             lifecycle.depart(Phase.GONE);
             if (cause != null) {

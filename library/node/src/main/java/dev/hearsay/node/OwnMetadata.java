@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.wire.Tags;
-import dev.hearsay.wire.Trailer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -49,16 +48,6 @@ record OwnMetadata(FeatureContext context) {
             context.promises().complete(result, null);
         });
         return result;
-    }
-
-    /** On the loop: adds one of the {@linkplain Trailer#announceShutdown shutdown flags}, unless it is set. */
-    void announceShutdown(int flag) {
-        context.loop().turn((node, now, out) -> {
-            Bytes meta = Trailer.announceShutdown(node.self().meta(), flag);
-            if (!context.setup().bare() && !meta.equals(node.self().meta())) {
-                node.updateMeta(meta, now, out);
-            }
-        });
     }
 
     /** Returns the tags, or throws an exception that says where a null is. */

@@ -1,5 +1,6 @@
 package dev.hearsay.node.callback;
 
+import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.core.Node;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.Map;
@@ -12,7 +13,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +24,12 @@ public final class Promises {
     private final NodeLoop loop;
     private final FallbackExecutor executor;
     private final Executor fallback;
-    private final BooleanSupplier closing;
     private final Map<Long, CompletableFuture<?>> made = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<?>> writes = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<?>> requests = new ConcurrentHashMap<>();
     private final AtomicLong last = new AtomicLong();
+    private volatile boolean closing;
+    private volatile String closingAdvice = "";
     private volatile BiConsumer<String, Throwable> failures = (call, failure) -> {};
 
     /**
@@ -36,14 +37,12 @@ public final class Promises {
      *
      * @param executor runs chained functions
      * @param fallback runs them if the application has shut its executor down
-     * @param closing whether the node is stopping
      */
-    public Promises(String node, NodeLoop loop, FallbackExecutor executor, Executor fallback, BooleanSupplier closing) {
+    public Promises(String node, NodeLoop loop, FallbackExecutor executor, Executor fallback) {
         this.node = node;
         this.loop = loop;
         this.executor = executor;
         this.fallback = fallback;
-        this.closing = closing;
     }
 
     /** Returns the failure without the wrapper that dependent futures add. */
@@ -118,8 +117,8 @@ public final class Promises {
             pending.remove(number);
             return null;
         });
-        if (closing.getAsBoolean()) {
-            promise.completeExceptionally(closedFailure());
+        if (closing) {
+            promise.completeExceptionally(closedFailure(""));
         }
         return promise;
     }
@@ -156,14 +155,21 @@ public final class Promises {
         return !refused[0];
     }
 
+    /** Makes all later futures fail at once, because the node is about to stop. */
+    public void refuseCalls() {
+        closing = true;
+    }
+
+    /** Sets a sentence for the failures that the shutdown causes. */
+    public void setClosingAdvice(String advice) {
+        closingAdvice = advice;
+    }
+
     /** Fails all pending futures, because the node has stopped. */
     public void close() {
         made.putAll(requests);
-        made.values().forEach(promise -> fail(promise, closedFailure()));
-        writes.values()
-                .forEach(promise -> fail(
-                        promise,
-                        new IllegalStateException("member '" + node + "' is closed: the write may have been applied")));
+        made.values().forEach(promise -> fail(promise, closedFailure("")));
+        writes.values().forEach(promise -> fail(promise, closedFailure(": the write may have been applied")));
     }
 
     /** Completes a future. Waiting threads go on at once, and chained functions run on the application's executor. */
@@ -208,7 +214,14 @@ public final class Promises {
         }
     }
 
-    private IllegalStateException closedFailure() {
-        return new IllegalStateException("member '" + node + "' is closed");
+    /** Returns the failure of a call to a closed member. The detail follows the words "is closed". */
+    public IllegalStateException closedFailure(String detail) {
+        String advice = closingAdvice.isEmpty() ? "" : ". " + closingAdvice;
+        return new IllegalStateException("member '" + node + "' is closed" + detail + advice);
+    }
+
+    /** Returns the failure of a write that comes too late for the handoff. */
+    public NodeLeavingException leavingFailure(boolean partlyApplied) {
+        return new NodeLeavingException(node, partlyApplied, closingAdvice);
     }
 }

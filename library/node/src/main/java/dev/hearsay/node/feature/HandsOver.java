@@ -28,6 +28,18 @@ public interface HandsOver extends Feature {
     /** Brings no further messages to the application. Repeating it has no effect. */
     default void stopDelivery() {}
 
+    /** On the loop: writes to shared state for the last time, just before its handoff. Repeating it has no effect. */
+    default void lastWrites() {}
+
+    /**
+     * On the loop: returns whether the shutdown loses something of this feature that a state file does not make up for.
+     *
+     * @param writesConfirmed whether another member has all writes of this member
+     */
+    default boolean hasLostData(boolean writesConfirmed) {
+        return false;
+    }
+
     /** On the loop: makes {@link #stop} wait for the application's callbacks only until that reading of the loop's clock. */
     default void stopBy(long nanoTime) {}
 

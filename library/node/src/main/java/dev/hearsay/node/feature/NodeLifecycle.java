@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A member begins ready, as a cluster of one. A departure can begin in any phase, and is final. The package {@code arrival}
- * drives the left half, and {@code Departure} the right.
+ * drives the left half, and {@code shutdown} the right.
  */
 public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     /** The reason of a member that searches. */

@@ -176,6 +176,11 @@ final class PartitionHandover {
         return map.members().isEmpty() && arrival != Arrival.Stage.SEEKING_HEIR && !roster.mayGetHeir(now.nanos);
     }
 
+    /** The failover delay limits the wait for a holder, but only the leave's own time limits the wait for a successor. */
+    private List<String> awaitedPeers() {
+        return phase == Phase.LEAVING && map.members().isEmpty() ? roster.mayBeHung() : roster.in(Roster.State.SILENT);
+    }
+
     /** The members have changed, and perhaps the map. */
     void follow(PartitionMap next, List<ClusterMember> members, Arrival.Stage stage) {
         if (phase == Phase.STOPPED) {
@@ -231,7 +236,7 @@ final class PartitionHandover {
             restart();
         }
         // A paused process may be killed later, so its machine is asked again.
-        List<String> silent = roster.in(Roster.State.SILENT);
+        List<String> silent = awaitedPeers();
         silent.forEach(out::checkGone);
         boolean awaitsMember = !silent.isEmpty()
                 || !roster.unseenHolders(now.nanos).isEmpty()
@@ -281,7 +286,7 @@ final class PartitionHandover {
     }
 
     void onGone(String member) {
-        if (phase != Phase.STOPPED && roster.is(member, Roster.State.SILENT)) {
+        if (phase != Phase.STOPPED && awaitedPeers().contains(member)) {
             roster.onGone(member, now.nanos);
             restart();
         }

@@ -195,7 +195,7 @@ final class PartitionsBuilder implements Partitions.Builder {
     @Override
     public Partitions build() {
         if (host.context().closed()) {
-            throw new IllegalStateException("member '" + host.name() + "' is closed: partitions need a running member");
+            throw host.promises().closedFailure(": partitions need a running member");
         }
         if (loadConcurrency != null && loadConcurrency > concurrency) {
             throw new IllegalArgumentException(

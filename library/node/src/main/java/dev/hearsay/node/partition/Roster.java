@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   UNCONFIRMED, ABSENT      no peer       it is not in the map, and answers that it runs no handover
  *   UNCONFIRMED, PRESENT     SILENT        it is declared failed. GONE instead if there is no failover delay
  *   SILENT                   EXPIRED       the failover delay is over
- *   SILENT                   GONE          its machine refuses a connection
+ *   SILENT, EXPIRED          GONE          its machine refuses a connection
  *   any failed               SILENT        it asks, through a third member
  *   any failed               UNCONFIRMED   it is listed as running again
  *   any                      no peer       it has left, restarts or is forgotten; it fails while ABSENT
@@ -109,6 +109,11 @@ final class Roster {
     /** Returns the peers that have been absent or silent since that time or longer. */
     List<String> inSince(State state, long time) {
         return select(peer -> peer.state == state && peer.since - time <= 0);
+    }
+
+    /** Returns the failed peers whose process is not known to have ended. */
+    List<String> mayBeHung() {
+        return select(peer -> peer.state == State.SILENT || peer.state == State.EXPIRED);
     }
 
     List<String> running() {
@@ -295,7 +300,7 @@ final class Roster {
 
     /** Returns whether a peer may yet enter the empty map: it is silent, its service is not listed yet, or its leave is stale news. */
     boolean mayGetHeir(long now) {
-        return !in(State.SILENT).isEmpty()
+        return !mayBeHung().isEmpty()
                 || !unseenHolders(now).isEmpty()
                 || mayHaveMissedSuccessor(now)
                 || running().stream()

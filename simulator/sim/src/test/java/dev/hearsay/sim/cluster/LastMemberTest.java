@@ -2,6 +2,7 @@ package dev.hearsay.sim.cluster;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,11 +30,53 @@ class LastMemberTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 300, 20_000})
-    void stoppingAllAfterAReplacedCrashIsNoError(int millisApart) {
+    void stoppingAllAfterAPowerCutAndAForceLeaveIsNoError(int millisApart) {
         startThree("n0,n1").powerOff(2).run(MINUTE);
+        addFourth().await(pool.cluster(0).forceLeave("n2", false), MINUTE);
+        pool.run(MINUTE);
+
+        assertFalse(reportsLoss(millisApart, 3, 0, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 20_000})
+    void stoppingAllAfterAReplacedCrashIsNoError(int millisApart) {
+        startThree("n0,n1").crash(2).run(MINUTE);
         addFourth().run(MINUTE);
 
         assertFalse(reportsLoss(millisApart, 3, 0, 1));
+    }
+
+    @Test
+    void lastHolderOfPartitionsRecognizesACrashWithoutSharedState() {
+        startThree("n0")
+                .cluster(0)
+                .partitions()
+                .count(8)
+                .onRelease(partition -> new byte[1])
+                .build();
+        pool.crash(1).crash(2).run(MINUTE);
+
+        assertFalse(pool.await(pool.cluster(0).shutdown(), MINUTE).lostData());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true, true", "false, false, true", "true, true, true", "true, false, false"})
+    void restartingMembersCountUnlessAllRestartWithNothingUnconfirmed(boolean restarts, boolean writes, boolean lost) {
+        Cluster last = startThree("n0").cluster(0);
+        var flags = last.state().map("flags", Codec.TEXT);
+        pool.await(flags.put("old", "v"), MINUTE);
+        for (int node = 1; node <= 2; node++) {
+            pool.run(ofSeconds(5)).await(pool.cluster(node).announceRestart(MINUTE), MINUTE);
+            pool.crash(node);
+        }
+        if (writes) {
+            pool.await(flags.put("new", "v"), MINUTE);
+        }
+
+        pool.await(restarts ? last.announceRestart(MINUTE) : last.leave(), ofSeconds(8));
+
+        assertEquals(lost, last.gracefulLeave().report().orElseThrow().lostData());
     }
 
     @Test
@@ -46,9 +89,10 @@ class LastMemberTest {
         assertTrue(reportsLoss(5000, 0, 1));
     }
 
-    @Test
-    void newMemberDoesNotReplaceASeedThatIsCutOff() {
-        startThree("n0,n1,n2").isolate(2).run(MINUTE);
+    @ParameterizedTest
+    @ValueSource(strings = {"n0,n1", "n0,n1,n2"})
+    void newMemberDoesNotReplaceAMemberThatIsCutOff(String seeds) {
+        startThree(seeds).isolate(2).run(MINUTE);
         addFourth().run(MINUTE);
 
         assertTrue(reportsLoss(5000, 3, 0, 1));

@@ -113,7 +113,7 @@ class ShutdownTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void stoppingAllMembersAtOnceIsNoError(boolean graceful) {
-        for (int seed = 1; seed <= 5; seed++) {
+        for (int seed = 1; seed <= 20; seed++) {
             start(4, seed);
             List<Cluster> all = pool.clusters();
             IntStream.range(0, 4).forEach(node -> map(node).put("k" + node, "v"));

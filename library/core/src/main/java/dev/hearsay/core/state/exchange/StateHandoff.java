@@ -9,6 +9,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.merge.Merging;
+import dev.hearsay.core.state.merge.RegisterHeads;
 import dev.hearsay.core.state.merge.UnreplicatedWrites;
 import dev.hearsay.core.state.spread.Partners;
 import dev.hearsay.core.state.spread.Sending;
@@ -39,6 +40,9 @@ public final class StateHandoff {
 
     /** How long a comparison waits for a packet before another member is tried: a round trip between continents. */
     private static final long TICK_NANOS = 300_000_000;
+
+    /** The first offer is small, so that even a slow link shows progress soon: within a second at 130 kbit/s. */
+    private static final int FIRST_OFFER_BYTES = 16 << 10;
 
     private enum Step {
         /** The node is not leaving. */
@@ -201,9 +205,9 @@ public final class StateHandoff {
                 .count();
     }
 
-    /** Returns whether a member has begun to take the entries. */
+    /** Returns whether a member has confirmed or fetched some entries. An offer without a reply is no progress. */
     public boolean isTransferring() {
-        return step == Step.OFFERING || (underWay() && progressAt - begunAt > 0);
+        return underWay() && progressAt - begunAt > 0;
     }
 
     private @Nullable Member pickHeir() {
@@ -240,7 +244,9 @@ public final class StateHandoff {
         if (heir == null) {
             return;
         }
-        List<Entry> chunk = merging.firstChunk(lacking);
+        List<Entry> chunk = isTransferring()
+                ? merging.firstChunk(lacking)
+                : new RegisterHeads(table).firstChunk(lacking, FIRST_OFFER_BYTES);
         chunk.forEach(entry -> lacking.remove());
         // A version that was replaced meanwhile is handed off as its successor.
         List<Entry> latest = new ArrayList<>();

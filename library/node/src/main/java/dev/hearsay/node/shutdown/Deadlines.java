@@ -1,15 +1,14 @@
-package dev.hearsay.node;
+package dev.hearsay.node.shutdown;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.node.Departure.Step;
 import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The one table of a shutdown's deadlines, and the settings that feed it.
+ * Translates all timeout settings, including the older ones, into a deadline for each stage.
  *
- * <p>The drain period comes first. The remaining time is divided by {@link #share}, so a step can use what earlier steps
+ * <p>The drain period comes first. The remaining time is divided by {@link Stage#deadline}, so a step can use what earlier steps
  * have left over, but never what later steps need. A time that the application has set is a hard limit. The default is
  * not: a step may be allowed to end late, which postpones the later steps.
  *
@@ -22,9 +21,6 @@ final class Deadlines {
     /** The drain period of {@code open()} and Spring. The default timeout includes this much. */
     private static final long DEFAULT_DRAIN = 2_000_000_000;
 
-    /** Reserved for the leave message, or a quarter of the time if that is less. On a LAN the leave message takes 0.3 s. */
-    private static final long GOODBYE = 1_000_000_000;
-
     private static final long UNSET = -1;
 
     private volatile long timeout;
@@ -32,6 +28,8 @@ final class Deadlines {
     private volatile long drain = UNSET;
     private volatile boolean drainsByDefault;
 
+    private boolean byFramework;
+    private long workTimeout = UNSET;
     private long closeBegan;
     private long closeTimeout;
     private long drainEnded;
@@ -45,24 +43,6 @@ final class Deadlines {
         return (time.toDays() > 0 ? Duration.ofDays(1) : time).toNanos();
     }
 
-    /** Returns the step's deadline within that time. For 25 s, the factors below are seconds. */
-    static long share(Step step, long time) {
-        long goodbye = Math.min(time / 4, GOODBYE);
-        long unit = (time - goodbye) / 24;
-        return switch (step) {
-            case DRAIN -> 0;
-            // The default timeout of a request.
-            case STOP_SERVERS, FINISH_WORK -> 10 * unit;
-            // The partitions' default leaveTimeout.
-            case HAND_OVER -> 20 * unit;
-            case FINISH_LISTENERS -> 21 * unit;
-            case AWAIT_FRAMEWORK, LAST_WRITES -> 22 * unit;
-            case HAND_OFF -> 24 * unit;
-            // The rest is for closing ports and files.
-            case GOODBYE -> time - goodbye / 10;
-        };
-    }
-
     void setTimeout(Duration time) {
         timeout = toNanos("time", time);
     }
@@ -73,6 +53,14 @@ final class Deadlines {
 
     void setDrain(Duration time) {
         drain = toNanos("time", time);
+    }
+
+    void setWorkTimeout(long time) {
+        workTimeout = time;
+    }
+
+    void onFrameworkBegun() {
+        byFramework = true;
     }
 
     /** Gives a member that has callers a drain period, unless the application sets one. */
@@ -88,7 +76,7 @@ final class Deadlines {
 
     /** Counts time that the process has spent before the leave against the default, up to the share of the first step. */
     void startEarlier(long time) {
-        postponed = -Math.min(time, share(Step.FINISH_WORK, DEFAULT_TIMEOUT));
+        postponed = -Math.min(time, Stage.FINISH_WORK.deadline(DEFAULT_TIMEOUT));
     }
 
     /** Returns the drain period, which leaves half of each hard limit to the later steps. */
@@ -99,48 +87,61 @@ final class Deadlines {
                 closeTimeout > 0 ? closeBegan + closeTimeout / 2 : wanted);
     }
 
-    /** Returns whether the application has set a timeout or a budget. */
-    boolean hasTimeout() {
-        return timeout > 0 || budget > 0;
+    long of(Stage stage) {
+        return of(stage, false);
     }
 
-    boolean hasCloseTimeout() {
-        return closeTimeout > 0;
+    /** A step may end late if it has a timeout of its own, or protects what is worth more than a punctual leave message. */
+    long of(Stage stage, boolean mayEndLate) {
+        // A framework closes the cluster late in its shutdown, so the time of leaveOnClose is no measure for the whole.
+        boolean explicit = timeout > 0 || budget > 0 || (closeTimeout > 0 && !byFramework);
+        return explicit || mayEndLate ? hard(stage) : Math.min(hard(stage), byDefault(stage));
+    }
+
+    boolean hasWorkTimeout() {
+        return workTimeout != UNSET;
+    }
+
+    long ofWork(long began) {
+        return hasWorkTimeout() ? began + workTimeout : Long.MAX_VALUE;
+    }
+
+    long afterDrain(Stage stage, long time) {
+        return drainEnded + stage.deadline(time);
     }
 
     /** Returns the step's deadline by the times that the application has set, or {@link Long#MAX_VALUE} for none. */
-    long hard(Step step) {
+    long hard(Stage stage) {
         return Math.min(
-                within(step, 0, timeout),
-                Math.min(within(step, drainEnded, budget), within(step, closeBegan, closeTimeout)));
+                within(stage, 0, timeout),
+                Math.min(within(stage, drainEnded, budget), within(stage, closeBegan, closeTimeout)));
     }
 
     /** Returns when the wait for the last callbacks ends, if the application has set the shutdown timeout. */
     OptionalLong lastCallbacks() {
         long time = timeout;
-        return time == 0 ? OptionalLong.empty() : OptionalLong.of(within(Step.GOODBYE, 0, time));
+        return time == 0 ? OptionalLong.empty() : OptionalLong.of(Stage.GONE.deadline(time));
     }
 
-    private long within(Step step, long began, long time) {
+    private long within(Stage stage, long began, long time) {
         long start = Math.max(began, drainEnded);
-        return time == 0 ? Long.MAX_VALUE : start + share(step, began + time - start);
+        return time == 0 ? Long.MAX_VALUE : start + stage.deadline(began + time - start);
     }
 
-    /** Returns the step's default deadline. */
-    long byDefault(Step step) {
-        return postponed + drainEnded + share(step, DEFAULT_TIMEOUT - Math.min(drainEnded, DEFAULT_DRAIN));
+    private long byDefault(Stage stage) {
+        return postponed + afterDrain(stage, DEFAULT_TIMEOUT - Math.min(drainEnded, DEFAULT_DRAIN));
     }
 
     /** Returns whether a step has been allowed to run so long that the default timeout is out of reach. */
     boolean isOverdue() {
-        return postponed > GOODBYE;
+        return postponed > Stage.GOODBYE_NANOS;
     }
 
-    void onEnded(Step step, long now) {
-        if (step == Step.DRAIN) {
+    void onEnded(Stage stage, long now) {
+        if (stage == Stage.DRAIN) {
             drainEnded = now;
         } else {
-            postponed += Math.max(0, now - byDefault(step));
+            postponed += Math.max(0, now - byDefault(stage));
         }
     }
 }

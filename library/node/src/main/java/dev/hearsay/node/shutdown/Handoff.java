@@ -1,14 +1,14 @@
-package dev.hearsay.node;
+package dev.hearsay.node.shutdown;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.arrival.NodeArrival;
-import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -19,16 +19,20 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a successor for the shared state of a member that stops. On the loop.
  *
  * <p>The core offers the state to the members that it lists. If that does not succeed at once, this class asks the seeds
- * for further members, and dials the listed ones to find those whose process has ended. The dials also tell a member
- * that is cut off, which loses data, from the last member of its cluster.
+ * for further members, and dials the listed ones to find those whose process has ended.
+ *
+ * <p>Another member counts as stopped only on evidence: that member has said so, or {@linkplain #hasEnded its process has
+ * ended}. A silent member may be hung or cut off, so the handoff waits for that member, and then reports a loss.
  */
 final class Handoff {
     /** How long a new member waits for its join. A silent seed takes 10 s, but a failing seed source never answers. */
@@ -44,7 +48,7 @@ final class Handoff {
     private static final long SEEDS_NANOS = 4_000_000_000L;
 
     /** How long others have to say that they are stopping too, and how often a member is dialed. */
-    static final long NOTICE_NANOS = 1_000_000_000;
+    private static final long NOTICE_NANOS = 1_000_000_000;
 
     /** How often a member that refuses connections is probed again, because the detector can skip a probe. A guess. */
     private static final long PROBE_NANOS = 300_000_000;
@@ -53,15 +57,20 @@ final class Handoff {
 
     private final FeatureContext context;
     private final NodeLoop loop;
+    private final NodeShutdown shutdown;
+    private final Runnable onProgress;
     private final Set<Candidate> offered = new HashSet<>();
     private final Set<Candidate> dialed = new HashSet<>();
     private final Set<Candidate> refused = new HashSet<>();
-    private final long began;
+
+    private long began;
+    private boolean graceful;
+    /** Whether this member may have the only copy of some writes: its own, or those that it has just taken over. */
+    private boolean needed;
 
     private boolean attempted;
     private boolean offering;
-    private boolean searching;
-    private boolean seedsAsked;
+    private @Nullable CompletableFuture<Void> seedsAsked;
     /** When the last attempt began or ended. */
     private long attemptAt;
 
@@ -74,46 +83,72 @@ final class Handoff {
         }
     }
 
-    Handoff(FeatureContext context) {
+    Handoff(FeatureContext context, NodeShutdown shutdown, Runnable onProgress) {
         this.context = context;
         this.loop = context.loop();
-        this.began = loop.nanoTime();
+        this.shutdown = shutdown;
+        this.onProgress = onProgress;
     }
 
-    /**
-     * Takes the next steps, and returns whether the handoff is over. The caller polls, and has the deadline.
-     *
-     * @param patient whether to wait for members whose process has ended, because they may restart
-     * @param onProgress runs on the loop when it is worth calling again
-     */
-    boolean advance(boolean patient, Runnable onProgress) {
+    /** A plain close hands off only if needed, and does not wait for members to return. */
+    void begin(boolean gracefully) {
+        began = loop.nanoTime();
+        dialedAt = began;
+        graceful = gracefully;
+        needed = unconfirmedWrites() > 0 || readAt(SharedState::hasInheritedRecently);
+        if (needed) {
+            context.lifecycle().depart(Phase.HANDING_OFF);
+        }
+    }
+
+    /** Does what is due, and returns whether the handoff is over. The caller polls, and has the deadline. */
+    boolean advance() {
         long now = loop.nanoTime();
+        if (!graceful && !needed) {
+            return true;
+        }
         if (!attempted) {
             if (!awaitsJoin(now - began)) {
-                offer(onProgress);
+                offer();
             }
             return false;
         }
-        if (!offering && (hasSuccessor() || !hasData())) {
+        boolean handedOff = !offering && (hasSuccessor() || !hasData());
+        if (!handedOff && seekSuccessor(now)) {
+            return false;
+        }
+        if ((handedOff && context.feature(Losses.class).lostStates() == 0) || othersHaveStopped()) {
             return true;
         }
-        if (offering && (now - attemptAt < SEARCH_AFTER_NANOS || isTransferring())) {
-            return false;
-        }
-        search(now);
-        if (!offering && !offered.containsAll(running())) {
-            offer(onProgress);
-            return false;
-        }
-        if (!seedsAsked) {
-            return false;
-        }
-        if (offering || othersHaveStopped()) {
-            return !offering || (!patient && othersHaveStopped());
-        }
-        // Members that stop together refuse each other's offers, as members without room do.
-        new OwnMetadata(context).announceShutdown(Trailer.DRAINING);
+        // Data that nobody takes is no loss if the whole cluster stops, and the others' signals may be late.
+        shutdown.announce(Trailer.DRAINING);
+        findEndedProcesses(now);
         return now - attemptAt >= NOTICE_NANOS;
+    }
+
+    /** Returns whether a successor may still be found. */
+    private boolean seekSuccessor(long now) {
+        if (offering && (now - attemptAt < SEARCH_AFTER_NANOS || isTransferring())) {
+            return true;
+        }
+        if (seedsAsked == null) {
+            seedsAsked = context.askSeeds(SEEDS_NANOS);
+        }
+        findEndedProcesses(now);
+        List<Candidate> responsive = responsive();
+        offered.retainAll(new HashSet<>(responsive));
+        if (!offering && !offered.containsAll(responsive)) {
+            offer();
+            return true;
+        }
+        return !seedsAsked.isDone() || (offering ? graceful || !othersHaveStopped() : awaitsSilentMember());
+    }
+
+    private boolean awaitsSilentMember() {
+        return graceful
+                && needed
+                && !context.feature(NodeSharedState.class).isStored()
+                && candidates().anyMatch(Handoff::isSilent);
     }
 
     private boolean awaitsJoin(long waited) {
@@ -124,11 +159,11 @@ final class Handoff {
         return waited < JOIN_NANOS && !context.lifecycle().hasArrived() && context.joining();
     }
 
-    private void offer(Runnable onProgress) {
+    private void offer() {
         attempted = true;
         offering = true;
         attemptAt = loop.nanoTime();
-        offered.addAll(running());
+        offered.addAll(responsive());
         context.feature(NodeSharedState.class).handOff(Long.MAX_VALUE, () -> {
             offering = false;
             attemptAt = loop.nanoTime();
@@ -136,13 +171,10 @@ final class Handoff {
         });
     }
 
-    private void search(long now) {
-        if (!searching) {
-            searching = true;
-            dialedAt = now;
-            var unused = context.askSeeds(SEEDS_NANOS).thenRun(() -> seedsAsked = true);
-        }
-        if (now - dialedAt >= NOTICE_NANOS) {
+    private void findEndedProcesses(long now) {
+        // A member that has just refused the offer may close before the news of its stop has spread.
+        boolean awaitsNotice = !offering && now - attemptAt < NOTICE_NANOS;
+        if (now - dialedAt >= (awaitsNotice ? PROBE_NANOS : NOTICE_NANOS)) {
             dialedAt = now;
             dialed.clear();
         }
@@ -152,7 +184,9 @@ final class Handoff {
                 .limit(MAX_DIALS)
                 .toList();
         for (Candidate process : next) {
-            if (dialed.add(process)) {
+            if (hasLostAddress(process)) {
+                refused.add(process);
+            } else if (dialed.add(process)) {
                 context.links().checkGone(process.name, () -> {
                     refused.add(process);
                     probe(process);
@@ -183,29 +217,47 @@ final class Handoff {
                 && !hasEnded(member);
     }
 
-    /** A refusal alone proves nothing, because a firewall or a dead proxy refuses connections to a member that answers pings. */
+    /**
+     * Returns whether the member misses pings, and its address refuses connections or has passed to another member. A
+     * refusal alone proves nothing, because a firewall or a dead proxy refuses connections too.
+     */
     private boolean hasEnded(ClusterMember member) {
         Member known = loop.member(member.name());
-        return known == null
-                || (known.claimed() != MemberState.ALIVE
-                        && (refused.contains(new Candidate(member))
-                                || context.feature(NodeConditions.class).isReplaced(known)));
+        return known == null || (known.claimed() != MemberState.ALIVE && refused.contains(new Candidate(member)));
     }
 
-    private List<Candidate> running() {
+    private boolean hasLostAddress(Candidate process) {
+        Member silent = loop.member(process.name);
+        return silent != null
+                && silent.claimed() == MemberState.DEAD
+                && loop.snapshot().members().stream()
+                        .anyMatch(other -> other.address().equals(silent.address())
+                                && (other.claimed().live() || other.since() - silent.since() > 0));
+    }
+
+    private static boolean isSilent(ClusterMember candidate) {
+        return candidate.status() != Status.ALIVE && !candidate.damped();
+    }
+
+    private List<Candidate> responsive() {
         return candidates()
-                .filter(member -> member.status().live() || member.damped())
+                .filter(member -> !isSilent(member))
                 .map(Candidate::new)
                 .toList();
     }
 
-    /** Returns whether each other member has left, is leaving, or {@linkplain #hasEnded has ended}. */
+    /** Returns whether the cluster ends with this member. */
     boolean othersHaveStopped() {
         // The first other member usually decides, so members are converted one by one.
-        return loop.snapshot().members().stream()
-                .map(ApiConversion::toApi)
-                .filter(this::isCandidate)
-                .allMatch(member -> member.status().live() && isStopping(member));
+        return loop.snapshot().members().stream().map(ApiConversion::toApi).allMatch(this::hasStopped);
+    }
+
+    private boolean hasStopped(ClusterMember member) {
+        if (member.restarting() && member.capabilities().contains(Capability.STATE)) {
+            // Agents announce a restart at any SIGTERM, also when their whole cluster is stopped.
+            return shutdown.restarts() && unconfirmedWrites() == 0;
+        }
+        return !isCandidate(member) || (member.status().live() && isStopping(member));
     }
 
     /**
@@ -217,12 +269,7 @@ final class Handoff {
                 || ((Trailer.shutdown(member.meta()) & Trailer.STOPPING) != 0 && (hasSuccessor() || !hasData()));
     }
 
-    /** Returns whether this member may have the only copy of some writes: its own, or those that it has just taken over. */
-    boolean isNeeded() {
-        return unconfirmedWrites() > 0 || readAt(SharedState::hasInheritedRecently);
-    }
-
-    boolean hasSuccessor() {
+    private boolean hasSuccessor() {
         return read(SharedState::hasHeir);
     }
 

@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.shutdown;
 
 import static java.util.Objects.requireNonNull;
 

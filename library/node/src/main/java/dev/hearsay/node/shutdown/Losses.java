@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.shutdown;
 
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.core.Event;
@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Counts and reports what this member's shutdown loses, and counts the losses that other members announce. On the loop. */
-final class Losses implements Feature {
-    private static final Logger log = LoggerFactory.getLogger(Departure.class);
+public final class Losses implements Feature {
+    private static final Logger log = LoggerFactory.getLogger(NodeShutdown.class);
 
     private final FeatureContext context;
-    private final Features features;
+    private final NodeShutdown shutdown;
     /** The listed members whose loss has been counted. */
     private final Set<String> counted = new HashSet<>();
 
@@ -51,9 +51,9 @@ final class Losses implements Feature {
         }
     }
 
-    Losses(FeatureContext context, Features features) {
+    public Losses(FeatureContext context, NodeShutdown shutdown) {
         this.context = context;
-        this.features = features;
+        this.shutdown = shutdown;
     }
 
     /** Any thread. */
@@ -68,7 +68,7 @@ final class Losses implements Feature {
     }
 
     private long discarded() {
-        return features.handing().mapToLong(HandsOver::discardedStates).sum();
+        return shutdown.features().mapToLong(HandsOver::discardedStates).sum();
     }
 
     /** Stops waiting for the work, and warns of it. */
@@ -89,8 +89,9 @@ final class Losses implements Feature {
         }
     }
 
-    /** Makes the report, and tells the log and the other members of a loss. */
+    /** Adds up what the steps have lost, and tells the log and the other members of a loss. */
     void conclude(Handoff handoff) {
+        onHandoverBegun();
         int abandonedTasks = context.callbacks().work().abandonedTasks();
         int writes = handoff.unconfirmedWrites();
         int entries = handoff.entriesNotHandedOver();
@@ -99,12 +100,13 @@ final class Losses implements Feature {
         boolean last = handoff.othersHaveStopped()
                 && !context.feature(NodeArrival.class).hasMissedCluster();
         // Members that are listed as failed may be running, and lack what this member has from others.
-        boolean lostState = !stored && (writes > 0 || entries > 0);
+        boolean lostState = (!stored && (writes > 0 || entries > 0))
+                || shutdown.features().anyMatch(feature -> feature.hasLostData(writes == 0));
         Report outcome = new Report(!last && (lostState || states > 0), last, writes, entries, states, abandonedTasks);
         report = outcome;
         if (outcome.lostData) {
             logLoss(outcome);
-            new OwnMetadata(context).announceShutdown(Trailer.LOST_DATA);
+            shutdown.announce(Trailer.LOST_DATA);
         } else if (stored && writes > 0 && !last) {
             log.warn(
                     "member '{}' stops while {} own writes are unconfirmed. Its state file keeps them, and they spread when it returns",
@@ -119,7 +121,7 @@ final class Losses implements Feature {
     }
 
     /** Any thread: updates the report, because the last {@code onRelease} calls deliver or discard further states. */
-    void recount() {
+    public void recount() {
         ShutdownReport before = report;
         int states = lostStates();
         if (before != null && states > 0) {
@@ -148,7 +150,7 @@ final class Losses implements Feature {
         return discardedBefore == null
                 ? 0
                 : (int) (discarded() - discardedBefore)
-                        + features.handing()
+                        + shutdown.features()
                                 .mapToInt(HandsOver::unsettledStates)
                                 .sum();
     }
