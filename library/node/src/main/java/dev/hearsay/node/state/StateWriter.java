@@ -3,7 +3,6 @@ package dev.hearsay.node.state;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Lifecycle.Phase;
-import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Node;
@@ -227,7 +226,7 @@ final class StateWriter {
 
         private void applySlice(Node node, long now, Outbox out) {
             if (context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0) {
-                throw new NodeLeavingException(context.name(), work != null);
+                throw context.promises().leavingFailure(work != null);
             }
             SharedState state = node.state();
             if (store != null) {

@@ -161,7 +161,7 @@ public final class NodeTopics implements HandsOver {
             Bounds.range("last", last, 0, MAX_HISTORY);
             Inbox inbox = topics.inbox(decoding(requireNonNull(listener, "listener is null")), context.callbacks());
             if (context.closed()) {
-                throw new IllegalStateException("member '" + context.name() + "' is closed");
+                throw context.promises().closedFailure("");
             }
             if (!subscriptions.tryAcquire()) {
                 throw new IllegalStateException(
