@@ -63,7 +63,7 @@ final class JoinGate {
     private void onPhase(Phase phase) {
         if (phase == Phase.READY && !opened) {
             opened = true;
-            node.stayReady();
+            node.ignoreRefusals();
             if (node.founded()) {
                 LOG.warn(
                         "could not catch up with a running cluster within {} (join_wait): answering with what this agent has. "

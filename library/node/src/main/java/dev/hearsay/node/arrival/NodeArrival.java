@@ -1,6 +1,5 @@
 package dev.hearsay.node.arrival;
 
-import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.arrival.Status.Kind;
@@ -95,7 +94,7 @@ public final class NodeArrival implements Feature {
     /** Returns whether the member was meant to join a cluster and has not: it never became ready, or only on its own. */
     public boolean hasMissedCluster() {
         return !context.lifecycle().hasArrived()
-                || (context.lifecycle().bootstrap() != Bootstrap.ALWAYS && joins.hasMissedCluster());
+                || (context.lifecycle().hasBootstrappedUnasked() && joins.hasMissedCluster());
     }
 
     @Override

@@ -130,7 +130,7 @@ final class Search {
         boolean asking = lifecycle.ownWait() == Wait.OVER ? joins.inFirstRound() : joins.underWay();
         Fetch merged = merge.slowest(survey.members());
         return new Evidence(
-                lifecycle.searchMode(),
+                lifecycle.bootstrap(),
                 seeds,
                 asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),

@@ -77,7 +77,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private Bootstrap mode = Bootstrap.AUTO;
     private Wait ownWait = Wait.NONE;
     private int holds;
-    private boolean staysReady;
+    private boolean bootstrappedUnasked;
 
     /** Completes when this voter may vote. Null until {@link #ready} is called on a voter. */
     private @Nullable CompletableFuture<Void> voting;
@@ -242,20 +242,6 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         return mode;
     }
 
-    /**
-     * Keeps a later join that is refused from making a ready member wait. Unlike {@link #ignoreRefusals}, this does not
-     * declare the member a cluster of its own, so its shutdown still reports data that has reached no seed.
-     */
-    public synchronized void stayReady() {
-        staysReady = true;
-        loop.command(advance);
-    }
-
-    /** Returns the mode that a search follows. */
-    public synchronized Bootstrap searchMode() {
-        return staysReady && mode == Bootstrap.AUTO ? Bootstrap.ALWAYS : mode;
-    }
-
     /** Keeps the member from bootstrapping for this long. Unlike a {@link #hold}, it does not delay those that join it. */
     public synchronized void waitForPool(Duration wait) {
         ownWait = Wait.RUNNING;
@@ -282,6 +268,11 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     /** Returns whether the member has joined or bootstrapped its cluster, even if it is leaving. */
     public synchronized boolean hasArrived() {
         return outcome != Outcome.OPEN;
+    }
+
+    /** Returns whether the member has ever bootstrapped without {@link Bootstrap#ALWAYS}. */
+    public synchronized boolean hasBootstrappedUnasked() {
+        return bootstrappedUnasked;
     }
 
     /** Returns whether the search goes on. It does while the member drains, because accepted work may need the cluster. */
@@ -314,6 +305,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     /** Ends the search with a new cluster, unless another thread has just taken a hold. */
     public synchronized void onBootstrapped() {
         if (holds == 0) {
+            bootstrappedUnasked |= mode != Bootstrap.ALWAYS;
             endSearch(Outcome.BOOTSTRAPPED);
         }
     }
