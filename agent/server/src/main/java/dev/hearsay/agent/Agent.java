@@ -23,7 +23,6 @@ import dev.hearsay.agent.metrics.StatsSender;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -118,8 +117,8 @@ public final class Agent {
         security = new SecuritySettings(settings).http();
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
-        GracefulLeave.of(cluster).timeout(settings.time(Setting.SHUTDOWN_TIMEOUT));
-        GracefulLeave.of(cluster).budget(settings.time(Setting.LEAVE_BUDGET));
+        cluster.gracefulLeave().timeout(settings.time(Setting.SHUTDOWN_TIMEOUT));
+        cluster.gracefulLeave().budget(settings.time(Setting.LEAVE_BUDGET));
         started.push(security.watch(cluster.conditionList()));
         Joining joining = new Joining(cluster, settings, lifecycle);
         started.push(joining);

@@ -172,7 +172,7 @@ final class Lifecycle {
         Duration within = settings.get().time(Setting.RESTART_TIME);
         try {
             if (within.isZero()) {
-                awaitDeparture(cluster, GracefulLeave.of(cluster).handOff(), bound);
+                awaitDeparture(cluster, cluster.gracefulLeave().handOff(), bound);
                 return;
             }
             LOG.info("Announcing that this agent will be back within {}", Durations.text(within));

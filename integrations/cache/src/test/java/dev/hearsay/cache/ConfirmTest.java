@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +44,7 @@ class ConfirmTest {
 
     @Test
     void drainingInstanceConfirms() {
-        assertTrue(GracefulLeave.of(sim.cluster(1)).admit(new CompletableFuture<>()));
+        assertTrue(sim.cluster(1).gracefulLeave().admit(new CompletableFuture<>()));
         var unused = sim.cluster(1).leave();
         sim.run(ofSeconds(1));
         app.change(0, 1);

@@ -3,7 +3,6 @@ package dev.hearsay.spring;
 import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.text.HostPort;
 import java.nio.file.Path;
@@ -39,7 +38,7 @@ final class ClusterFactory {
         customizers.forEach(customizer -> customizer.customize(builder));
         try {
             Cluster cluster = bind(builder);
-            GracefulLeave.of(cluster).budget(properties.leaveBudget());
+            cluster.gracefulLeave().budget(properties.leaveBudget());
             return cluster;
         } catch (HearsayException | IllegalArgumentException e) {
             String property = propertyOf(String.valueOf(e.getMessage()));

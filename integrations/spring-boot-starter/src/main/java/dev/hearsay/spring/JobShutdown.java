@@ -116,7 +116,7 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
 
     private @Nullable GracefulLeave leave() {
         try {
-            return GracefulLeave.of(cluster);
+            return cluster.gracefulLeave();
         } catch (UnsupportedOperationException | IllegalStateException noFeatures) {
             return null;
         }

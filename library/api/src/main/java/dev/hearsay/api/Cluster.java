@@ -391,7 +391,7 @@ public interface Cluster extends AutoCloseable {
 
     /** Returns the controls of this member's shutdown, which frameworks need. */
     default GracefulLeave gracefulLeave() {
-        return GracefulLeave.of(this);
+        return feature(GracefulLeave.class);
     }
 
     /** Begins to build a partition map, for sharding. A class that wraps a cluster forwards this call. */

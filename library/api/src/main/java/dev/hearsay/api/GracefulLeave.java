@@ -19,7 +19,10 @@ public interface GracefulLeave {
      * Returns the controls of a node.
      *
      * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
+     * @deprecated use {@link Cluster#gracefulLeave}
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
     static GracefulLeave of(Cluster cluster) {
         return requireNonNull(cluster, "cluster is null").feature(GracefulLeave.class);
     }

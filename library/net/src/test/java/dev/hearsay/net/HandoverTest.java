@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.net.callback.CallbackThreads;
@@ -169,7 +168,7 @@ class HandoverTest {
                     .toArray(CompletableFuture<?>[]::new);
             Await.until("the backlog has arrived", () -> handled.get() > 1);
 
-            GracefulLeave.of(owner).budget(Duration.ofSeconds(budget));
+            owner.gracefulLeave().budget(Duration.ofSeconds(budget));
             owner.leave().get();
 
             Await.until("the heir has every state", () -> inherited.get() == count);

@@ -12,7 +12,6 @@ import ch.qos.logback.core.AppenderBase;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.callback.FallbackExecutor;
@@ -161,7 +160,7 @@ class LeaveWithBlockingCallbacksTest {
             stays.send("goes", name, new byte[0]).get();
         }
         Lifecycle.of(goes).watch(phase -> mayReturn.join());
-        GracefulLeave.of(goes).budget(Duration.ofSeconds(2));
+        goes.gracefulLeave().budget(Duration.ofSeconds(2));
         goes.close();
         assertEquals(1, logged("abandons").size(), lines::toString);
         assertTrue(logged("abandons").get(0).contains("abandons 2 handlers, 1 listener"), lines::toString);
@@ -192,7 +191,7 @@ class LeaveWithBlockingCallbacksTest {
             var unused = goes.changeTags(Map.of("round", "r" + i), List.of());
         }
         Await.until("the listener runs", calls::hasQueuedThreads);
-        GracefulLeave.of(goes).budget(Duration.ofMinutes(10));
+        goes.gracefulLeave().budget(Duration.ofMinutes(10));
         try {
             CompletableFuture<Void> left = goes.leave();
             assertThrows(TimeoutException.class, () -> left.get(1, SECONDS));

@@ -141,7 +141,7 @@ class NullArgumentsTest {
         samples.put(RequestHandler.class, (RequestHandler<?, ?>) request -> null);
         samples.put(Seeds.class, Seeds.of());
         samples.put(Lifecycle.class, Lifecycle.of(cluster));
-        samples.put(GracefulLeave.class, GracefulLeave.of(cluster));
+        samples.put(GracefulLeave.class, cluster.gracefulLeave());
         samples.put(Pool.class, Pool.of(cluster));
         samples.put(QueryRequest.class, QueryRequest.named("q"));
         samples.put(QueryListener.class, QueryListener.SILENT);

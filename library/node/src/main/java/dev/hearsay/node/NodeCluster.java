@@ -319,7 +319,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         shutdown.closeGracefully();
     }
 
-    /** Unlike {@link GracefulLeave#of}, this also works on bare memberlist. */
+    /** Unlike {@link #feature}, this also works on bare memberlist. */
     @Override
     public final GracefulLeave gracefulLeave() {
         return shutdown;

@@ -4,7 +4,6 @@ import dev.hearsay.agent.CatchUp;
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.UserEvent;
@@ -176,7 +175,7 @@ public final class EventHandlers implements AutoCloseable {
         if (event instanceof HandlerEvent.Query asked) {
             CompletableFuture<Void> over = new CompletableFuture<Void>()
                     .completeOnTimeout(null, asked.query().remaining().toNanos(), TimeUnit.NANOSECONDS);
-            if (GracefulLeave.of(cluster).admit(over)) {
+            if (cluster.gracefulLeave().admit(over)) {
                 queue.offer(event, () -> over.complete(null));
             } else {
                 LOG.info("The agent is leaving, and runs no script for {}", event);

@@ -5,7 +5,6 @@ import static dev.hearsay.agent.rpc.RpcActions.checked;
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.topic.Topic;
@@ -40,7 +39,7 @@ final class RpcMessages {
             throw new RpcException("the timeout must be at most " + RpcActions.MAX_WAIT_SECONDS + "s");
         }
         CompletableFuture<Void> answered = new CompletableFuture<>();
-        if (!GracefulLeave.of(cluster).admit(answered)) {
+        if (!cluster.gracefulLeave().admit(answered)) {
             throw new RpcException("the request was not sent, because this agent is leaving: use another one");
         }
         try {

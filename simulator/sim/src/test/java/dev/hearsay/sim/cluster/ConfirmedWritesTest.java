@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.State;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Config;
@@ -275,7 +274,7 @@ class ConfirmedWritesTest {
     @Test
     void combinedViewReachesALeavingMemberButNeedsAnotherCopy() {
         start(members(3));
-        await(GracefulLeave.of(pool.cluster(1)).handOff());
+        await(pool.cluster(1).gracefulLeave().handOff());
         assertAllRead(
                 "v",
                 map(at(0).confirmedBy(1).confirmedByAll()).put("k", "v"),
@@ -389,7 +388,7 @@ class ConfirmedWritesTest {
     @Test
     void memberThatHasHandedOffItsStateIsNoCopy() {
         start(members(3));
-        await(GracefulLeave.of(pool.cluster(1)).handOff());
+        await(pool.cluster(1).gracefulLeave().handOff());
         await(map(at(0).confirmedBy(1)).put("k", "v"));
         assertEquals("v", map(at(2)).get("k"));
         await(map(at(0).confirmedByAll()).put("k", "w"));

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.State;
@@ -170,14 +169,14 @@ class DepartureTest {
         List<Phase> phases = new ArrayList<>();
         pool.await(leaver.services().register(Service.of("web", 80)), MINUTE);
         pool.await(() -> pool.cluster(0).services().instances("web").size() == 1, MINUTE);
-        assertTrue(GracefulLeave.of(leaver).admit(delay(5000)));
+        assertTrue(leaver.gracefulLeave().admit(delay(5000)));
         Lifecycle.of(leaver).watch(phases::add);
 
         CompletableFuture<Void> left = leaver.leave();
         pool.run(ofSeconds(1));
         assertEquals(List.of(), pool.cluster(0).services().instances("web"));
         assertEquals(Phase.DRAINING, Lifecycle.of(leaver).phase());
-        assertFalse(GracefulLeave.of(leaver).admit(new CompletableFuture<>()));
+        assertFalse(leaver.gracefulLeave().admit(new CompletableFuture<>()));
 
         pool.await(left, ofSeconds(6));
         assertEquals(
@@ -231,7 +230,7 @@ class DepartureTest {
         leaver.onRequestAsync(WORK, request -> new CompletableFuture<>());
         everyTenMillis(3, i -> count(pool.cluster(0).send("n1", WORK, new byte[1])));
         leaver.beforeLeave(() -> map(1).put("last", "v".repeat(5000)));
-        GracefulLeave.of(leaver).budget(ofSeconds(8));
+        leaver.gracefulLeave().budget(ofSeconds(8));
         pool.run(ofMillis(100));
         assertEquals(6, stop(Way.LEAVE).toSeconds());
         assertEquals(Map.of("ok", 1, "not run", 2), outcomes);
@@ -248,15 +247,15 @@ class DepartureTest {
                         .build());
         pool.run(ofSeconds(5)).isolate(1);
         map(1).put("last", "v");
-        GracefulLeave.of(leaver).admit(new CompletableFuture<>());
-        GracefulLeave.of(leaver).budget(ofSeconds(2));
+        leaver.gracefulLeave().admit(new CompletableFuture<>());
+        leaver.gracefulLeave().budget(ofSeconds(2));
         assertTrue(stop(way).compareTo(ofSeconds(2)) <= 0);
     }
 
     @Test
     void timeAfterADrainDoesNotCount() {
-        GracefulLeave.of(leaver).budget(ofSeconds(2));
-        pool.await(GracefulLeave.of(leaver).drain(MINUTE), MINUTE);
+        leaver.gracefulLeave().budget(ofSeconds(2));
+        pool.await(leaver.gracefulLeave().drain(MINUTE), MINUTE);
         pool.run(ofSeconds(10)).await(map(1).put("last", "v".repeat(5000)), MINUTE);
         stop(Way.CLOSE);
         pool.await(() -> map(0).size() == 1, MINUTE);
@@ -334,9 +333,9 @@ class DepartureTest {
         startCarts(defaults -> defaults);
         pool.isolate(1);
         map(1).put("last", "v");
-        GracefulLeave.of(leaver).admit(new CompletableFuture<>());
+        leaver.gracefulLeave().admit(new CompletableFuture<>());
 
-        GracefulLeave.of(leaver).drainByDefaultDeadlines(ofSeconds(secondsSpent));
+        leaver.gracefulLeave().drainByDefaultDeadlines(ofSeconds(secondsSpent));
 
         pool.await(leaver.leave(), ofSeconds(25 - secondsSpent));
     }
@@ -359,7 +358,7 @@ class DepartureTest {
     void runningJobKeepsItsLockWhileThePartitionsMove() {
         Map<Integer, String> states = startCarts(defaults -> defaults);
         pool.await(Leases.of(leaver).claim(List.of("report")), MINUTE);
-        GracefulLeave.of(leaver).admit(new CompletableFuture<>());
+        leaver.gracefulLeave().admit(new CompletableFuture<>());
         CompletableFuture<?> rival = Leases.of(pool.cluster(0)).claim(List.of("report"));
 
         leaver.leave();
@@ -373,8 +372,8 @@ class DepartureTest {
     @Test
     void explicitWorkTimeoutOutlastsTheDefaultAndLeavesTimeForPartitions() {
         Map<Integer, String> states = startCarts(defaults -> defaults);
-        GracefulLeave.of(leaver).admit(delay(45_000));
-        GracefulLeave.of(leaver).drain(MINUTE);
+        leaver.gracefulLeave().admit(delay(45_000));
+        leaver.gracefulLeave().drain(MINUTE);
 
         assertEquals(45, stop(Way.LEAVE).toSeconds());
         pool.run(MINUTE);
@@ -396,7 +395,7 @@ class DepartureTest {
     @Test
     void handoffThatMakesProgressOutlastsTheDefault() {
         pool.network(Network.lan().withBandwidth(200_000));
-        GracefulLeave.of(leaver).admit(new CompletableFuture<>());
+        leaver.gracefulLeave().admit(new CompletableFuture<>());
         leaver.beforeLeave(() -> IntStream.range(0, 30).forEach(i -> count(map(1).put("k" + i, "v".repeat(40_000)))));
 
         assertTrue(stop(Way.LEAVE).toSeconds() > 25);

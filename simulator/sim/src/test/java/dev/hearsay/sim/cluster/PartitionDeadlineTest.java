@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
@@ -51,7 +50,7 @@ class PartitionDeadlineTest {
     void longerShutdownTimeoutGivesTheReleasesMoreTime() {
         begin(settings -> settings);
         spreadReleasesOver(ofSeconds(30));
-        GracefulLeave.of(clusters.cluster(0)).timeout(ofMinutes(1));
+        clusters.cluster(0).gracefulLeave().timeout(ofMinutes(1));
         assertShutdownLosesNothing();
     }
 

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
@@ -263,7 +262,7 @@ class ReadinessTest {
     @Test
     void memberJoinsOneThatIsInItsDrainPeriod() {
         fill(0, "k");
-        GracefulLeave.of(clusters.cluster(0)).drainPeriod(ofSeconds(5));
+        clusters.cluster(0).gracefulLeave().drainPeriod(ofSeconds(5));
         var unused = clusters.cluster(0).shutdown();
         clusters.await(() -> life(0).phase().departing(), AT_ONCE);
         life(1).bootstrap(Bootstrap.NEVER);

@@ -141,7 +141,7 @@ class SlowCallbacksTest {
 
     @Test
     void supervisorKillsAfterThirtySeconds() {
-        GracefulLeave leave = GracefulLeave.of(clusters.cluster(2));
+        GracefulLeave leave = clusters.cluster(2).gracefulLeave();
         leave.budget(ofMinutes(5));
         assertTrue(leave.admit(new CompletableFuture<>()));
         new Operator(clusters, node -> {}).scaleTo(2, Operator.Stop.TERM);
