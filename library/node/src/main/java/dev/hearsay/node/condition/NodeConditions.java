@@ -6,6 +6,7 @@ import dev.hearsay.api.PoolReport;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -117,6 +118,26 @@ public final class NodeConditions implements Conditions, Feature {
         return Durations.text(Duration.ofNanos(nanos));
     }
 
+    /**
+     * On the loop: returns whether the member has failed, and the cluster does not expect the member back. A seed is
+     * always expected, because new members on one side of a split look like replacements.
+     */
+    public boolean isReplaced(Member member) {
+        return member.claimed() == MemberState.DEAD
+                && missing.hasLastingReplacement(member.name(), context.loop().nanoTime())
+                && !isSeed(member);
+    }
+
+    /** Returns whether the seeds list the failed member's address, and no other member has taken that address. */
+    private boolean isSeed(Member failed) {
+        String address = failed.address().toString();
+        return joins.outcomes().stream()
+                        .anyMatch(seed -> seed.result().address().equals(address))
+                && context.loop().snapshot().members().stream()
+                        .noneMatch(other -> other.address().equals(failed.address())
+                                && (other.claimed().live() || other.since() - failed.since() > 0));
+    }
+
     @Override
     public void addFigures(Map<String, Object> figures) {
         list.addFigures(figures);
@@ -127,7 +148,7 @@ public final class NodeConditions implements Conditions, Feature {
     @Override
     public void onEvents(List<Event> events) {
         PublishedView view = context.loop().snapshot();
-        missing.onEvents(events, view.live());
+        missing.onEvents(events, view.live(), context.loop().nanoTime());
         for (Event event : events) {
             if (event instanceof Event.ReachChanged changed) {
                 reach = changed.reach();

@@ -1,5 +1,6 @@
 package dev.hearsay.node.shutdown;
 
+import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Lifecycle.Phase;
@@ -184,9 +185,7 @@ final class Handoff {
                 .limit(MAX_DIALS)
                 .toList();
         for (Candidate process : next) {
-            if (hasLostAddress(process)) {
-                refused.add(process);
-            } else if (dialed.add(process)) {
+            if (dialed.add(process)) {
                 context.links().checkGone(process.name, () -> {
                     refused.add(process);
                     probe(process);
@@ -218,21 +217,12 @@ final class Handoff {
     }
 
     /**
-     * Returns whether the member misses pings, and its address refuses connections or has passed to another member. A
+     * Returns whether the member misses pings, and refuses connections or has been replaced. A
      * refusal alone proves nothing, because a firewall or a dead proxy refuses connections too.
      */
     private boolean hasEnded(ClusterMember member) {
         Member known = loop.member(member.name());
-        return known == null || (known.claimed() != MemberState.ALIVE && refused.contains(new Candidate(member)));
-    }
-
-    private boolean hasLostAddress(Candidate process) {
-        Member silent = loop.member(process.name);
-        return silent != null
-                && silent.claimed() == MemberState.DEAD
-                && loop.snapshot().members().stream()
-                        .anyMatch(other -> other.address().equals(silent.address())
-                                && (other.claimed().live() || other.since() - silent.since() > 0));
+        return known == null || (known.claimed() != MemberState.ALIVE && (refused.contains(new Candidate(member)) || context.feature(NodeConditions.class).isReplaced(known)));
     }
 
     private static boolean isSilent(ClusterMember candidate) {

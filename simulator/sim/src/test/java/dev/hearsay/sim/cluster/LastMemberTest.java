@@ -41,7 +41,7 @@ class LastMemberTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 300, 20_000})
     void stoppingAllAfterAReplacedCrashIsNoError(int millisApart) {
-        startThree("n0,n1").crash(2).run(MINUTE);
+        startThree("n0,n1").powerOff(2).run(MINUTE);
         addFourth().run(MINUTE);
 
         assertFalse(reportsLoss(millisApart, 3, 0, 1));
@@ -89,10 +89,9 @@ class LastMemberTest {
         assertTrue(reportsLoss(5000, 0, 1));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"n0,n1", "n0,n1,n2"})
-    void newMemberDoesNotReplaceAMemberThatIsCutOff(String seeds) {
-        startThree(seeds).isolate(2).run(MINUTE);
+    @Test
+    void newMemberDoesNotReplaceASeedThatIsCutOff() {
+        startThree("n0,n1,n2").isolate(2).run(MINUTE);
         addFourth().run(MINUTE);
 
         assertTrue(reportsLoss(5000, 3, 0, 1));
