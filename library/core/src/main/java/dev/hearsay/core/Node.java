@@ -31,6 +31,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.sync.AntiEntropy;
 import dev.hearsay.core.sync.DelegateState;
+import dev.hearsay.core.sync.Pingers;
 import dev.hearsay.core.sync.Reconnects;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -68,6 +69,7 @@ public final class Node {
     final Guards guards;
     final AntiEntropy antiEntropy;
     final Reconnects reconnects;
+    final Pingers pingers;
     final Reaper reaper;
     final Departure departure;
     final UserMessages userMessages;
@@ -139,6 +141,7 @@ public final class Node {
         DelegateState above = new DelegateState(delegate, membership, intents, userEvents, heard, counters);
         antiEntropy = new AntiEntropy(context, membership, above, forwarding);
         reconnects = new Reconnects(context.with(new Prng(Prng.mix(seed + 4))), membership, antiEntropy);
+        pingers = new Pingers(context, membership, antiEntropy);
         reaper = new Reaper(context, membership);
         departure = new Departure(context, membership, intents, dissemination, gossip, forwarding, guards);
         userMessages = new UserMessages(context, delegate, dissemination, gossip);
@@ -264,6 +267,11 @@ public final class Node {
     /** Joins as {@link #join} does, but only if whoever answers at a former member's address belongs to this cluster. */
     public void rejoin(long join, Address address, boolean replay, Outbox out) {
         antiEntropy.rejoin(join, address, replay, out);
+    }
+
+    /** Sets whether to join strangers that ping this node by name. Off at first. Such a join has the number 0. */
+    public void joinPingers(boolean on) {
+        pingers.enable(on);
     }
 
     /** Exchanges member lists with a live member that has shown another view, ahead of the periodic push/pull. */

@@ -22,6 +22,7 @@ final class Router implements Message.Receiver, Timer.Handler {
     @Override
     public void onPing(Address from, Message.Ping ping, long now, Outbox out) {
         node.responder.onPing(from, ping, node.reconnects.verdictOnPinger(from, ping), out);
+        node.pingers.onPing(from, ping, now, out);
     }
 
     @Override

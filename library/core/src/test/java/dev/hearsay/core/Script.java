@@ -144,6 +144,7 @@ final class Script {
                     node.detector.probe(doubted, now, out);
                 }
             }
+            case "join-pingers" -> node.joinPingers(true);
             case "leave" -> node.leave(now, out);
             case "move" -> node.moveTo(host(w.get(1)), now, out);
             case "force-leave" -> node.forceLeave(w.get(1), w.size() > 2, now, out);
@@ -235,6 +236,7 @@ final class Script {
                 node.join(lastStream, address(w.get(1)), w.get(0).endsWith("replay"), now, out);
             }
             case "reply" -> node.onStreamReply(lastStream, pushPull(w), now, out);
+            case "reply-on" -> node.onStreamReply(number(w, 1), pushPull(w.subList(1, w.size())), now, out);
             case "reply-remembering" ->
                 node.onStreamReply(lastStream, SerfScript.remembering(w, claim(w.get(1))), now, out);
             case "request-remembering" ->

@@ -1,0 +1,65 @@
+package dev.hearsay.core.sync;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Message;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.core.membership.Membership;
+import dev.hearsay.core.membership.NodeContext;
+
+/**
+ * Joins a stranger that pings this node by name. The stranger probably knew an earlier process of this node, and has not
+ * noticed the restart. The join passes the usual admission, and merges only lists that have a member in common.
+ */
+public final class Pingers {
+    /** Drivers number their joins from 1, so nobody waits for this one. */
+    private static final long JOIN = 0;
+
+    /** A node that knows more members is in a mass start, where most pingers are strangers. A guess. */
+    private static final int MAX_MEMBERS = 32;
+
+    private final NodeContext node;
+    private final Membership membership;
+    private final AntiEntropy antiEntropy;
+    private boolean enabled;
+    private boolean hasTried;
+    private long triedAt;
+
+    public Pingers(NodeContext node, Membership membership, AntiEntropy antiEntropy) {
+        this.node = node;
+        this.membership = membership;
+        this.antiEntropy = antiEntropy;
+    }
+
+    public void enable(boolean on) {
+        enabled = on;
+    }
+
+    /** Begins at most one join in a protocol period, because a ping's sender can be forged. */
+    public void onPing(Address from, Message.Ping ping, long now, Outbox out) {
+        if (!enabled
+                || membership.leaving()
+                || (hasTried && now - triedAt < node.config().protocolPeriodNanos())) {
+            return;
+        }
+        Address pinger = ping.sourceAddress() == null ? from : ping.sourceAddress();
+        if (ping.target().equals(node.name())
+                && node.table().size() <= MAX_MEMBERS
+                && !isListed(pinger)
+                && node.admission().reaches(pinger)) {
+            hasTried = true;
+            triedAt = now;
+            antiEntropy.rejoin(JOIN, pinger, true, out);
+        }
+    }
+
+    private boolean isListed(Address address) {
+        MemberTable table = node.table();
+        for (int i = 0; i < table.size(); i++) {
+            if (table.at(i).address().equals(address)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
