@@ -10,6 +10,7 @@ import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestInterceptor;
 import dev.hearsay.api.service.Prefer;
@@ -524,8 +525,8 @@ public final class Hearsay {
         }
 
         /**
-         * Whether the member may start a new cluster if it finds none. Use {@link Bootstrap#NEVER} for jobs, and for
-         * upgrades of a cluster without stores. Default {@link Bootstrap#AUTO}.
+         * Whether the member may start a new cluster if it finds none. Use {@link Bootstrap#MAJORITY} for services in
+         * production, and {@link Bootstrap#NEVER} for jobs. Default {@link Bootstrap#AUTO}.
          */
         public Builder bootstrap(Bootstrap mode) {
             bootstrap = requireNonNull(mode, "mode is null");
@@ -533,7 +534,8 @@ public final class Hearsay {
         }
 
         /**
-         * How long {@link #open} waits until the member is ready. Default 3 minutes.
+         * How long {@link #open} waits until the member is ready. Default 3 minutes. {@link Bootstrap#AUTO} waits for a
+         * majority of the seeds for at most half of this time.
          *
          * @throws IllegalArgumentException unless the time is positive
          */
@@ -751,6 +753,9 @@ public final class Hearsay {
         }
 
         private <C extends NetCluster> C begin(C cluster) {
+            if (readyTimeout != null) {
+                BootstrapWaits.within(readyTimeout).applyTo(cluster);
+            }
             if (bootstrap != Bootstrap.AUTO) {
                 cluster.lifecycle().bootstrap(bootstrap);
             }

@@ -3,16 +3,14 @@ package dev.hearsay.agent;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.Obstacle;
 import dev.hearsay.node.state.NodeSharedState;
-import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells every interface whether the agent can answer for the cluster, because clients keep their data after an error but
@@ -27,27 +25,27 @@ final class JoinGate {
 
     private static final String JOINING = "the agent is still joining its cluster";
 
-    private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
-
     private final NodeLifecycle node;
     private final NodeSharedState state;
     private final Duration wait;
     private final BooleanSupplier certificateExpired;
     private final Cluster.Subscription untilSeeded;
+    private final boolean waits;
     private volatile boolean opened;
 
-    /** Makes a gate, which is open at once if the agent may bootstrap, and expects nobody or has no wait. */
+    /** Makes a gate, which is open at once if the agent may bootstrap, and expects nobody or may guess without a wait. */
     JoinGate(
             Cluster cluster, Bootstrap mode, boolean expectsOthers, Duration wait, BooleanSupplier certificateExpired) {
         this.node = cluster.feature(NodeLifecycle.class);
         this.state = cluster.feature(NodeSharedState.class);
         this.wait = wait;
         this.certificateExpired = certificateExpired;
+        this.waits = mode == Bootstrap.NEVER || (expectsOthers && (mode == Bootstrap.MAJORITY || !wait.isZero()));
+        new BootstrapWaits(waits ? wait : Duration.ZERO, Duration.ZERO, Duration.ZERO, "join_wait").applyTo(cluster);
         this.untilSeeded = expectsOthers ? node.hold() : () -> {};
         node.bootstrap(mode);
         var unused = node.ready();
-        if (mode == Bootstrap.NEVER || (expectsOthers && !wait.isZero())) {
-            node.waitForPool(wait);
+        if (waits) {
             node.watch(this::onPhase);
         } else {
             opened = true;
@@ -64,18 +62,12 @@ final class JoinGate {
         if (phase == Phase.READY && !opened) {
             opened = true;
             node.ignoreRefusals();
-            if (node.founded()) {
-                LOG.warn(
-                        "could not catch up with a running cluster within {} (join_wait): answering with what this agent has. "
-                                + "The first members of a new cluster do so, too",
-                        Durations.text(wait));
-            }
         }
     }
 
     /** Returns why the agent cannot answer for the cluster; empty if it can. Scripts know these texts. */
     String reason() {
-        if (wait.isZero() && node.bootstrap() != Bootstrap.NEVER) {
+        if (wait.isZero() && !waits) {
             return "";
         } else if (certificateExpired.getAsBoolean()) {
             return "this agent's certificate has expired";

@@ -200,6 +200,21 @@ class JoinGateTest {
         nodes.await(nodes.cluster(0).ready(), WAIT);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0", "15"})
+    void majorityKeepsItClosedUntilMostSeedsAnswer(int seconds) {
+        nodes.crash(0).crash(2);
+        JoinGate gate =
+                new JoinGate(nodes.cluster(1), Bootstrap.MAJORITY, true, Duration.ofSeconds(seconds), () -> false);
+        seeds(1, 0, 1, 2);
+        gate.onSeeded();
+        nodes.run(WAIT.multipliedBy(4));
+        assertFalse(gate.isOpen());
+
+        nodes.restart(2).lifecycle().bootstrap(Bootstrap.NEVER);
+        nodes.await(gate::isOpen, WAIT);
+    }
+
     /** Returns whether the gate is open, and fails if it is with fewer keys. */
     private boolean opensWith(int keys, int node, JoinGate gate) {
         if (gate.isOpen()) {

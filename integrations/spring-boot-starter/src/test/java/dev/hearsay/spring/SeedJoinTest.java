@@ -8,6 +8,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.net.Ports;
 import dev.hearsay.wire.WireConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -133,6 +134,23 @@ class SeedJoinTest {
                                 .join();
                         await().until(() -> boot.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC);
                     }
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50ms", "0"})
+    void majorityRefusesTrafficWhileItsSeedIsAbsent(String timeout) throws IOException {
+        joining(Ports.free())
+                .withConfiguration(AutoConfigurations.of(ApplicationAvailabilityAutoConfiguration.class))
+                .withPropertyValues("hearsay.bootstrap=majority", "hearsay.join-timeout=" + timeout)
+                .run(context -> {
+                    await().until(() ->
+                            context.getBean(Cluster.class).lifecycle().reason().contains("0 of 1 seeds"));
+                    AvailabilityChangeEvent.publish(
+                            context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
+                    assertEquals(
+                            ReadinessState.REFUSING_TRAFFIC,
+                            context.getBean(ApplicationAvailability.class).getReadinessState());
                 });
     }
 

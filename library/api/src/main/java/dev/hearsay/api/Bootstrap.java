@@ -7,22 +7,31 @@ import java.util.Locale;
 /** Whether a member that finds no ready member may start a new cluster. A member that finds one always joins it. */
 public enum Bootstrap {
     /**
-     * Bootstraps unless a cluster may exist: a seed refuses the member or hangs, the member's name is taken, or a DNS
-     * look-up fails. This is the default.
+     * Waits as {@link #MAJORITY} does, but for at most 10 seconds, and then bootstraps with a warning. A member that is
+     * cut off for longer therefore becomes ready without its cluster's data. There is no wait if all seeds are on
+     * loopback or are unknown names. The signs of a cluster that {@code MAJORITY} lists rule out a bootstrap for as long
+     * as they last. This is the default.
      */
     AUTO,
 
-    /** Only joins a running cluster. Use it for jobs and rolling updates. */
+    /** Only joins a running cluster. Use it for jobs. A service with this setting does not return from a full outage. */
     NEVER,
 
     /**
      * Bootstraps even if a cluster may exist, and becomes ready even without room for the cluster's data. The member
      * may then lack data, so a rolling update can lose it.
      */
-    ALWAYS;
+    ALWAYS,
 
     /**
-     * Parses {@code auto}, {@code never} or {@code always}, in any letter case.
+     * Bootstraps when more than half of the seeds' addresses have answered, and no cluster has called for 3 seconds. The
+     * member also waits while a cluster may exist: a seed refuses the member or hangs, the member's name is taken, or a
+     * DNS look-up fails. Use it for services in production. A member without seeds is ready at once.
+     */
+    MAJORITY;
+
+    /**
+     * Parses {@code auto}, {@code majority}, {@code never} or {@code always}, in any letter case.
      *
      * @throws IllegalArgumentException for any other text
      */
@@ -33,7 +42,7 @@ public enum Bootstrap {
                 return each;
             }
         }
-        throw new IllegalArgumentException("bootstrap is '" + text + "': must be auto, never or always");
+        throw new IllegalArgumentException("bootstrap is '" + text + "': must be auto, majority, never or always");
     }
 
     /** Returns the name that configuration files use, such as {@code never}. */

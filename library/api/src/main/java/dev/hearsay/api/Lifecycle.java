@@ -80,7 +80,7 @@ public interface Lifecycle {
         throw new UnsupportedOperationException("this life cycle has no bootstrap setting");
     }
 
-    /** Returns the setting in force. A member that has been ready may replace {@code AUTO} with {@code ALWAYS}. */
+    /** Returns the setting in force. A member that has been ready may replace {@code AUTO} or {@code MAJORITY} with {@code ALWAYS}. */
     default Bootstrap bootstrap() {
         return Bootstrap.AUTO;
     }

@@ -125,7 +125,7 @@ final class ConfigFile {
                                 line,
                                 "'" + parser.getText()
                                         + "' counts as Consul's setting, which does not change how this agent bootstraps,"
-                                        + " but turns on Consul's API and DNS, by default on loopback. Write auto, never or always")
+                                        + " but turns on Consul's API and DNS, by default on loopback. Write auto, majority, never or always")
                         .getMessage());
             } else if (setting != null) {
                 readSetting(setting, line);

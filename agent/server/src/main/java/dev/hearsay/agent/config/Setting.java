@@ -101,10 +101,11 @@ public enum Setting {
                             "-join-wait",
                             "TIME",
                             "How long look-ups fail and the agent is not ready while it finds no running cluster. 0: no wait.")),
-    BOOTSTRAP(choice("bootstrap", "auto", "auto|never|always")
-            .flag(
-                    "-bootstrap",
-                    "Whether to bootstrap a new cluster if no ready member is found. auto: unless one may exist.")),
+    BOOTSTRAP(
+            choice("bootstrap", "auto", "auto|majority|never|always")
+                    .flag(
+                            "-bootstrap",
+                            "Whether to bootstrap a new cluster if no ready member is found. majority: once most seeds answer.")),
     VOTERS(list("voters", RawValue::voters)
             .flag("-voters", "NAME,...", "The members that vote on leases, usually three. The same on all members.")
             .example("[web-1, web-2, web-3]")),

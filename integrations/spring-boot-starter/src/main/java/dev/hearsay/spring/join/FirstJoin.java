@@ -9,6 +9,7 @@ import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
+import dev.hearsay.api.internal.BootstrapWaits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -99,9 +100,9 @@ public final class FirstJoin {
         return started;
     }
 
-    /** Completes when the application may take traffic. A timeout of zero skips the wait, unless bootstrap is never. */
+    /** Completes when the application may take traffic. A timeout of zero skips the wait, unless bootstrap is never or majority. */
     public CompletableFuture<Void> readiness() {
-        if (timeout.isZero() && !mustJoin()) {
+        if (timeout.isZero() && !mustJoin() && !needsMajority()) {
             return CompletableFuture.completedFuture(null);
         }
         return lifecycle == null ? ready.copy() : lifecycle.ready();
@@ -109,6 +110,10 @@ public final class FirstJoin {
 
     private boolean mustJoin() {
         return lifecycle != null && lifecycle.bootstrap() == Bootstrap.NEVER;
+    }
+
+    private boolean needsMajority() {
+        return lifecycle != null && lifecycle.bootstrap() == Bootstrap.MAJORITY;
     }
 
     private String reason() {
@@ -136,9 +141,9 @@ public final class FirstJoin {
             waited.complete(null);
             return;
         }
-        // Completes when waiting longer for a seed has no use.
+        // Without a life cycle: completes when waiting longer for a seed has no use.
         CompletableFuture<Void> searched = new CompletableFuture<>();
-        follow(searched);
+        setWaits();
         Seeds search = new Seeds(seeds, RETRY, false, result -> {
             if (test || liveMembers() > 1 || result.seeds().stream().allMatch(JoinResult.Seed::self)) {
                 searched.complete(null);
@@ -150,6 +155,7 @@ public final class FirstJoin {
             Pool.of(cluster).seeds(search, found);
         }
         begun = true;
+        follow(searched);
         progressNanos = System.nanoTime();
         Cluster.Subscription progress = cluster.state().watch(new StateListener() {
             @Override
@@ -180,6 +186,16 @@ public final class FirstJoin {
         checkPatience(searched, all);
     }
 
+    private void setWaits() {
+        if (lifecycle != null) {
+            Duration wait = test ? Duration.ZERO : timeout;
+            new BootstrapWaits(Duration.ZERO, wait, wait, "hearsay.join-timeout").applyTo(cluster);
+            if (test || (timeout.isZero() && !needsMajority())) {
+                lifecycle.ignoreRefusals();
+            }
+        }
+    }
+
     private void follow(CompletableFuture<Void> searched) {
         if (lifecycle == null) {
             // Any member's state has to do.
@@ -188,10 +204,6 @@ public final class FirstJoin {
                     .runAfterEither(waited, () -> ready.complete(null));
             return;
         }
-        if (timeout.isZero() || test) {
-            lifecycle.ignoreRefusals();
-        }
-        var unused = searched.thenRun(lifecycle.hold()::close);
         lifecycle.watch(phase -> {
             if (phase == Lifecycle.Phase.READY) {
                 ready.complete(null);
@@ -200,7 +212,8 @@ public final class FirstJoin {
     }
 
     private void checkPatience(CompletableFuture<Void> searched, List<?> all) {
-        long left = progressNanos + timeout.toNanos() - System.nanoTime();
+        long founding = timeout.isZero() ? 0 : TimeUnit.MILLISECONDS.toNanos(FOUNDING_MILLIS);
+        long left = progressNanos + timeout.toNanos() + founding - System.nanoTime();
         if (waited.isDone()) {
             return;
         }
@@ -217,8 +230,7 @@ public final class FirstJoin {
                     reason());
         }
         searched.complete(null);
-        var unused =
-                waited.completeOnTimeout(null, Math.min(FOUNDING_MILLIS, timeout.toMillis()), TimeUnit.MILLISECONDS);
+        waited.complete(null);
     }
 
     private long liveMembers() {

@@ -1,7 +1,5 @@
 package dev.hearsay.node.arrival;
 
-import dev.hearsay.api.Bootstrap;
-import dev.hearsay.node.feature.NodeLifecycle.Wait;
 import dev.hearsay.node.runtime.SeedOutcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param sinceAskingNanos the time since the member last waited for its own seeds
  */
 record Evidence(
-        Bootstrap mode,
+        BootstrapRule rule,
         List<SeedOutcome> seeds,
         boolean asking,
         List<Answer> members,
         Fetch fromReady,
         Fetch merge,
-        Wait ownWait,
         long sinceAskingNanos) {
 
     /**
@@ -36,6 +33,13 @@ record Evidence(
         }
     }
 
+    /** The stages of the time that a member waits whatever its seeds say. */
+    enum Wait {
+        NONE,
+        RUNNING,
+        OVER
+    }
+
     /** The stages of a fetch, in order. */
     enum Fetch {
         NONE,
@@ -43,6 +47,10 @@ record Evidence(
         /** This member has refused entries, and has lower limits than the other. */
         NO_ROOM,
         DONE
+    }
+
+    Wait ownWait() {
+        return rule.minimumWait();
     }
 
     /** Returns the members whose last answer was this. */

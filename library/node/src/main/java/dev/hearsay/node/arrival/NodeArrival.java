@@ -1,6 +1,7 @@
 package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.feature.Feature;
@@ -15,10 +16,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link Search} while the member is arriving, and answers other newcomers. On the loop, unless stated otherwise. */
-public final class NodeArrival implements Feature {
+public final class NodeArrival implements Feature, BootstrapWaits.Target {
     private final FeatureContext context;
     private final Joins joins;
     private volatile @Nullable Search search;
+    private volatile BootstrapWaits waits = BootstrapWaits.DEFAULT;
+
+    /** A member that searches again does not repeat its waits. */
+    private @Nullable Long firstSearchAt;
 
     /** Starts nothing. Any thread. */
     public NodeArrival(FeatureContext context, Joins joins) {
@@ -61,11 +66,23 @@ public final class NodeArrival implements Feature {
     /** Begins or advances the search, because something that it depends on has changed. */
     public void step() {
         if (search == null || search.isOver()) {
-            search = context.lifecycle().isSearching() ? new Search(context, joins) : null;
+            search = context.lifecycle().isSearching() ? newSearch() : null;
         }
         if (search != null) {
             search.step();
         }
+    }
+
+    private Search newSearch() {
+        if (firstSearchAt == null) {
+            firstSearchAt = context.loop().nanoTime();
+        }
+        return new Search(context, joins, () -> waits, firstSearchAt);
+    }
+
+    @Override
+    public void waits(BootstrapWaits next) {
+        waits = next;
     }
 
     /** Returns whether the member has reason to think that there is a pool which it has not met. Any thread. */

@@ -2,9 +2,9 @@ package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.node.arrival.Evidence.Fetch;
+import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.feature.NodeLifecycle;
-import dev.hearsay.node.feature.NodeLifecycle.Wait;
 import dev.hearsay.node.feature.Obstacle;
 import dev.hearsay.node.runtime.SeedOutcome;
 import java.util.List;
@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Whether a starting member is ready, as a pure function of its {@link Evidence}.
  *
  * <p>A member <em>joins</em> by catching up with a ready member. If there is none, the starting members merge their data
- * and <em>bootstrap</em> a cluster. That is a guess, and a wrong one lets a rolling update stop the members that have the
- * data. So any sign that a cluster may exist rules it out, here and at every member that knows this one.
+ * and <em>bootstrap</em> a cluster, when the {@link BootstrapRule} allows. A wrong bootstrap lets a rolling update stop
+ * the members that have the data. So any sign that a cluster may exist rules it out, here and at every
+ * member that knows this one.
  *
  * @param status what to tell other starting members
  * @param reason why the member is not ready; empty if it is
@@ -44,7 +45,7 @@ record Readiness(
     }
 
     static Readiness of(Evidence known) {
-        boolean careful = known.mode() != Bootstrap.ALWAYS;
+        boolean careful = known.rule().mode() != Bootstrap.ALWAYS;
         Readiness sign = careful ? signOfCluster(known) : null;
         // Members would talk to the other process of this name, so catching up does not help.
         if (sign != null && SeedOutcome.has(known.seeds(), SeedOutcome.Kind.NAME_TAKEN)) {
@@ -57,7 +58,7 @@ record Readiness(
             return sign;
         }
         Kind status = ownStatus(known);
-        if (status != Kind.FOUNDING || known.mode() == Bootstrap.NEVER || awaitsOthers(known)) {
+        if (status != Kind.FOUNDING || known.rule().remainingNanos() > 0 || awaitsOthers(known)) {
             return new Readiness(Step.WAIT, status, describeSearch(known), null);
         }
         // A member that delivers its state, but whose status came too late, may be ready. It is asked again.
@@ -125,7 +126,7 @@ record Readiness(
                         .toList())
                 .failures();
         return NodeLifecycle.SEARCHES
-                + (known.mode() == Bootstrap.NEVER ? ", and may not start a new one because bootstrap is never" : "")
+                + known.rule().describe()
                 + (starting == 0 ? "" : "; other members: " + starting + " starting")
                 + (failures.isEmpty() ? "" : "; unreachable seeds: " + failures);
     }

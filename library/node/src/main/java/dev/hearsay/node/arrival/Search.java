@@ -2,12 +2,13 @@ package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.node.arrival.Evidence.Fetch;
+import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.arrival.Readiness.Step;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
-import dev.hearsay.node.feature.NodeLifecycle.Wait;
 import dev.hearsay.node.feature.Obstacle;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -16,6 +17,7 @@ import dev.hearsay.node.runtime.SeedOutcome;
 import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,9 @@ final class Search {
 
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Members that all just wait for the rule ask each other less often, until the wait is nearly over. */
+    private static final long AGREED_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final Logger log = LoggerFactory.getLogger(Search.class);
 
     private final FeatureContext context;
@@ -45,6 +50,13 @@ final class Search {
     private final CatchUp merge;
     private final Subscription waiting;
     private final long began;
+    private final long firstBegan;
+    private final Supplier<BootstrapWaits> waits;
+    private @Nullable Long majorityAt;
+
+    /** What the rule had left to wait at the last step. */
+    private long remainingNanos;
+
     private long askingAt;
     private long waitingAt;
     private long logAfterNanos = SLOW_NANOS;
@@ -54,7 +66,9 @@ final class Search {
     /** Whether a cluster may exist, or this member knows starting members and no ready one. Any thread. */
     private volatile boolean apart;
 
-    Search(FeatureContext context, Joins joins) {
+    Search(FeatureContext context, Joins joins, Supplier<BootstrapWaits> waits, long firstBegan) {
+        this.waits = waits;
+        this.firstBegan = firstBegan;
         this.context = context;
         this.loop = context.loop();
         this.lifecycle = context.lifecycle();
@@ -99,7 +113,15 @@ final class Search {
                     TimeUnit.NANOSECONDS.toSeconds(age),
                     readiness.reason().replaceAll("\\p{Cc}+", " "));
         }
-        loop.schedule(this::tick, Math.max(MIN_PAUSE_NANOS, Math.min(age / 32, MAX_PAUSE_NANOS)));
+        long pause = Math.max(MIN_PAUSE_NANOS, Math.min(age / 32, MAX_PAUSE_NANOS));
+        if (remainingNanos > 0) {
+            joins.askBetweenRounds();
+            if (survey.answers().stream().allMatch(answer -> answer.status() == Kind.FOUNDING) && apart) {
+                pause = Math.max(pause, Math.min(AGREED_PAUSE_NANOS, remainingNanos / 2));
+            }
+            pause = Math.min(pause, remainingNanos);
+        }
+        loop.schedule(this::tick, pause);
     }
 
     /** Decides anew from all that is known. */
@@ -110,6 +132,7 @@ final class Search {
         if (lifecycle.isSearching()) {
             Evidence known = gather();
             readiness = Readiness.of(known);
+            remainingNanos = known.rule().remainingNanos();
             apart = readiness.step() == Step.WAIT
                     && (readiness.obstacle() != null || known.members().stream().anyMatch(Evidence.Answer::isStarting));
             report(readiness.obstacle());
@@ -126,18 +149,33 @@ final class Search {
     private Evidence gather() {
         List<SeedOutcome> seeds = recentRefusals.update(joins.outcomes(), loop.nanoTime());
         survey.update(seeds);
+        BootstrapRule rule = rule();
         // Single joins may follow each other without end, as through a snapshot's members, so a wait bounds them.
-        boolean asking = lifecycle.ownWait() == Wait.OVER ? joins.inFirstRound() : joins.underWay();
+        boolean asking = rule.minimumWait() == Wait.OVER ? joins.inFirstRound() : joins.underWay();
         Fetch merged = merge.slowest(survey.members());
         return new Evidence(
-                lifecycle.bootstrap(),
+                rule,
                 seeds,
                 asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),
                 fromReady.furthest(),
                 merged == Fetch.RUNNING && isIdleFor(STALLED_NANOS) ? Fetch.DONE : merged,
-                lifecycle.ownWait(),
                 loop.nanoTime() - askingAt);
+    }
+
+    private BootstrapRule rule() {
+        long now = loop.nanoTime();
+        SeedCount seeds = SeedCount.of(joins.completeOutcomes());
+        long since = majorityAt == null ? now : majorityAt;
+        majorityAt = seeds.isMajority() ? since : null;
+        return new BootstrapRule(
+                lifecycle.bootstrap(),
+                waits.get(),
+                seeds,
+                loop.snapshot().live() <= 1,
+                now - firstBegan,
+                joins.nanosWithSeeds(),
+                now - since);
     }
 
     private void act(Evidence known) {
@@ -166,9 +204,22 @@ final class Search {
                             "member '{}' goes on with the state that it has: its fetch has made no progress for a minute",
                             context.name());
                 }
+                if (known.rule().guesses()) {
+                    warnOfGuess(known.rule());
+                }
                 lifecycle.onBootstrapped();
             }
         }
+    }
+
+    private void warnOfGuess(BootstrapRule rule) {
+        String setting = rule.waits().setting();
+        log.warn(
+                "member '{}' guesses that no cluster runs, and bootstraps a new one: {} after {} s{}. If a cluster does run, this member lacks its data. To wait instead, set bootstrap to majority",
+                context.name(),
+                rule.seeds().describe(),
+                TimeUnit.NANOSECONDS.toSeconds(rule.searchNanos()),
+                setting.isEmpty() ? "" : " (" + setting + ")");
     }
 
     private void fetchFrom(List<String> ready) {

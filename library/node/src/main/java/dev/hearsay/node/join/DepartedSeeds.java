@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * Retries a seed quickly after its member has left or failed. A sole seed knows nobody after a restart, and the next
  * regular round may be a minute away. Its name is looked up each time, as the address may have a new owner. On the loop.
+ *
+ * <p>While no seed runs, a seed that returns cannot find the cluster. So the retries then go to all seeds, and do not end.
  */
 final class DepartedSeeds {
     /** A guess at how long a restart takes. */
@@ -25,10 +28,16 @@ final class DepartedSeeds {
     private final NodeLoop loop;
     private final Prng random;
     private final BiConsumer<String, Consumer<List<SeedOutcome>>> join;
+    private final BooleanSupplier noSeedRuns;
     private final Set<String> retried = new TreeSet<>();
 
     /** The function joins through one seed, and reports no outcome if that is no seed any more. */
-    DepartedSeeds(NodeLoop loop, Prng random, BiConsumer<String, Consumer<List<SeedOutcome>>> join) {
+    DepartedSeeds(
+            NodeLoop loop,
+            Prng random,
+            BiConsumer<String, Consumer<List<SeedOutcome>>> join,
+            BooleanSupplier noSeedRuns) {
+        this.noSeedRuns = noSeedRuns;
         this.loop = loop;
         this.random = random;
         this.join = join;
@@ -37,8 +46,10 @@ final class DepartedSeeds {
     /** Begins the retries if the last round has listed the address. */
     void onDeparted(Address address, List<SeedOutcome> lastRound) {
         String text = address.toString();
+        boolean wasLastSeed =
+                lastRound.stream().anyMatch(each -> each.result().address().equals(text)) && noSeedRuns.getAsBoolean();
         for (SeedOutcome outcome : lastRound) {
-            if (outcome.result().address().equals(text)
+            if ((wasLastSeed || outcome.result().address().equals(text))
                     && retried.add(outcome.result().seed())) {
                 retry(outcome.result().seed(), text, loop.nanoTime());
             }
@@ -52,7 +63,9 @@ final class DepartedSeeds {
                     boolean missing = outcomes.stream()
                             .anyMatch(each ->
                                     each.tried() && each.result().address().equals(address));
-                    if (missing && loop.nanoTime() - since < WINDOW_NANOS) {
+                    boolean absent = !outcomes.isEmpty()
+                            && outcomes.stream().allMatch(each -> each.kind().unanswered());
+                    if ((missing && loop.nanoTime() - since < WINDOW_NANOS) || (absent && noSeedRuns.getAsBoolean())) {
                         retry(seed, address, since);
                     } else {
                         retried.remove(seed);

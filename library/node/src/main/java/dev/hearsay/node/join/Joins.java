@@ -165,6 +165,21 @@ public final class Joins {
                 .toList();
     }
 
+    /** On the loop: returns the outcomes of the last whole round, or of single joins if the member has no seeds. */
+    public List<SeedOutcome> completeOutcomes() {
+        return search.hasSeeds() ? search.lastRound() : outcomes();
+    }
+
+    /** On the loop: returns the time since the member first got seeds or sources; negative while it has none. */
+    public long nanosWithSeeds() {
+        return search.nanosWithSeeds();
+    }
+
+    /** On the loop: see {@link RetryJoin#askBetweenRounds}. */
+    public void askBetweenRounds() {
+        search.askBetweenRounds();
+    }
+
     /** On the loop: see {@link RetryJoin#doubtsFailure}. */
     public boolean doubtsFailure() {
         return search.doubtsFailure();

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +69,7 @@ final class RetryJoin {
     private List<Seed> parsed = List.of();
     private List<SeedOutcome> lastRound = List.of();
     private @Nullable SeedRound round;
+    private @Nullable JoinRun betweenRounds;
     private @Nullable Runnable pause;
     private long pauseEnds;
     private volatile boolean firstRound;
@@ -77,6 +79,8 @@ final class RetryJoin {
     /** Whether the last round has raised the condition. */
     private boolean cutOff;
 
+    private @Nullable Long firstSeededAt;
+    private long answeredAt;
     private long began;
     private long aloneSince;
     private long members = -1;
@@ -103,7 +107,7 @@ final class RetryJoin {
         this.resolver = resolver;
         this.executor = executor;
         this.random = new Prng(Prng.mix(name.hashCode()));
-        this.departed = new DepartedSeeds(loop, new Prng(Prng.mix(~name.hashCode())), this::retry);
+        this.departed = new DepartedSeeds(loop, new Prng(Prng.mix(~name.hashCode())), this::retry, this::noSeedRuns);
     }
 
     /**
@@ -129,9 +133,49 @@ final class RetryJoin {
             reached = false;
             began = loop.nanoTime();
             aloneSince = began;
+            if (firstSeededAt == null && hasSeeds()) {
+                firstSeededAt = began;
+                joinPingers(true);
+                lifecycle.when(() -> !lifecycle.isSearching() && !alone(), () -> joinPingers(false));
+            }
             ask();
             lifecycle.when(() -> !lifecycle.isSearching(), this::slowDown);
         };
+    }
+
+    /** A cluster that has not noticed this member's restart makes no call, but still pings. */
+    private void joinPingers(boolean on) {
+        loop.turn((node, now, out) -> node.joinPingers(on));
+    }
+
+    /**
+     * Asks the fixed seeds again if that is due, for a member that waits to bootstrap. A failure does not count as an
+     * attempt, because applications and {@code retry_max_attempts} rely on the pace of {@link Seeds#retry}.
+     */
+    void askBetweenRounds() {
+        boolean due =
+                pause != null && loop.nanoTime() - answeredAt >= growingPause().toNanos();
+        if (due && !reached && betweenRounds == null && sources.callers().isEmpty() && !gone()) {
+            int before = loop.snapshot().live();
+            betweenRounds = startJoin(parsed, outcomes -> {
+                betweenRounds = null;
+                if (SeedOutcome.has(outcomes, SeedOutcome.Kind.JOINED)) {
+                    asked(outcomes, before);
+                } else {
+                    lastRound = outcomes;
+                    answeredAt = loop.nanoTime();
+                    lifecycle.advance();
+                }
+            });
+        }
+    }
+
+    long nanosWithSeeds() {
+        return firstSeededAt == null || !hasSeeds() ? -1 : loop.nanoTime() - firstSeededAt;
+    }
+
+    List<SeedOutcome> lastRound() {
+        return lastRound;
     }
 
     /** Asks the seeds beside any round that is under way. Completes when all have answered, or after that time. */
@@ -151,10 +195,10 @@ final class RetryJoin {
 
     /** Returns whether a round is under way. */
     boolean isAsking() {
-        return round != null;
+        return round != null || betweenRounds != null;
     }
 
-    private boolean hasSeeds() {
+    boolean hasSeeds() {
         return !parsed.isEmpty() || !sources.callers().isEmpty();
     }
 
@@ -196,8 +240,28 @@ final class RetryJoin {
 
     private void retry(String seed, Consumer<List<SeedOutcome>> onDone) {
         if (!loop.stopped()) {
-            startJoin(parsed.stream().filter(each -> each.text().equals(seed)).toList(), onDone);
+            startJoin(parsed.stream().filter(each -> each.text().equals(seed)).toList(), outcomes -> {
+                if (!lastRound.isEmpty() && SeedOutcome.has(outcomes, SeedOutcome.Kind.JOINED)) {
+                    // The seed may have moved, and may depart again before the next round.
+                    lastRound = Stream.concat(
+                                    lastRound.stream()
+                                            .filter(each ->
+                                                    !each.result().seed().equals(seed)),
+                                    outcomes.stream())
+                            .toList();
+                }
+                onDone.accept(outcomes);
+            });
         }
+    }
+
+    private boolean noSeedRuns() {
+        Set<String> addresses = new HashSet<>();
+        outcomes().forEach(seed -> addresses.add(seed.result().address()));
+        return !SeedOutcome.has(lastRound, SeedOutcome.Kind.SELF)
+                && loop.snapshot().members().stream()
+                        .noneMatch(member -> member.state().live()
+                                && addresses.contains(member.address().toString()));
     }
 
     /** Shortens the pause if the node has just lost all other members, or a majority of the voters. */
@@ -230,6 +294,10 @@ final class RetryJoin {
 
     private void ask() {
         cancelPause();
+        if (betweenRounds != null) {
+            betweenRounds.abandon();
+            betweenRounds = null;
+        }
         if (loop.stopped() || !hasSeeds() || gone()) {
             firstRound = false;
             lifecycle.notifySubscribers();
@@ -286,6 +354,7 @@ final class RetryJoin {
     private void asked(List<SeedOutcome> outcomes, int before) {
         JoinResult result = SeedOutcome.toResult(outcomes);
         lastRound = outcomes;
+        answeredAt = loop.nanoTime();
         int unanswered = round == null ? 0 : round.unanswered();
         round = null;
         if (loop.stopped()) {

@@ -52,7 +52,7 @@ final class ConfirmedWrites {
      * writer has listed as live from the write's start to its end. Those replicas must also have saved the key.
      */
     CompletableFuture<Void> writeAndReadEverywhere() {
-        boolean together = script.isFaultless() && !script.waives(Exclusion.EMPTY_SOLE_SEED);
+        boolean together = script.isFaultless();
         List<Application> peers = livePeers();
         Map<String, String> values = writer.newValues(1, writer.nextSize());
         return byAll.putAll(values).thenRun(() -> {

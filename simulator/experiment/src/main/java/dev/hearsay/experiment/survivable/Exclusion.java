@@ -18,26 +18,6 @@ import java.util.stream.IntStream;
 enum Exclusion {
     // ---- known faults
 
-    /** A restarted sole seed bootstraps alone and acquires all partitions, even without a fault. */
-    SOLE_SEED_WITH_PARTITIONS(
-            new Issue(109, "two holders|lost updates"), script -> soleSeedStops(script) && script.partitions() > 0),
-
-    /** A member that starts while the sole seed is unreachable bootstraps alone. */
-    SOLE_SEED_WITH_FAULT(
-            new Issue(109, "two holders|is lost|is ready without"),
-            script -> script.seeding() == Seeding.FIRST_REPLICA && !script.isFaultless()),
-
-    /** A restarted sole seed is ready and empty until the others find it. Waives the checks of its reads during that time. */
-    EMPTY_SOLE_SEED(new Issue(109, "is ready without|is stale"), Effect.WAIVES_CHECK, Exclusion::soleSeedStops),
-
-    /** Lagging DNS or a load balancer leads newcomers only to each other, so they bootstrap and acquire all partitions. */
-    SECOND_CLUSTER_WITH_PARTITIONS(
-            new Issue(109, "two holders|lost updates"),
-            script -> newcomersMayBootstrap(script) && script.partitions() > 0),
-
-    /** Those newcomers are also ready and empty until the clusters meet. Waives the check that a ready replica has the data. */
-    EMPTY_SECOND_CLUSTER(new Issue(109, "is ready without"), Effect.WAIVES_CHECK, Exclusion::newcomersMayBootstrap),
-
     /** Under a fault, a message can vanish without a gap. Waives that check until the final round, and lets jobs write instead. */
     SILENT_TOPIC_LOSS(
             new Issue(111, "is lost without a gap"),
@@ -48,6 +28,20 @@ enum Exclusion {
 
     /** A starting member must be able to reach a seed. */
     SOLE_SEED_STAYS_DOWN(new Limit("docs/run/lifecycle.md#what-else-can-go-wrong"), Exclusion::soleSeedStaysDown),
+
+    /** A split looks like a cold start. The same faults are drawn with {@code majority} and with {@code never}. */
+    AUTO_GUESSES(new Limit("docs/run/readiness.md#the-limit-of-auto"), Exclusion::autoGuesses),
+
+    /** If DNS lists only newcomers, they are a majority of the seeds, and acquire all partitions. */
+    DNS_HIDES_HOLDERS(
+            new Limit("docs/run/readiness.md#the-seeds-must-lead-to-the-cluster"),
+            script -> dnsHidesCluster(script) && script.partitions() > 0),
+
+    /** Those newcomers are also empty until the clusters meet. Waives only the check that a ready replica has the data. */
+    DNS_HIDES_DATA(
+            new Limit("docs/run/readiness.md#the-seeds-must-lead-to-the-cluster"),
+            Effect.WAIVES_CHECK,
+            Exclusion::dnsHidesCluster),
 
     /** An old member may stop only while another is ready, and the fault's victim does not count. */
     VICTIM_IS_LAST_REPLICA(new Limit("docs/reference/guarantees.md#rolling-updates"), Exclusion::victimIsLastReplica),
@@ -139,9 +133,14 @@ enum Exclusion {
         return condition.test(script);
     }
 
-    private static boolean soleSeedStops(Script script) {
-        return script.seeding() == Seeding.FIRST_REPLICA
-                && script.machines(Action.STOP).contains(0);
+    private static boolean autoGuesses(Script script) {
+        boolean seedIsCutOff = script.seeding() == Seeding.FIRST_REPLICA
+                && script.hasFault(Kind.ISOLATE, Kind.CUT_LINK)
+                && (script.fault().victim() == 0
+                        || (script.hasFault(Kind.CUT_LINK) && script.fault().peer() == 0));
+        return (seedIsCutOff || script.hasFault(Kind.FIREWALL))
+                && !script.setup().majority()
+                && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN);
     }
 
     private static boolean soleSeedStaysDown(Script script) {
@@ -156,8 +155,8 @@ enum Exclusion {
         return script.seeding() == Seeding.FIRST_REPLICA && (killed || stopped);
     }
 
-    private static boolean newcomersMayBootstrap(Script script) {
-        return script.hasFault(Kind.DNS_LAGS, Kind.LOAD_BALANCER) && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN);
+    private static boolean dnsHidesCluster(Script script) {
+        return script.hasFault(Kind.DNS_LAGS) && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN);
     }
 
     private static boolean victimIsLastReplica(Script script) {

@@ -69,9 +69,7 @@ final class Ledger {
 
     void verifyReady(int process, Predicate<String> has) {
         long lacking = initialData.stream().filter(has.negate()).count();
-        if (lacking > 0
-                && !script.waives(Exclusion.EMPTY_SOLE_SEED)
-                && !script.waives(Exclusion.EMPTY_SECOND_CLUSTER)) {
+        if (lacking > 0 && !script.waives(Exclusion.DNS_HIDES_DATA)) {
             fail(
                     process,
                     "the replica is ready without the data: it lacks " + lacking + " of " + initialData.size()

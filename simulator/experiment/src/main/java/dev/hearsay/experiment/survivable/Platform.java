@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Starts the processes of a script with their network, disks, names, heaps and seeds. A faulty rollout gets one of the last three wrong. */
+/** Starts the processes of a script with their network, disks, names, heaps and seeds. A faulty rollout gets one of them wrong. */
 final class Platform implements AutoCloseable {
     /** How many keys the cluster has before a faulty rollout. */
     static final int KEYS = 200;
@@ -50,6 +50,7 @@ final class Platform implements AutoCloseable {
         SimulatedClustersBuilder builder = SimulatedClusters.of(
                         Collections.max(Script.machines(script.steps(), Action.values())) + 1)
                 .seed(script.seed())
+                .bootstrapWaits()
                 .network(Network.lan().withBandwidth(setup.megabits() * 1_000_000L / Byte.SIZE))
                 .durable(machine -> setup.hasStores())
                 .stateOf(machine -> fault == Kind.SMALLER_HEAP ? SMALL_HEAP : StateConfig.DEFAULTS)
@@ -96,8 +97,16 @@ final class Platform implements AutoCloseable {
                 ? clusters.restartAs(machine, script.fault().victim())
                 : clusters.restart(machine);
         newcomers.add(machine);
+        if (fault == Kind.FIREWALL) {
+            List<Integer> others =
+                    replicas.stream().filter(each -> !newcomers.contains(each)).toList();
+            clusters.heal().partition(List.copyOf(newcomers), others);
+        }
         if (installed && script.has(Trait.NEVER_BOOTSTRAPS_AGAIN)) {
             Lifecycle.of(cluster).bootstrap(Bootstrap.NEVER);
+        } else if (script.setup().majority() && (installed || script.seeding() != Script.Seeding.ALL_REPLICAS)) {
+            // A list of all replicas names future ones too, so the first replicas may be a minority of it.
+            Lifecycle.of(cluster).bootstrap(Bootstrap.MAJORITY);
         }
         cluster.seeds(Seeds.of(seeds()));
     }

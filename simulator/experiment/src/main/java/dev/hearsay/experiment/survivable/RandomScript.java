@@ -23,6 +23,8 @@ final class RandomScript {
     /** The most milliseconds for the {@code onAcquire} calls of all partitions, to keep runs short: 200 for each of 1,024. */
     private static final int ALL_LOADS = 204_800;
 
+    private static final List<Fault.Kind> FAULTS = List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.Kind.NONE)));
+
     private final Dice dice;
     private final Fault.Kind kind;
     private final Seeding seeding;
@@ -41,7 +43,7 @@ final class RandomScript {
     /** Draws until a script is not excluded. The kind of fault stays, so that each kind gets its share. */
     static Script draw(long number, SwitchedOff off) {
         Dice dice = new Dice(number);
-        Fault.Kind kind = dice.chance(25) ? Fault.Kind.NONE : dice.pick(Fault.Kind.values());
+        Fault.Kind kind = dice.chance(25) ? Fault.Kind.NONE : dice.pick(FAULTS);
         while (true) {
             Script script = new RandomScript(dice, kind).script();
             script = script.with(Setup.draw(script), List.of());

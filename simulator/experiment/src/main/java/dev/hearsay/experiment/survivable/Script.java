@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param partitions their count; 0 if the application has none
  * @param concurrency how many partitions run their callbacks side by side
  * @param burst how many keys a process writes just before it stops
- * @param waivers the known faults for which this run skips a check
+ * @param waivers the cases for which this run skips a check
  */
 record Script(
         long seed,
@@ -98,6 +98,8 @@ record Script(
 
         enum Kind {
             NONE,
+            /** New replicas reach only each other. */
+            FIREWALL,
             KILL,
             POWER_OFF,
             PAUSE,
@@ -118,7 +120,7 @@ record Script(
 
             /** Returns whether the {@link Platform} has the fault, from the start of a rollout. */
             boolean isOfPlatform() {
-                return compareTo(DNS_FAILS) >= 0;
+                return this == FIREWALL || compareTo(DNS_FAILS) >= 0;
             }
         }
     }
@@ -153,7 +155,7 @@ record Script(
 
     /** Returns whether a new replica may stay unready, which stops the rollout. */
     boolean rolloutMayStop() {
-        return hasFault(Fault.Kind.DUPLICATE_NAME, Fault.Kind.SMALLER_HEAP)
+        return hasFault(Fault.Kind.FIREWALL, Fault.Kind.DUPLICATE_NAME, Fault.Kind.SMALLER_HEAP)
                 || (hasFault(Fault.Kind.DNS_FAILS, Fault.Kind.DNS_LAGS) && fault.lasts >= ROLLOUT_DEADLINE);
     }
 

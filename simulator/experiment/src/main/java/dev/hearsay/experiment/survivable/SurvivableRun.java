@@ -285,7 +285,7 @@ public final class SurvivableRun {
                     after(start, () -> pause(victim, Script.FLAP_PAUSE));
                 }
             }
-            case DNS_FAILS, DNS_LAGS, LOAD_BALANCER, DUPLICATE_NAME, SMALLER_HEAP -> platform.setFault(kind);
+            case FIREWALL, DNS_FAILS, DNS_LAGS, LOAD_BALANCER, DUPLICATE_NAME, SMALLER_HEAP -> platform.setFault(kind);
         }
         after(fault.lasts(), () -> {
             if (fault.lasts() > 0) {

@@ -50,8 +50,25 @@ class SurvivableRunTest {
                 && script.fault().lasts() > 30_000
                 && script.seeding() == Seeding.DNS_NAME
                 && script.partitions() == 0
+                && !script.setup().majority()
                 && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN));
         assertEquals(stops, history.contains("stops the rollout"), history);
+    }
+
+    @Test
+    void majorityStopsARolloutBehindAFirewall() {
+        String history =
+                passFirst(script -> script.hasFault(Fault.Kind.FIREWALL) && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN));
+        assertTrue(history.contains("stops the rollout"), history);
+    }
+
+    @Test
+    void soleSeedRestartsWithoutLosingPartitions() {
+        passFirst(script -> script.seeding() == Seeding.FIRST_REPLICA
+                && script.machines(Action.STOP).contains(0)
+                && script.partitions() == 8
+                && !script.setup().majority()
+                && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN));
     }
 
     @Test

@@ -59,8 +59,6 @@ class SwitchedOffTest {
     /** Aims at the cases for which drawn scripts would take minutes. */
     private static Stream<Script> candidates(Exclusion excluded, SwitchedOff others) {
         return switch (excluded) {
-            case SOLE_SEED_WITH_FAULT ->
-                faultBefore(new Step(1_000, Action.START, List.of(3)), Fault.Kind.ISOLATE, Seeding.FIRST_REPLICA);
             case SILENT_TOPIC_LOSS ->
                 faultBefore(
                         new Step(5_000, Action.STOP, List.of(1, 2)), Fault.Kind.DROP_CONNECTIONS, Seeding.ALL_REPLICAS);

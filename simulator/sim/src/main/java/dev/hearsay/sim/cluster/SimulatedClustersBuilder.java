@@ -42,6 +42,7 @@ public final class SimulatedClustersBuilder {
     Duration blockingLimit = Duration.ofSeconds(20);
     IntPredicate durable = node -> false;
     List<String> seeds = List.of();
+    boolean bootstrapWaits;
 
     @Nullable Zones zones;
 
@@ -161,6 +162,15 @@ public final class SimulatedClustersBuilder {
         seeds = Arrays.stream(machines)
                 .mapToObj(index -> "n" + Bounds.range("seed", index, 0, nodes - 1))
                 .toList();
+        return this;
+    }
+
+    /**
+     * Makes {@link dev.hearsay.api.Bootstrap#AUTO} wait for 3 to 10 seconds before a bootstrap, as in production. By
+     * default, simulated members ask each seed once, like members whose seeds are on loopback.
+     */
+    public SimulatedClustersBuilder bootstrapWaits() {
+        bootstrapWaits = true;
         return this;
     }
 

@@ -1,0 +1,68 @@
+package dev.hearsay.node.arrival;
+
+import dev.hearsay.node.runtime.SeedOutcome;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * How many hosts the seeds stand for, and how many of those have answered. A member that is a seed counts itself. A name
+ * without an address counts as one absent host.
+ *
+ * @param local whether all seeds are on loopback or have no address, as on a developer's machine
+ */
+record SeedCount(int answered, int hosts, boolean local) {
+    static SeedCount of(List<SeedOutcome> outcomes) {
+        // Names with several addresses come first, so that a seed which repeats one of them adds no host.
+        List<List<SeedOutcome>> bySeed = outcomes.stream()
+                .collect(Collectors.groupingBy(each -> each.result().seed(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .sorted(Comparator.comparingInt(addresses -> -addresses.size()))
+                .toList();
+        Set<String> seen = new HashSet<>();
+        int answered = 0;
+        int hosts = 0;
+        for (List<SeedOutcome> seed : bySeed) {
+            List<SeedOutcome> fresh =
+                    seed.stream().filter(each -> seen.add(key(each))).toList();
+            hosts += countHosts(fresh);
+            answered += countHosts(fresh.stream().filter(SeedCount::hasAnswered).toList());
+        }
+        return new SeedCount(answered, hosts, outcomes.stream().allMatch(SeedCount::isLocal));
+    }
+
+    boolean isMajority() {
+        return 2 * answered > hosts;
+    }
+
+    String describe() {
+        return hosts == 0 ? "no seed has answered" : answered + " of " + hosts + " seeds have answered";
+    }
+
+    /** A dual-stack host has an address in both families, so the larger family of a name counts. */
+    private static int countHosts(List<SeedOutcome> addresses) {
+        int ipv6 = (int) addresses.stream()
+                .filter(each -> each.result().address().startsWith("["))
+                .count();
+        return Math.max(ipv6, addresses.size() - ipv6);
+    }
+
+    private static String key(SeedOutcome seed) {
+        return seed.result().address().isEmpty()
+                ? seed.result().seed()
+                : seed.result().address();
+    }
+
+    private static boolean hasAnswered(SeedOutcome seed) {
+        return seed.kind() == SeedOutcome.Kind.JOINED || seed.kind() == SeedOutcome.Kind.SELF;
+    }
+
+    private static boolean isLocal(SeedOutcome seed) {
+        String address = seed.result().address();
+        return address.isEmpty() || address.startsWith("127.") || address.startsWith("[::1]");
+    }
+}

@@ -1,0 +1,38 @@
+package dev.hearsay.node.arrival;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.api.JoinResult;
+import dev.hearsay.node.runtime.SeedOutcome;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SeedCountTest {
+    /** Each outcome is a seed of one letter, a plus if the address has answered, and the address. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a+10.0.0.1:1 a+[fd00::1]:1 b-10.0.0.2:1               | 1 | 2 | false
+            a+10.0.0.1:1 a-[fd00::1]:1                            | 1 | 1 | false
+            a-10.0.0.1:1 a-10.0.0.2:1 a+[fd00::1]:1 a+[fd00::2]:1 | 2 | 2 | false
+            b+10.0.0.1:1 a+10.0.0.1:1 a+[fd00::1]:1 c-10.0.0.2:1  | 1 | 2 | false
+            a+10.0.0.1:1 b-[fd00::2]:1                            | 1 | 2 | false
+            a+10.0.0.1:1 b- c-                                    | 1 | 3 | false
+            a+127.0.0.1:1 a-[::1]:1 b-127.0.0.1:2 c-              | 1 | 3 | true
+            """)
+    void hostCountsOnce(String outcomes, int answered, int hosts, boolean local) {
+        assertEquals(
+                new SeedCount(answered, hosts, local),
+                SeedCount.of(Stream.of(outcomes.split(" "))
+                        .map(SeedCountTest::outcome)
+                        .toList()));
+    }
+
+    private static SeedOutcome outcome(String text) {
+        boolean joined = text.charAt(1) == '+';
+        return new SeedOutcome(
+                new JoinResult.Seed(text.substring(0, 1), text.substring(2), joined, 0, joined ? "" : "refused"),
+                joined ? SeedOutcome.Kind.JOINED : SeedOutcome.Kind.ABSENT,
+                true);
+    }
+}
