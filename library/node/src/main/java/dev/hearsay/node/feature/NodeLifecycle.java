@@ -11,7 +11,6 @@ import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.runtime.NodeLoop;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,13 +46,6 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     /** Far more changes than a life has. */
     private static final int MAX_WAITING = 1024;
 
-    /** The time that a member gives a running cluster to show up. */
-    public enum Wait {
-        NONE,
-        RUNNING,
-        OVER
-    }
-
     /** How the member's last search has ended. A departure does not change it. */
     private enum Outcome {
         NEVER_SEARCHED,
@@ -75,7 +67,6 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private @Nullable Obstacle obstacle;
     private Outcome outcome = Outcome.NEVER_SEARCHED;
     private Bootstrap mode = Bootstrap.AUTO;
-    private Wait ownWait = Wait.NONE;
     private int holds;
     private boolean bootstrappedUnasked;
 
@@ -242,12 +233,6 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         return mode;
     }
 
-    /** Keeps the member from bootstrapping for this long. Unlike a {@link #hold}, it does not delay those that join it. */
-    public synchronized void waitForPool(Duration wait) {
-        ownWait = Wait.RUNNING;
-        loop.command(() -> loop.schedule(() -> change(() -> ownWait = Wait.OVER), wait.toNanos()));
-    }
-
     private void change(Runnable change) {
         synchronized (this) {
             change.run();
@@ -282,10 +267,6 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
 
     public synchronized boolean isHeld() {
         return holds > 0;
-    }
-
-    public synchronized Wait ownWait() {
-        return ownWait;
     }
 
     // ---- transitions
