@@ -82,6 +82,7 @@ spec:
             - -drain=5s
             - -services-file=/data/services
             - -rotated-keys-file=/data/keys
+            - -bootstrap=majority
           env:
             - name: POD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}

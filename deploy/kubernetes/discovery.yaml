@@ -17,8 +17,8 @@ spec:
     app.kubernetes.io/instance: "hearsay"
   ports:
     - {name: consul, protocol: TCP, port: 8500, targetPort: consul}
-    - {name: dns-udp, protocol: UDP, port: 53, targetPort: dns-udp}
-    - {name: dns-tcp, protocol: TCP, port: 53, targetPort: dns-tcp}
+    - {name: dns-udp, protocol: UDP, port: 53, targetPort: 8600}
+    - {name: dns-tcp, protocol: TCP, port: 53, targetPort: 8600}
 ---
 apiVersion: v1
 kind: Service
@@ -101,6 +101,7 @@ spec:
             - -drain=5s
             - -services-file=/data/services
             - -rotated-keys-file=/data/keys
+            - -bootstrap=majority
             - -consul-addr=0.0.0.0:8500
             - -http-token-file=/run/hearsay/token
             - -dns-addr=0.0.0.0:8600

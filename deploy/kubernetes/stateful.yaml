@@ -84,6 +84,7 @@ spec:
             - -drain=5s
             - -services-file=/data/services
             - -rotated-keys-file=/data/keys
+            - -bootstrap=majority
             - -state-file=/data/state
           env:
             - name: POD_NAMESPACE

@@ -31,6 +31,10 @@ class Server:
 
     def start(self) -> None:
         """Returns when the process is ready."""
+        self.launch()
+        self.await_ready()
+
+    def launch(self) -> None:
         with open(self.log, "a") as log:
             self.process = subprocess.Popen(
                 self.host.enter + self.command,
@@ -40,6 +44,8 @@ class Server:
                 stderr=log,
                 start_new_session=True,
             )
+
+    def await_ready(self) -> None:
         with self.connect() as probe:
             wait_until(f"{self.log.stem} is ready", lambda: self.process.poll() is not None or probe.is_ready())
         require(self.process.returncode is None, f"{self.log.stem} has exited with {self.process.returncode}")

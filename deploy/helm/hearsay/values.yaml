@@ -36,9 +36,9 @@ accessSecret: ""
 label: "$(POD_NAMESPACE)/{{ .Release.Name }}"
 # Members to join besides this release's pods.
 seeds: []
-# Whether a pod that finds no ready member starts a new cluster: auto, never or always. Default: auto.
-# With never, an upgrade cannot start an empty cluster, but pods do not come back after all have stopped.
-bootstrap: ""
+# Whether a pod that finds no ready member starts a new cluster: majority, auto, never or always. With majority, more than
+# half of the addresses of the pods and of "seeds" must answer. Use "" with an image before 0.7.
+bootstrap: majority
 # Who votes on leases: a number for the first pods of this StatefulSet, such as 3, or a list of members' names.
 voters: 0
 # Further settings, as in an agent's configuration file. They go into a ConfigMap, so keep secrets out.

@@ -1,6 +1,8 @@
 {{- define "hearsay.container" -}}
 {{- $name := include "hearsay.name" . -}}
 {{- $bundle := or ((.Values.tls).caBundle).configMap ((.Values.tls).caBundle).secret -}}
+{{- /* A flag would override a choice in config or extraEnv, which the chart's default must not do. */ -}}
+{{- $chosen := or (.Values.config).bootstrap (contains "HEARSAY_BOOTSTRAP" (toJson .Values.extraEnv)) -}}
 - name: hearsay
   image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
   imagePullPolicy: {{ .Values.image.pullPolicy }}
@@ -15,8 +17,8 @@
     {{- if .Values.encrypt.enabled }}
     - -rotated-keys-file=/data/keys
     {{- end }}
-    {{- with .Values.bootstrap }}
-    - -bootstrap={{ . }}
+    {{- if and .Values.bootstrap (not (and $chosen (eq .Values.bootstrap "majority"))) }}
+    - -bootstrap={{ .Values.bootstrap }}
     {{- end }}
     {{- with .Values.transport }}
     - -transport={{ . }}
@@ -82,7 +84,7 @@
     {{- if .Values.consul.enabled }}
     - {name: consul, protocol: TCP, containerPort: 8500}
     {{- end }}
-    {{- if .Values.dns.enabled }}
+    {{- if or .Values.consul.enabled .Values.dns.enabled }}
     - {name: dns-udp, protocol: UDP, containerPort: 8600}
     - {name: dns-tcp, protocol: TCP, containerPort: 8600}
     {{- end }}

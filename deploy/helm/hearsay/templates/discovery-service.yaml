@@ -20,8 +20,7 @@ spec:
     {{- if .Values.consul.enabled }}
     - {name: consul, protocol: TCP, port: 8500, targetPort: consul}
     {{- end }}
-    {{- if .Values.dns.enabled }}
-    - {name: dns-udp, protocol: UDP, port: 53, targetPort: dns-udp}
-    - {name: dns-tcp, protocol: TCP, port: 53, targetPort: dns-tcp}
-    {{- end }}
+    {{- /* These exist even without DNS, because an upgrade could not add both: see dns-service.yaml. */}}
+    - {name: dns-udp, protocol: UDP, port: 53, targetPort: 8600}
+    - {name: dns-tcp, protocol: TCP, port: 53, targetPort: 8600}
 {{- end }}

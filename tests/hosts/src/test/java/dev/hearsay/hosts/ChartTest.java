@@ -80,6 +80,19 @@ class ChartTest {
         assertTimeToDrainAndLeave(manifest);
     }
 
+    @ParameterizedTest
+    @CsvSource({"replicas=1, true", "config.bootstrap=never, false", "extraEnv[0].name=HEARSAY_BOOTSTRAP, false"})
+    void majorityIsTheDefaultAndOverridesNoChoice(String value, boolean majority) throws Exception {
+        assertEquals(majority, template("--set=" + value).container().getArgs().contains("-bootstrap=majority"));
+    }
+
+    @Test
+    void turningDnsOnChangesNoExistingService() throws Exception {
+        List<Service> after =
+                template("--set=consul.enabled=true,dns.enabled=true").all(Service.class);
+        assertTrue(after.containsAll(template("--set=consul.enabled=true").all(Service.class)));
+    }
+
     @Test
     void bootstrapReachesTheAgent() throws Exception {
         assertTrue(template("--set=bootstrap=never").container().getArgs().contains("-bootstrap=never"));
