@@ -63,7 +63,7 @@ public final class SimulatedClusters implements AutoCloseable {
     private final List<@Nullable VirtualScheduler> schedulers = new ArrayList<>();
     private final List<Machine> machines = new ArrayList<>();
     private final Seeds seeds;
-    private final BootstrapWaits waits;
+    private final BootstrapWaits bootstrapWaits;
     private Function<String, List<Integer>> dns = name -> List.of();
     private @Nullable Thread runner;
     private @Nullable TcpModel tcp;
@@ -98,7 +98,7 @@ public final class SimulatedClusters implements AutoCloseable {
                 },
                 node -> at(node)::prepare);
         this.seeds = Seeds.of(builder.seeds);
-        this.waits = builder.bootstrapWaits ? BootstrapWaits.DEFAULT : BootstrapWaits.NONE;
+        this.bootstrapWaits = builder.bootstrapWaits ? BootstrapWaits.DEFAULT : BootstrapWaits.NONE;
         for (int i = 0; i < builder.nodes; i++) {
             clusters.add(null);
             schedulers.add(null);
@@ -152,7 +152,7 @@ public final class SimulatedClusters implements AutoCloseable {
     private MemberTable begin(SimNode node) {
         VirtualCluster started = VirtualCluster.start(
                 new VirtualProcess(this, timeline, node, machine(node.index())), settings, this::lookUp);
-        waits.applyTo(started);
+        bootstrapWaits.applyTo(started);
         clusters.set(node.index(), started);
         schedulers.set(node.index(), null);
         return started.table();
