@@ -99,6 +99,12 @@ class StateCodecTest {
     }
 
     @Test
+    void a_receipt_is_its_flags_and_two_stamps() throws WireException {
+        golden("09" + "01" + "0000000000000007" + "0000000000000005", new StateFrame.Receipt(7, 5, true, false));
+        golden("09" + "02" + "ffffffffffffffff" + "0000000000000000", new StateFrame.Receipt(-1, 0, false, true));
+    }
+
+    @Test
     void cells_are_a_sum_a_check_and_a_count_that_may_be_negative() throws WireException {
         golden(
                 "05" + "00000001" + "02" + SETTLED_HEX + "03" + "0000000000000001" + "00000002" + "02"
@@ -168,7 +174,7 @@ class StateCodecTest {
 
     @Test
     void a_type_of_a_later_version_is_an_extension_frame_that_nobody_understands() throws WireException {
-        for (String body : List.of("00", "09", "ff0102")) {
+        for (String body : List.of("00", "0f", "ff0102")) {
             Message unknown = new Message.Extension(1, 5, bytes(body));
             assertEquals(unknown, read(HEAD + body));
             assertEquals(

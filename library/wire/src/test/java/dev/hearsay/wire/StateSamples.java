@@ -16,7 +16,8 @@ final class StateSamples {
 
     /** What is said in packets and in streams. */
     static Arbitrary<StateFrame> frames() {
-        return Arbitraries.oneOf(news(), wants(), summaries(), moreCells(), cells(), fetches(), chunks(), offers());
+        return Arbitraries.oneOf(
+                news(), wants(), summaries(), moreCells(), receipts(), cells(), fetches(), chunks(), offers());
     }
 
     private static Arbitrary<StateFrame> news() {
@@ -41,6 +42,11 @@ final class StateSamples {
 
     private static Arbitrary<StateFrame> moreCells() {
         return Combinators.combine(Arbitraries.integers(), counts()).as(StateFrame.MoreCells::new);
+    }
+
+    private static Arbitrary<StateFrame> receipts() {
+        return Combinators.combine(Arbitraries.longs(), Arbitraries.longs(), flags(), flags())
+                .as(StateFrame.Receipt::new);
     }
 
     private static Arbitrary<StateFrame> cells() {

@@ -51,6 +51,12 @@ public final class FrameHash {
                     .number(chunk.total())
                     .settled(chunk.settled())
                     .hash;
+        } else if (frame instanceof StateFrame.Receipt receipt) {
+            return new FrameHash(receipt.nearlyFull() ? 13 : 14)
+                    .number(receipt.upTo())
+                    .number(receipt.horizon())
+                    .number(receipt.stored() ? 1 : 0)
+                    .hash;
         } else if (frame instanceof StateFrame.Relayed relayed) {
             return new FrameHash(12).entries(relayed.entries()).hashes(relayed.route()).hash;
         }

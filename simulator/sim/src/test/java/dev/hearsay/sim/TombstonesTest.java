@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.Message;
+import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
@@ -29,7 +31,30 @@ class TombstonesTest {
     private final List<Event> events = new ArrayList<>();
 
     private Simulation pool(IntUnaryOperator maxEntries) {
+        return pool(maxEntries, Codec.NONE);
+    }
+
+    /** The last member neither sends nor understands receipts, as in releases up to 0.6. */
+    private Simulation withoutReceiptsOfTheLast(IntUnaryOperator maxEntries) {
+        return pool(maxEntries, new Codec() {
+            @Override
+            public Message packet(SimNode from, SimNode to, Message message) {
+                boolean receipt = message instanceof Message.State state && state.frame() instanceof StateFrame.Receipt;
+                return receipt && (from.index() == 2 || to.index() == 2)
+                        ? new Message.State(StateFrame.News.NOTHING)
+                        : message;
+            }
+
+            @Override
+            public StreamMessage stream(SimNode from, SimNode to, StreamMessage message) {
+                return message;
+            }
+        });
+    }
+
+    private Simulation pool(IntUnaryOperator maxEntries, Codec codec) {
         return Simulation.of(3)
+                .codec(codec)
                 .warm()
                 .unchecked()
                 .config(Config.lan().toBuilder().reapFailedAfter(ABSENCE).build())
@@ -84,8 +109,8 @@ class TombstonesTest {
     }
 
     @Test
-    void a_crowded_member_drops_tombstones_early_says_so_and_the_others_follow() {
-        Simulation sim = pool(node -> node == 1 ? 100 : 1000);
+    void beside_an_earlier_release_a_crowded_member_drops_tombstones_after_the_grace_says_so_and_the_others_follow() {
+        Simulation sim = withoutReceiptsOfTheLast(node -> node == 1 ? 100 : 1000);
         putAndRemove(sim, 0, 99);
 
         assertEquals(99, vitals(sim.run(GRACE.minusSeconds(1)), 0).entries());
@@ -104,6 +129,15 @@ class TombstonesTest {
             sim.run(GRACE.multipliedBy(2));
         }
         assertTrue(vitals(sim, 0).entries() < 100);
+    }
+
+    @Test
+    void a_node_that_is_alone_drops_tombstones_at_the_same_age() {
+        Simulation sim = pool(node -> 1000).crash(1).crash(2);
+        putAndRemove(sim, 0, 100);
+
+        assertEquals(100, vitals(sim.run(ABSENCE.multipliedBy(7)), 0).entries());
+        assertEquals(0, vitals(sim.run(GRACE.multipliedBy(2)), 0).entries());
     }
 
     @Test

@@ -48,12 +48,15 @@ final class StateScript {
     }
 
     StateFrame frame() {
-        return switch (input.choice(12)) {
+        return switch (input.choice(13)) {
             case 0, 1, 2 -> new StateFrame.News(pushed(), hashes(), hashes());
             case 3 -> new StateFrame.Want(hashes());
             case 4 -> new StateFrame.Summary(input.choice(4), input.choice(2) == 0, hash(), number(), settled());
             case 5 -> new StateFrame.MoreCells(input.choice(4), number());
             case 6, 7 -> new StateFrame.Cells(input.choice(4), number(), settled(), cells());
+            case 12 ->
+                new StateFrame.Receipt(
+                        settled().keeps(), settled().keeps(), input.choice(2) == 0, input.choice(2) == 0);
             case 8 -> {
                 Entry after = known();
                 yield new StateFrame.FetchAll(after == null ? null : after.id());

@@ -10,6 +10,7 @@ import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.exchange.Exchange;
 import dev.hearsay.core.state.exchange.ExchangeContext;
 import dev.hearsay.core.state.exchange.Offers;
@@ -28,12 +29,15 @@ import dev.hearsay.core.state.spread.Sending;
 import dev.hearsay.core.state.spread.Spreading;
 import dev.hearsay.core.state.table.StateTable;
 import dev.hearsay.core.state.time.PoolTime;
+import dev.hearsay.core.state.time.Receipts;
 import dev.hearsay.core.state.time.TombstoneCollector;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One node's shared state. It applies the application's writes, and routes messages and timers to the components. */
@@ -53,6 +57,7 @@ public final class SharedState {
     private final RequestedEntries requested;
     private final Spreading spreading;
     private final UnreplicatedWrites unreplicated = new UnreplicatedWrites();
+    private final Receipts receipts;
     private final TombstoneCollector tombstones;
     private final Offers offers;
     private final Responder responder;
@@ -90,8 +95,9 @@ public final class SharedState {
         requested = new RequestedEntries(context, sending);
         spreading = new Spreading(
                 context, partners, sending, requested, node.config().forwardDelayNanos());
-        tombstones =
-                new TombstoneCollector(context, merging, time, node.config().reapFailedAfterNanos());
+        receipts = new Receipts(context, partners, sending);
+        tombstones = new TombstoneCollector(
+                context, merging, time, receipts, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
         offers = new Offers(sending, merging, partners, unreplicated);
         ExchangeContext parts = new ExchangeContext(
@@ -121,6 +127,7 @@ public final class SharedState {
         if (!config.enabled()) {
             return;
         }
+        receipts.start(now);
         exchange.start(now, out);
         for (Entry fact : List.copyOf(Views.collection(table.entries(), StateKind.FACT, self))) {
             put(ownFacts.answer(fact, mutator(now)), now, out);
@@ -154,6 +161,7 @@ public final class SharedState {
             }
         }
         time.onSynced(HybridClock.millis(inStep), now);
+        receipts.onRestored(inStep != 0);
         merging.restoreHorizon(tombstones.horizonAt(inStep));
         return refused;
     }
@@ -195,6 +203,7 @@ public final class SharedState {
             ownFacts.wrote(fact, clock.latestMillis(now));
         }
         put(entries, now, out);
+        entries.forEach(entry -> tombstones.makeRoom(now, out));
         counters.add(Counter.STATE_WRITES, entries.size());
         return entries;
     }
@@ -243,6 +252,7 @@ public final class SharedState {
             if (entry.id().kind() == StateKind.FACT) {
                 put(ownFacts.answer(entry, mutator(now)), now, out);
             }
+            tombstones.makeRoom(now, out);
         }
         exchange.arrived(entry.hash(), now, out);
     }
@@ -292,6 +302,8 @@ public final class SharedState {
             exchange.onCells(member, cells, now, out);
         } else if (frame instanceof StateFrame.MoreCells more) {
             responder.onMoreCells(member, more, now, out);
+        } else if (frame instanceof StateFrame.Receipt receipt) {
+            tombstones.onReceipt(member, receipt, now, out);
         } else {
             counters.count(Counter.STATE_STRANGERS);
         }
@@ -511,6 +523,17 @@ public final class SharedState {
     /** Returns the random number that identifies this process as a writer. */
     public long replica() {
         return replica;
+    }
+
+    /** Returns a test for the replica numbers of the processes that are live at this moment, or may be. */
+    public LongPredicate runningReplicas() {
+        Set<Integer> running = new TreeSet<>();
+        for (Member member : partners.listed()) {
+            if (member.claimed().live()) {
+                running.add(partners.process(member));
+            }
+        }
+        return writer -> writer == replica || running.contains(0) || running.contains(ProcessId.ofReplica(writer));
     }
 
     /** Returns the last entries that failed a check. */

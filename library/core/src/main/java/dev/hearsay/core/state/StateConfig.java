@@ -30,10 +30,11 @@ import java.time.Duration;
  * @param maxBacklogBytes how many bytes of this node's own writes may wait to be pushed; then a write is refused.
  *     Beyond an eighth of it, writes complete later.
  *     Default 4 MiB: half a second at {@code bytesPerSecond}
- * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and at
- *     least when the state is nearly full; default 1 h. An expired entry gives up its value after this time
+ * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and how
+ *     long a nearly full state keeps one for an absent member; default 1 h
  * @param skewNanos how far this machine's clock may differ from most members' before the node warns and uses the
- *     pool's time instead. Default 1 min; less than a second counts as one
+ *     pool's time instead. Default 1 min; less than a second counts as one. An expired entry gives up its value after
+ *     twice this time
  * @param leaseNanos how long a member's own facts hold after it has last confirmed them, which it does at half that
  *     time; default 1 h
  */

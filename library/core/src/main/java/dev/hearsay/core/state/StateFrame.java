@@ -79,6 +79,16 @@ public sealed interface StateFrame {
     }
 
     /**
+     * Tells which deletions the sender has. Sent in packets, which releases up to 0.6 skip.
+     *
+     * @param upTo the sender has all that was deleted or had expired at any member by this stamp
+     * @param horizon the stamp up to which the sender has dropped tombstones
+     * @param nearlyFull whether the sender needs the receipts of all members
+     * @param stored whether the sender has a store, and so may return with its entries after a leave
+     */
+    record Receipt(long upTo, long horizon, boolean nearlyFull, boolean stored) implements StateFrame {}
+
+    /**
      * Requests the first {@code count} cells. The answer is {@link Cells}, on a stream or, if they fit, in a packet.
      */
     record MoreCells(int number, int count) implements StateFrame {}

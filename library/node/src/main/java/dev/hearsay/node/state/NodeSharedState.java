@@ -384,7 +384,7 @@ public final class NodeSharedState implements State, Feature {
             changed = false;
             entries.publish(core.snapshot());
             delays.publish();
-            stateLog.onSize(core);
+            stateLog.onSize(core, context.loop().nanoTime());
         }
         watchers.onTurnEnd();
         if (begun) {

@@ -15,9 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +38,8 @@ public final class StateLog {
     /** A sample of this size gives their shares to about a percent, without stalling the loop. */
     private static final int SAMPLE = 8192;
 
-    private static final int LARGEST = 3;
+    /** Values expire and are deleted while the size stays the same, so a survey is also repeated after this time. */
+    private static final long SURVEY_NANOS = 60_000_000_000L;
 
     private static final String RAISE_LIMITS =
             "clear the collections that are not needed, or raise maxEntries (state_max_entries), maxBytes (state_max_bytes) or the heap on all members";
@@ -54,6 +53,7 @@ public final class StateLog {
     private final Set<String> warnedSets = new HashSet<>();
     private boolean nearlyFull;
     private double surveyedShare;
+    private long surveyedAt;
     private String largest = "";
 
     public StateLog(String node, StateConfig config, ConditionList conditions) {
@@ -74,7 +74,7 @@ public final class StateLog {
         } else if (event instanceof Event.StateTombstonesCut cut) {
             if (cutLines.pass(now)) {
                 log.warn(
-                        "member '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. A member that is away for longer can bring deleted keys back: raise maxEntries, maxBytes or the heap{}",
+                        "member '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. An older state file, or a member that is away for longer than graceNanos (state_grace), can bring deleted keys back: raise maxEntries, maxBytes or the heap{}",
                         node,
                         Duration.ofMillis(cut.ageMillis()).toMinutes(),
                         cutLines.takeHeldBack());
@@ -93,15 +93,19 @@ public final class StateLog {
     }
 
     /** Warns when the state comes near a limit. */
-    public void onSize(SharedState state) {
+    public void onSize(SharedState state, long now) {
         StateVitals size = state.vitals();
         double ofEntries = (double) size.entries() / config.maxEntries();
         double ofBytes = (double) size.bytes() / config.maxBytes();
         double share = Math.max(ofEntries, ofBytes);
-        if (share >= NEARLY_FULL && (!nearlyFull || Math.abs(share - surveyedShare) >= SURVEY_STEP)) {
+        boolean outdated = Math.abs(share - surveyedShare) >= SURVEY_STEP || now - surveyedAt >= SURVEY_NANOS;
+        if (share >= NEARLY_FULL && (!nearlyFull || outdated)) {
             nearlyFull = true;
             surveyedShare = share;
-            largest = largest(state.sample(SAMPLE), ofBytes > ofEntries);
+            surveyedAt = now;
+            StateUsage usage = new StateUsage(
+                    state.sample(SAMPLE), ofBytes > ofEntries, state.wallMillis(now), state.runningReplicas());
+            largest = ". " + usage.describe();
             conditions.raise(
                     ConditionKind.STATE_NEARLY_FULL,
                     "its shared state has reached 80 % of a limit, tombstones included. " + limits(),
@@ -117,17 +121,6 @@ public final class StateLog {
         return "It holds at most " + config.maxEntries() + " entries and " + config.maxBytes() + " bytes" + largest;
     }
 
-    private static String largest(List<Entry> sample, boolean byBytes) {
-        Map<String, Long> sizes = new TreeMap<>();
-        sample.forEach(entry -> sizes.merge(collection(entry.id()), byBytes ? entry.bytes() : 1L, Long::sum));
-        long total = sizes.values().stream().mapToLong(Long::longValue).sum();
-        return sizes.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(LARGEST)
-                .map(each -> each.getKey() + " (" + Math.round(100.0 * each.getValue() / total) + " %)")
-                .collect(Collectors.joining(", ", ". The most " + (byBytes ? "bytes" : "entries") + " are in ", ""));
-    }
-
     /** Warns once for each of the first sets whose codec does not give an element's stored bytes. Any thread. */
     synchronized void elementEncodesDifferently(String set) {
         if (warnedSets.size() < NAMED && warnedSets.add(set)) {
@@ -138,7 +131,7 @@ public final class StateLog {
         }
     }
 
-    private static String collection(EntryId id) {
+    static String collection(EntryId id) {
         return StateKind.text(id.kind()) + " '" + id.collection() + "'";
     }
 

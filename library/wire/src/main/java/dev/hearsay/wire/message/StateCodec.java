@@ -29,11 +29,17 @@ public final class StateCodec {
     static final int FETCH_ALL = 6;
     static final int CHUNK = 7;
     public static final int OFFER = 8;
+    static final int RECEIPT = 9;
     static final int PACKED_CHUNK = CHUNK + 16;
     static final int PACKED_OFFER = OFFER + 16;
 
     /** After the entries of an offer: a route follows. */
     private static final int ROUTED = 1;
+
+    /** The flags of a receipt. */
+    private static final int NEARLY_FULL = 1;
+
+    private static final int STORED = 1 << 1;
 
     private static final int DELETED = 1;
     private static final int OWNED = 1 << 1;
@@ -105,6 +111,8 @@ public final class StateCodec {
             out.varint(more.count());
         } else if (frame instanceof StateFrame.Cells cells) {
             cells(cells, out);
+        } else if (frame instanceof StateFrame.Receipt receipt) {
+            receipt(receipt, out);
         } else if (frame instanceof StateFrame.FetchAll all) {
             out.octet(FETCH_ALL);
             EntryId after = all.after();
@@ -142,6 +150,13 @@ public final class StateCodec {
             out.fixed(cell.check(), Integer.BYTES);
             out.varint(zigzag(cell.count()));
         }
+    }
+
+    private static void receipt(StateFrame.Receipt receipt, RawWriter out) {
+        out.octet(RECEIPT);
+        out.octet((receipt.nearlyFull() ? NEARLY_FULL : 0) | (receipt.stored() ? STORED : 0));
+        out.fixed(receipt.upTo(), Long.BYTES);
+        out.fixed(receipt.horizon(), Long.BYTES);
     }
 
     private static void settled(StateFrame.Settled settled, RawWriter out) {
@@ -263,6 +278,8 @@ public final class StateCodec {
             return 2 + Integer.BYTES + Long.BYTES + varint(summary.count()) + SETTLED;
         } else if (frame instanceof StateFrame.MoreCells more) {
             return 1 + Integer.BYTES + varint(more.count());
+        } else if (frame instanceof StateFrame.Receipt) {
+            return 2 + 2 * Long.BYTES;
         } else if (frame instanceof StateFrame.Cells cells) {
             int size = 1
                     + Integer.BYTES
@@ -370,6 +387,10 @@ public final class StateCodec {
                         : new StateFrame.Offer(entries);
             }
             case PACKED_OFFER -> new StateFrame.Offer(entries(in, true), true);
+            case RECEIPT -> {
+                int flags = in.octet();
+                yield new StateFrame.Receipt(in.u64(), in.u64(), (flags & NEARLY_FULL) != 0, (flags & STORED) != 0);
+            }
             default -> null;
         };
     }

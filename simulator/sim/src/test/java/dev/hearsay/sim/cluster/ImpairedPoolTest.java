@@ -77,9 +77,8 @@ class ImpairedPoolTest {
         for (int i = 0; i < 500; i++) {
             pool.await(map(writer).remove("k" + i), MINUTE);
         }
-        pool.run(MINUTE.multipliedBy(20));
-        assertTrue(refusal(pool).contains("Room returns in about 41 minutes"));
-        pool.run(MINUTE.multipliedBy(42));
+        assertTrue(refusal(pool).contains("Room returns in about 2 minutes"));
+        pool.run(MINUTE.multipliedBy(10));
         write(pool, 500, 501);
         assertFalse(conditions(writer).contains("state_full"));
     }

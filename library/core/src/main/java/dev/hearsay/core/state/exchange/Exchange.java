@@ -102,7 +102,7 @@ public final class Exchange {
     public void onTick(long now, Outbox out) {
         long fifth = config.exchangeNanos() / 5;
         forgetGone(out);
-        if (open == null && (partners.count(1) == 0 || (pace.rests(now) && awaited.isEmpty()))) {
+        if (open == null && (partners.count(1) == 0 || rests(now))) {
             out.schedule(config.exchangeNanos() - fifth / 2, new Timer.StateRestTick());
             return;
         }
@@ -135,6 +135,10 @@ public final class Exchange {
         if (!one.isEmpty()) {
             begin(one.get(0), now, out);
         }
+    }
+
+    private boolean rests(long now) {
+        return pace.rests(now) && awaited.isEmpty() && !context.tombstones().needsExchanges(now);
     }
 
     /** Asks members for their clocks if the pool's time is in doubt. Every release answers a summary with its clock. */
@@ -412,6 +416,7 @@ public final class Exchange {
     private void caughtUp(Comparison running, long now, Outbox out) {
         failures = 0;
         unfinished = null;
+        context.tombstones().onFetched(running.with.name(), begunAt);
         boolean complete = context.merging().refusals() == refusalsBefore;
         if (complete) {
             HybridClock clock = context.state().clock();

@@ -42,7 +42,12 @@ public final class Responder {
             int more = Math.abs(summary.count() - table.size());
             // A member with more entries would only send what this node is already fetching.
             boolean busy = exchange.fetchesInChunks() && summary.count() >= table.size();
-            int cells = more > BULK || busy ? 0 : Math.min(packetCells(), FIRST_CELLS + 2 * more);
+            // If its surplus is tombstones, it has to finish an exchange, or it would never adopt this node's horizon.
+            boolean lags =
+                    summary.count() > table.size() && context.tombstones().isAheadOf(summary.settled());
+            int cells = (more > BULK || busy) && !lags
+                    ? 0
+                    : Math.min(packetCells(), FIRST_CELLS + 2 * Math.min(more, BULK));
             theirs.spend(context.sending().packet(from.address(), cells(summary.number(), cells, now), out));
             if (more > BULK && summary.count() > table.size()) {
                 exchange.fetchAllFrom(from, summary.count(), now, out);

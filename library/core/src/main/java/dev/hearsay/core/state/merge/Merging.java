@@ -60,6 +60,8 @@ public final class Merging {
 
     private int refusals;
 
+    private long earliestRefusedEnd = Long.MAX_VALUE;
+
     public Merging(StateContext context, Quarantine quarantine) {
         this.config = context.config();
         this.table = context.table();
@@ -121,20 +123,6 @@ public final class Merging {
         out.emit(drop(first));
     }
 
-    /** Replaces up to {@code most} entries that had expired by that stamp with tombstones. Returns whether that was all. */
-    public boolean buryExpired(long stamp, int most, Outbox out) {
-        int left = most;
-        for (Entry first = table.firstExpiring();
-                first != null && first.endStamp() <= stamp;
-                first = table.firstExpiring()) {
-            if (left-- == 0) {
-                return false;
-            }
-            put(first.expiryTombstone(), out);
-        }
-        return true;
-    }
-
     /** Resets the horizon, because it came from a wrong clock. */
     public void forgetHorizon() {
         horizon = 0;
@@ -148,6 +136,16 @@ public final class Merging {
     /** Returns how often this node has refused an entry. An exchange during which this grows is incomplete. */
     public int refusals() {
         return refusals;
+    }
+
+    /**
+     * Returns the earliest {@link Entry#endStamp} of the versions that were refused since the last call, and whose
+     * predecessors may therefore still be here.
+     */
+    public long takeEarliestRefusedEnd() {
+        long end = earliestRefusedEnd;
+        earliestRefusedEnd = Long.MAX_VALUE;
+        return end;
     }
 
     /** Merges an entry from another node. */
@@ -166,6 +164,7 @@ public final class Merging {
         if (!entry.intact() || !valid(entry)) {
             quarantine(entry, entry.intact() ? Reason.INVALID : Reason.CORRUPT, out);
             refusals++;
+            earliestRefusedEnd = 0;
             return Outcome.REFUSED;
         }
         Entry known = table.find(entry.id());
@@ -178,6 +177,9 @@ public final class Merging {
         if (limited && full(entry, known, false)) {
             counters.count(Counter.STATE_REFUSED_FULL);
             refusals++;
+            if (known != null) {
+                earliestRefusedEnd = Math.min(earliestRefusedEnd, entry.endStamp());
+            }
             out.emit(new Event.StateFull(entry));
             return Outcome.REFUSED;
         }
@@ -214,7 +216,9 @@ public final class Merging {
         if (exceeds(entry, known, config.maxEntries() / RESERVE_DIVISOR, config.maxBytes() / RESERVE_DIVISOR)) {
             return true;
         }
+        // A tombstone can be a few bytes larger than the version that it deletes.
         return entry.id().kind() != StateKind.FACT
+                && !(entry.deleted() && known != null)
                 && exceeds(entry, known, own ? 0 : table.facts(), own ? 0 : table.factBytes())
                 && (own || !fitsAsReplacement(entry, known));
     }

@@ -89,12 +89,28 @@ public final class Partners {
      * Returns up to {@code count} partners that follow this node in the circle of names. It sorts all members, so it is
      * for small pools.
      */
-    List<Member> successors(int count) {
+    public List<Member> successors(int count) {
         if (circleVersion != version()) {
             circleVersion = version();
             circle = circle();
         }
         return circle.subList(0, Math.min(count, circle.size()));
+    }
+
+    /** Returns all partners in the member list, including those that have failed or left. */
+    public List<Member> listed() {
+        List<Member> all = new ArrayList<>();
+        for (int i = 0; i < table.size(); i++) {
+            if (takesPart(table.at(i))) {
+                all.add(table.at(i));
+            }
+        }
+        return all;
+    }
+
+    /** Returns the number of a member's process; 0 if it announces none. */
+    public int process(Member member) {
+        return peers.process(member.meta());
     }
 
     /** Returns a number that changes with the member list. */

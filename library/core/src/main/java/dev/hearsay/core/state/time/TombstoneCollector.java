@@ -3,6 +3,8 @@ package dev.hearsay.core.state.time;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
@@ -17,7 +19,11 @@ import dev.hearsay.core.state.table.StateTable;
  * tombstones outlive the longest absence that is promised, {@code reapFailedAfter}. If A returns after the tombstone is gone, the key comes
  * back: nothing is ever deleted for being old and unknown.
  *
- * <p>An expired entry hides the versions that it replaced, so it becomes a tombstone, which frees its value.
+ * <p>A crowded state cannot keep tombstones that long. It drops the oldest once all members have sent {@link Receipts}
+ * for them, or else after the grace period.
+ *
+ * <p>An expired entry hides the versions that it replaced, so it is buried: it becomes a tombstone, which frees its value.
+ * That cannot be undone, and so has to wait while the clock may be ahead.
  *
  * <p>Members that drop different tombstones would never compare equal. Each therefore adopts the horizon of a member that it has caught up
  * with: the time of the latest tombstone dropped there.
@@ -31,6 +37,9 @@ public final class TombstoneCollector {
 
     /** Tombstones are few while they take no more than a tenth of a limit, and the state is crowded when less is free. A guess. */
     private static final int LIMIT_DIVISOR = 10;
+
+    /** Receipts begin when less than a fifth of a limit is free, so that they have arrived when the state is crowded. */
+    private static final int RECEIPTS_DIVISOR = 5;
 
     /** So many entries are buried or dropped at a time, which bounds how long that keeps the node busy. */
     private static final int BATCH = 128;
@@ -48,10 +57,14 @@ public final class TombstoneCollector {
     private final StateTable table;
     private final Merging merging;
     private final PoolTime time;
+    private final Receipts receipts;
     private final Sweep sweep;
 
+    /** How far two accepted clocks can differ. What has ended so long ago has ended for every member. */
+    private final long marginMillis;
+
     /**
-     * The age at which a tombstone is dropped from a crowded state, from one with many tombstones, and from any other.
+     * The age at which a tombstone is dropped from a crowded state without receipts, from one with many tombstones, and from any other.
      */
     private final long minAgeMillis;
 
@@ -66,22 +79,32 @@ public final class TombstoneCollector {
     /** The horizon that this node has yet to reach; 0 if there is none. */
     private long target;
 
+    /** The latest horizon that receipts have allowed. */
+    private long confirmedHorizon;
+
     /** Whether {@link #NEXT_BATCH} is scheduled. */
     private boolean behind;
 
     private int future;
 
     /** @param absenceNanos the longest absence after which deleted keys stay deleted */
-    public TombstoneCollector(StateContext context, Merging merging, PoolTime time, long absenceNanos) {
+    public TombstoneCollector(
+            StateContext context, Merging merging, PoolTime time, Receipts receipts, long absenceNanos) {
         this.config = context.config();
         this.clock = context.clock();
         this.table = context.table();
         this.merging = merging;
         this.time = time;
         this.sweep = new Sweep(config);
-        this.minAgeMillis = config.graceNanos() / NANOS_PER_MILLI + config.skewNanos() / NANOS_PER_MILLI;
+        this.receipts = receipts;
+        this.minAgeMillis = minAgeMillis(config);
+        this.marginMillis = Math.min(minAgeMillis, 2 * clock.skewMillis());
         this.promisedMillis = minAgeMillis + absenceNanos / NANOS_PER_MILLI;
         this.maxAgeMillis = minAgeMillis + SPARE_ABSENCES * (absenceNanos / NANOS_PER_MILLI);
+    }
+
+    static long minAgeMillis(StateConfig config) {
+        return config.graceNanos() / NANOS_PER_MILLI + config.skewNanos() / NANOS_PER_MILLI;
     }
 
     /** Returns what others are told of this node's horizon and clock. */
@@ -96,18 +119,44 @@ public final class TombstoneCollector {
 
     /** Adopts the horizon of a member that this node has caught up with, unless that member's clock is off. */
     public void adopt(StateFrame.Settled theirs, long now, Outbox out) {
-        if (Math.abs(theirs.wallMillis() - clock.wallMillis(now)) > clock.skewMillis()) {
-            return;
+        if (Math.abs(theirs.wallMillis() - clock.wallMillis(now)) <= clock.skewMillis()) {
+            follow(theirs.dropped(), now, out);
         }
+    }
+
+    /** Takes a member's receipt, and adopts that member's horizon as far as all members have the deletions. */
+    public void onReceipt(Member from, StateFrame.Receipt receipt, long now, Outbox out) {
+        receipts.onReceipt(from, receipt, now);
+        follow(Math.min(receipt.horizon(), confirmedUpTo()), now, out);
+    }
+
+    /** Notes that an exchange which began at that time has fetched all that the member had. */
+    public void onFetched(String member, long begunAt) {
+        receipts.onFetched(member, Math.min(before(clock.wallMillis(begunAt), 0), merging.takeEarliestRefusedEnd()));
+    }
+
+    /** Returns whether tombstones wait for receipts, which only exchanges can advance. */
+    public boolean needsExchanges(long now) {
+        return receipts.isActive() && table.firstEndStamp() <= before(clock.wallMillis(now), 0);
+    }
+
+    /** Returns whether a member still keeps tombstones that this node has dropped on the strength of receipts. */
+    public boolean isAheadOf(StateFrame.Settled theirs) {
+        return theirs.dropped() < Math.min(confirmedHorizon, merging.horizon());
+    }
+
+    private void follow(long theirHorizon, long now, Outbox out) {
         long horizon = merging.horizon();
-        target = Math.max(target, theirs.dropped());
+        target = Math.max(target, theirHorizon);
         approach(BATCH, now, out);
         reportIfEarly(horizon, now, out);
     }
 
     /** Resets the horizon if the clock was set back behind it. New tombstones would otherwise be dropped at once. */
     public void onClock(long now) {
-        if (merging.horizon() > before(clock.wallMillis(now), minAgeMillis - config.skewNanos() / NANOS_PER_MILLI)) {
+        long wallMillis = clock.wallMillis(now);
+        long byAge = before(wallMillis, config.graceNanos() / NANOS_PER_MILLI);
+        if (merging.horizon() > Math.max(byAge, Math.min(confirmedHorizon, before(wallMillis, marginMillis / 2)))) {
             merging.forgetHorizon();
         }
     }
@@ -115,8 +164,16 @@ public final class TombstoneCollector {
     /** Begins to drop what is old enough. Called each interval. */
     public void onTick(long now, Outbox out) {
         future = table.tombstonesAfter(HybridClock.at(clock.wallMillis(now) + clock.skewMillis()));
+        receipts.onTick(hasLessFreeThan(RECEIPTS_DIVISOR), merging.horizon(), now, out);
         if (!behind) {
             collect(now, out);
+        }
+    }
+
+    /** Lets confirmed tombstones give way to a new entry. A bulk load would fill the state before the next tick. */
+    public void makeRoom(long now, Outbox out) {
+        if (crowded() && table.firstEndStamp() <= confirmedUpTo()) {
+            collectBatch(now, out);
         }
     }
 
@@ -132,12 +189,16 @@ public final class TombstoneCollector {
 
     /** Returns a sentence for the writer to a full state. */
     public String whenRoomReturns(long now) {
-        String rule = "A deleted entry frees its place after " + minutes(minAgeMillis);
-        long first = table.firstEndStamp();
-        return first == Long.MAX_VALUE
-                ? rule
-                : rule + ". Room returns in about "
-                        + minutes(HybridClock.millis(first) + minAgeMillis - clock.wallMillis(now));
+        String rule = "A deleted entry frees its place after " + minutes(minAgeMillis) + ", or after "
+                + minutes(marginMillis) + " if all members confirm the deletion";
+        if (table.firstEndStamp() == Long.MAX_VALUE) {
+            return rule;
+        }
+        long untilEnd = HybridClock.millis(table.firstEndStamp()) - clock.wallMillis(now);
+        String awaited = receipts.awaited(before(clock.wallMillis(now), marginMillis));
+        long wait = receipts.isActive() && awaited == null ? marginMillis : minAgeMillis;
+        return rule + ". Room returns in about " + minutes(untilEnd + wait)
+                + (awaited == null ? "" : ", or sooner if '" + awaited + "' confirms");
     }
 
     private static String minutes(long millis) {
@@ -153,23 +214,43 @@ public final class TombstoneCollector {
     }
 
     private void collect(long now, Outbox out) {
-        if (steps != clock.steps() || time.offsetMillis() != 0) {
-            steps = clock.steps();
-            steadySince = now;
-        }
-        long horizon = merging.horizon();
-        int left = BATCH - approach(BATCH, now, out);
-        behind = target != 0 || !dropByAge(left, now, out);
-        reportIfEarly(horizon, now, out);
+        behind = !collectBatch(now, out);
         if (behind) {
             sweep.onFullBatch(now);
             out.schedule(PAUSE_NANOS, NEXT_BATCH);
         }
     }
 
+    /** Returns whether nothing more is due. */
+    private boolean collectBatch(long now, Outbox out) {
+        if (steps != clock.steps() || time.offsetMillis() != 0) {
+            steps = clock.steps();
+            steadySince = now;
+        }
+        long horizon = merging.horizon();
+        int left = BATCH - approach(BATCH, now, out);
+        // Burying frees room, which may let tombstones stay longer.
+        boolean done = target == 0 && buryExpired(left, now, out) && dropByAge(left, now, out);
+        reportIfEarly(horizon, now, out);
+        return done;
+    }
+
+    /** Returns the stamp up to which all members have all deletions, whichever clock has dated them. */
+    private long confirmedUpTo() {
+        return time.offsetMillis() != 0
+                ? 0
+                : before(HybridClock.millis(Math.max(0, receipts.confirmedUpTo())), marginMillis);
+    }
+
+    /** Returns the stamp beyond which no tombstone is dropped, however full any member is. */
+    private long droppableUpTo(long now) {
+        return Math.max(confirmedUpTo(), before(clock.wallMillis(now), minAgeMillis));
+    }
+
     /** Drops up to {@code most} entries on the way to the target, and returns how many. */
     private int approach(int most, long now, Outbox out) {
-        target = Math.min(target, before(clock.wallMillis(now), minAgeMillis));
+        target = Math.min(target, droppableUpTo(now));
+        confirmedHorizon = Math.max(confirmedHorizon, Math.min(target, confirmedUpTo()));
         int dropped = 0;
         for (; table.firstEndStamp() <= target; dropped++) {
             if (dropped == most) {
@@ -182,44 +263,67 @@ public final class TombstoneCollector {
         return dropped;
     }
 
-    /** Buries and drops by this node's own clock, and returns whether nothing more is due. */
-    private boolean dropByAge(int most, long now, Outbox out) {
-        long wallMillis = clock.wallMillis(now);
-        long oldEnough = before(wallMillis, minAgeMillis);
-        if (table.firstEndStamp() > oldEnough) {
-            return true;
+    /** Replaces up to {@code most} expired entries with tombstones, and returns whether that was all. */
+    private boolean buryExpired(int most, long now, Outbox out) {
+        int left = most;
+        for (Entry first = table.firstExpiring(); first != null && mayBury(first, now); first = table.firstExpiring()) {
+            if (left-- == 0) {
+                return false;
+            }
+            merging.put(first.expiryTombstone(), out);
         }
-        // A clock that has jumped makes everything look old, and so does a cluster that was switched off. Members get
-        // time to meet first.
-        boolean trusted = now - steadySince >= config.graceNanos() && time.agreed();
-        if (!trusted && (!crowded() || time.offsetMillis() != 0)) {
-            return true;
-        }
-        // Burying frees room, which may let tombstones stay longer.
-        if (!merging.buryExpired(oldEnough, most, out)) {
+        return true;
+    }
+
+    private boolean mayBury(Entry entry, long now) {
+        if (entry.endStamp() > before(clock.wallMillis(now), marginMillis) || time.offsetMillis() != 0) {
             return false;
         }
+        long lifetimeMillis = entry.expires() - HybridClock.millis(entry.stamp());
+        return crowded() || isTrusted(now) || hasTimed(lifetimeMillis + marginMillis, now);
+    }
+
+    /** Drops by this node's own clock, and returns whether nothing more is due. */
+    private boolean dropByAge(int most, long now, Outbox out) {
         int left = most;
-        while (target == 0 && table.firstEndStamp() <= before(wallMillis, keptMillis(trusted))) {
+        while (target == 0 && time.offsetMillis() == 0 && table.firstEndStamp() <= dueUpTo(now)) {
             target = table.firstEndStamp();
             left -= approach(left, now, out);
         }
         return target == 0;
     }
 
-    /** Returns the age at which a tombstone is dropped, given the room left and whether the clock is trusted. */
-    private long keptMillis(boolean trusted) {
+    /** Returns the stamp up to which tombstones are due, given the room left and the trust in the clock. */
+    private long dueUpTo(long now) {
         if (crowded()) {
-            return minAgeMillis;
+            return droppableUpTo(now);
         }
         boolean many = table.size() - table.live() > config.maxEntries() / LIMIT_DIVISOR
                 || table.tombstoneBytes() > config.maxBytes() / LIMIT_DIVISOR;
-        return !trusted ? Long.MAX_VALUE : many ? promisedMillis : maxAgeMillis;
+        long keptMillis = many ? promisedMillis : maxAgeMillis;
+        return isTrusted(now) || hasTimed(keptMillis, now) ? before(clock.wallMillis(now), keptMillis) : 0;
+    }
+
+    /** A clock that has jumped makes everything look old, and so does a cluster that was switched off. Members get time to meet first. */
+    private boolean isTrusted(long now) {
+        return now - steadySince >= config.graceNanos() && time.agreed();
+    }
+
+    /**
+     * Returns whether the clock has run for so long without a jump or a contradiction. An entry that looks so old is then
+     * really so old, even if the clock is wrong: it was dated by this clock, or written before that run began.
+     */
+    private boolean hasTimed(long millis, long now) {
+        return (now - steadySince) / NANOS_PER_MILLI >= millis && (time.agreed() || receipts.isAlone());
     }
 
     private boolean crowded() {
-        return table.size() >= config.maxEntries() - config.maxEntries() / LIMIT_DIVISOR
-                || table.bytes() >= config.maxBytes() - config.maxBytes() / LIMIT_DIVISOR;
+        return hasLessFreeThan(LIMIT_DIVISOR);
+    }
+
+    private boolean hasLessFreeThan(int divisor) {
+        return table.size() >= config.maxEntries() - config.maxEntries() / divisor
+                || table.bytes() >= config.maxBytes() - config.maxBytes() / divisor;
     }
 
     private void reportIfEarly(long horizonBefore, long now, Outbox out) {
