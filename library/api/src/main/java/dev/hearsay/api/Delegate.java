@@ -5,7 +5,7 @@ package dev.hearsay.api;
  * hears what the others send, and gives them its state. The applications define the meaning of the bytes.
  *
  * <p>{@code onMessage} and {@code onRemoteState} run one at a time, in order, on the application's executor. A slow
- * delegate delays only itself. Up to {@value #MAX_PENDING_BYTES} bytes wait for it, then the node drops and counts the
+ * delegate delays only itself. Up to {@value #MAX_PENDING_BYTES} bytes wait for it, or fewer in a small heap. Then the node drops and counts the
  * oldest: gossip repeats itself, and the next push/pull brings the whole state again. {@code localState} runs on the
  * node's event loop and must return at once.
  */

@@ -39,7 +39,7 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
                 event -> tell(delegate, event),
                 missed -> LoggerFactory.getLogger(NetMemberlist.class)
                         .warn("the slow delegate has missed {} messages and states", missed),
-                new DropOldest<>(NetMemberlist::weight, () -> Delegate.MAX_PENDING_BYTES),
+                new DropOldest<>(NetMemberlist::weight, () -> HeapShare.fitStreams(Delegate.MAX_PENDING_BYTES)),
                 callbacks(),
                 listenerDropped,
                 () -> {});

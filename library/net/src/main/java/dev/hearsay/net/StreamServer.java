@@ -49,7 +49,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     static final int MAX_OPEN = 128;
 
     /** Most bytes received on the streams that are open; above that, the one that sent most is closed. */
-    static final long MAX_HELD_BYTES = 128L << 20;
+    static final long MAX_HELD_BYTES = HeapShare.fitStreams(128L << 20);
 
     /** A stream may stay for the stream timeout divided by this, even if others wait. A guess. */
     private static final int PATIENCE_SHARE = 10;

@@ -16,6 +16,7 @@ import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.service.NodeServices;
@@ -77,7 +78,12 @@ final class FeatureList {
 
     private static Links links(NodeLoop loop, NodeSetup setup, Connection.Dialer dialer, Features all) {
         return new Links(
-                loop, setup.name(), setup.messages(), setup.config().streamTimeoutNanos(), dialer, all::receiver);
+                loop,
+                setup.name(),
+                HeapBudget.forLinks(setup.messages(), loop.maxHeapBytes()),
+                setup.config().streamTimeoutNanos(),
+                dialer,
+                all::receiver);
     }
 
     /** Links are part of every feature's context, so they do not know {@link Feature} themselves. */

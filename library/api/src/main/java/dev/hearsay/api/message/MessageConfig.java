@@ -8,12 +8,14 @@ import java.time.Duration;
  * A node's limits for requests, and for the links that carry requests and topics. Start from {@link #DEFAULTS}.
  * All values are positive, and times are at most a day.
  *
+ * <p>A node on real sockets lowers the default byte limits to fit a small heap. Changing either byte limit turns that off
+ * for requests, and changing {@code maxBufferedBytes} also for topics.
+ *
  * @param timeout how long a sender waits, unless the {@link RequestType} has a timeout
  * @param maxRequestsInFlight the most unfinished requests and messages, per member and direction
  * @param maxBytesInFlight the most payload bytes in those
  * @param maxBufferedBytes the most bytes for all members together, in each of three places: waiting to be sent,
- *     partly received, and with handlers. Topics keep up to a quarter of this for history and repairs. With the
- *     default, a node on real sockets also limits those messages to an eighth of the heap
+ *     partly received, and with handlers. Topics keep up to a quarter of this for history and repairs
  * @param maxLinks the most connections, opened and accepted
  * @param idleTimeout an unused or stalled link closes after one to two such periods
  */

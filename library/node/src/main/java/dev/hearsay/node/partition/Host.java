@@ -4,6 +4,7 @@ import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.Members;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,7 @@ record Host(FeatureContext context, Callbacks callbacks) {
     }
 
     MessageConfig messages() {
-        return context.setup().messages();
+        return HeapBudget.forLinks(context.setup().messages(), context.loop().maxHeapBytes());
     }
 
     /** Returns a future with the same outcome that completes on the loop, even while the node's executor is busy. */

@@ -3,39 +3,66 @@ package dev.hearsay.node.request;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds the unfinished requests of one direction. Thread-safe. */
+/**
+ * Bounds the unfinished requests of one direction. If a small heap has lowered the limits, one large request at a time
+ * does not count, so that every member can send and handle the largest payload. Thread-safe.
+ */
 final class InFlight {
     private final MessageConfig config;
     private final Map<String, Share> shares = new HashMap<>();
+
+    /** A request above this size is large. */
+    private final long largeBytes;
+
     private long total;
+
+    /** The member and the size of the large request that does not count. */
+    private @Nullable String exemptMember;
+
+    private int exemptBytes;
 
     private static final class Share {
         int requests;
         long bytes;
     }
 
-    InFlight(MessageConfig config) {
-        this.config = config;
+    InFlight(MessageConfig chosen, long heapBytes) {
+        this.config = HeapBudget.forRequests(chosen, heapBytes);
+        this.largeBytes = config.equals(chosen) ? Long.MAX_VALUE : config.maxBytesInFlight() / 2;
     }
 
     /** Counts a request and returns null, or returns the bound that it would exceed. */
     synchronized @Nullable String acquire(String member, int bytes) {
         Share share = shares.computeIfAbsent(member, name -> new Share());
+        boolean exempt = exemptMember == null && bytes > largeBytes;
+        int counted = exempt ? 0 : bytes;
         share.requests++;
-        share.bytes += bytes;
-        total += bytes;
+        share.bytes += counted;
+        total += counted;
         String bound = exceeded(share);
         if (bound != null) {
-            release(member, bytes);
+            uncount(member, counted);
+        } else if (exempt) {
+            exemptMember = member;
+            exemptBytes = bytes;
         }
         return bound;
     }
 
     synchronized void release(String member, int bytes) {
+        boolean exempt = bytes == exemptBytes && member.equals(exemptMember);
+        if (exempt) {
+            exemptMember = null;
+        }
+        uncount(member, exempt ? 0 : bytes);
+    }
+
+    private void uncount(String member, int bytes) {
         Share share = requireNonNull(shares.get(member));
         share.bytes -= bytes;
         total -= bytes;

@@ -46,10 +46,10 @@ final class IncomingCalls {
     private record Handler<Q, R>(
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code, boolean untilLeave) {}
 
-    IncomingCalls(Links links, Callbacks callbacks) {
+    IncomingCalls(Links links, InFlight inFlight, Callbacks callbacks) {
         this.links = links;
         this.callbacks = callbacks;
-        this.inFlight = new InFlight(links.config);
+        this.inFlight = inFlight;
     }
 
     <Q, R> Cluster.Subscription register(

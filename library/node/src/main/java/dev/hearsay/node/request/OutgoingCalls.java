@@ -45,12 +45,12 @@ final class OutgoingCalls {
     private @Nullable Runnable cancelTimer;
     private long timerDue;
 
-    OutgoingCalls(Links links, Promises promises, Links.Receiver receiver) {
+    OutgoingCalls(Links links, InFlight inFlight, Promises promises, Links.Receiver receiver) {
         this.links = links;
         this.loop = links.loop;
         this.promises = promises;
         this.receiver = receiver;
-        this.inFlight = new InFlight(links.config);
+        this.inFlight = inFlight;
     }
 
     /** Sends a request, or a message if there is no codec for a reply. Any thread. */

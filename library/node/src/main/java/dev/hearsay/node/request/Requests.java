@@ -34,9 +34,13 @@ public final class Requests implements HandsOver, Links.Receiver {
     public Requests(FeatureContext context) {
         this.links = context.links();
         this.interception = context.feature(Interception.class);
-        this.outgoing = new OutgoingCalls(links, context.promises(), this);
-        this.incoming = new IncomingCalls(links, context.callbacks());
+        this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this);
+        this.incoming = new IncomingCalls(links, newInFlight(context), context.callbacks());
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
+    }
+
+    private static InFlight newInFlight(FeatureContext context) {
+        return new InFlight(context.setup().messages(), context.loop().maxHeapBytes());
     }
 
     /** See {@link Cluster#request}. Any thread. */

@@ -1,6 +1,7 @@
 package dev.hearsay.node.state;
 
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,8 +52,9 @@ final class ConfirmQueue {
 
     /** Queues the entries of one write, which stay together. */
     void add(Confirmation confirmation, List<Entry> entries, Confirmations.Outcome outcome) {
-        if (waitingBytes > MAX_WAITING_BYTES) {
-            outcome.accept("more than " + (MAX_WAITING_BYTES >> 20) + " MiB of earlier writes wait for confirmation");
+        long maxBytes = Math.min(MAX_WAITING_BYTES, HeapBudget.CONFIRMATIONS.of(loop.maxHeapBytes()));
+        if (waitingBytes > maxBytes) {
+            outcome.accept("more than " + (maxBytes >> 20) + " MiB of earlier writes wait for confirmation");
             return;
         }
         long bytes = entries.isEmpty() ? Entry.OVERHEAD_BYTES : 0;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.EventBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A <i>transient</i> key came and went while it waited. Its deletion is delivered, because the watcher may have read
  * the key meanwhile. But the state's limits do not bound such keys, so beyond a bound of their own they are dropped.
+ *
+ * <p>The exact changes and the transient keys of all watchers also share a {@link BacklogPool}.
  */
 final class ConflatingBuffer implements EventBuffer<StateNews> {
     /** A key's latest news, and the value that the watcher has last been told. */
@@ -42,19 +45,22 @@ final class ConflatingBuffer implements EventBuffer<StateNews> {
 
     private final int maxExact;
     private final long maxTransientBytes;
+    private final BacklogPool.Account backlog;
     private final Deque<StateNews> exact = new ArrayDeque<>();
     private final Map<EntryId, Latest> conflated = new LinkedHashMap<>();
     private long transientBytes;
 
-    ConflatingBuffer(int maxExact, long maxTransientBytes) {
+    ConflatingBuffer(int maxExact, long maxTransientBytes, BacklogPool.Account backlog) {
+        this.backlog = backlog;
         this.maxExact = maxExact;
         this.maxTransientBytes = maxTransientBytes;
     }
 
     @Override
     public int add(StateNews news) {
-        if (exact.size() < maxExact) {
-            exact.add(news);
+        // Later news must not overtake what is conflated.
+        if (conflated.isEmpty() && hasExactRoom()) {
+            addExact(news);
             return 0;
         }
         EntryId subject = news.subject();
@@ -70,13 +76,15 @@ final class ConflatingBuffer implements EventBuffer<StateNews> {
             return 0;
         }
         Latest latest = new Latest(news, earlier.told);
-        transientBytes -= earlier.transientBytes();
-        if (transientBytes + latest.transientBytes() > maxTransientBytes) {
+        countTransient(-earlier.transientBytes());
+        if (latest.transientBytes() > 0
+                && (transientBytes + latest.transientBytes() > maxTransientBytes || backlog.isOverdrawn())) {
             conflated.remove(subject);
             return 2;
         }
-        transientBytes += latest.transientBytes();
-        conflated.put(subject, latest);
+        countTransient(latest.transientBytes());
+        // Merging at once frees the value in between.
+        conflated.put(subject, new Latest(latest.merged(), latest.told));
         // Skipped progress is no gap.
         return news instanceof StateNews.Changed ? 1 : 0;
     }
@@ -84,15 +92,42 @@ final class ConflatingBuffer implements EventBuffer<StateNews> {
     @Override
     public @Nullable StateNews poll() {
         StateNews next = exact.poll();
-        // The exact part stays full while any news is conflated, so that later news cannot overtake it.
-        if (!conflated.isEmpty()) {
+        backlog.add(-weight(next));
+        while (!conflated.isEmpty() && hasExactRoom()) {
             Iterator<Latest> oldest = conflated.values().iterator();
             Latest latest = oldest.next();
             oldest.remove();
-            transientBytes -= latest.transientBytes();
-            exact.add(latest.merged());
+            countTransient(-latest.transientBytes());
+            addExact(latest.news);
         }
         return next;
+    }
+
+    private boolean hasExactRoom() {
+        return exact.isEmpty() || (exact.size() < maxExact && !backlog.isOverdrawn());
+    }
+
+    private void addExact(StateNews news) {
+        exact.add(news);
+        backlog.add(weight(news));
+    }
+
+    private void countTransient(long more) {
+        transientBytes += more;
+        backlog.add(more);
+    }
+
+    private static long weight(@Nullable StateNews news) {
+        return news instanceof StateNews.Changed changed
+                ? Entry.OVERHEAD_BYTES
+                        + length(changed.change().key())
+                        + length(changed.change().before())
+                        + length(changed.change().after())
+                : 0;
+    }
+
+    private static long length(@Nullable Bytes bytes) {
+        return bytes == null ? 0 : bytes.length();
     }
 
     @Override

@@ -9,8 +9,10 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SharedState;
+import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -26,6 +28,7 @@ final class StateWatchers {
     private static final int TRANSIENT_DIVISOR = 8;
 
     private final FeatureContext context;
+    private final BacklogPool backlogs;
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
     private final AtomicLong skipped = new AtomicLong();
     private final List<StateNews> turn = new ArrayList<>();
@@ -39,6 +42,7 @@ final class StateWatchers {
         final Predicate<StateChange> wanted;
         final StateListener listener;
         final ListenerQueue<StateNews> queue;
+        final BacklogPool.Account backlog = backlogs.open();
         volatile boolean closed;
 
         Watcher(Predicate<StateChange> wanted, StateListener listener) {
@@ -49,7 +53,8 @@ final class StateWatchers {
                     listener::onGap,
                     new ConflatingBuffer(
                             Cluster.Listener.MAX_PENDING,
-                            context.setup().state().maxBytes() / TRANSIENT_DIVISOR),
+                            context.setup().state().maxBytes() / TRANSIENT_DIVISOR,
+                            backlog),
                     context.callbacks(),
                     skipped,
                     this::onClose);
@@ -57,6 +62,7 @@ final class StateWatchers {
 
         private void onClose() {
             closed = true;
+            backlog.close();
             watchers.remove(this);
         }
 
@@ -74,6 +80,7 @@ final class StateWatchers {
 
     StateWatchers(FeatureContext context) {
         this.context = context;
+        this.backlogs = new BacklogPool(HeapBudget.WATCHERS.of(context.loop().maxHeapBytes()));
     }
 
     void begin(SharedState state) {

@@ -3,6 +3,7 @@ package dev.hearsay.node.state;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Node;
@@ -16,6 +17,7 @@ import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -58,8 +60,11 @@ final class StateWriter {
     private final @Nullable Confirmer confirmer;
     private final AtomicLong unconfirmed;
 
+    /** The bytes of all writes that wait for the store. */
+    private final AtomicLong unsavedBytes;
+
     StateWriter(FeatureContext context, @Nullable StateStore store, WritePace pace) {
-        this(context, store, pace, null, new AtomicLong());
+        this(context, store, pace, null, new AtomicLong(), new AtomicLong());
     }
 
     private StateWriter(
@@ -67,18 +72,20 @@ final class StateWriter {
             @Nullable StateStore store,
             WritePace pace,
             @Nullable Confirmer confirmer,
-            AtomicLong unconfirmed) {
+            AtomicLong unconfirmed,
+            AtomicLong unsavedBytes) {
         this.context = context;
         this.config = context.setup().state();
         this.store = store;
         this.pace = pace;
         this.confirmer = confirmer;
         this.unconfirmed = unconfirmed;
+        this.unsavedBytes = unsavedBytes;
     }
 
     /** Returns a writer whose writes also wait for confirmation. */
     StateWriter confirming(Confirmer by) {
-        return new StateWriter(context, store, pace, by, unconfirmed);
+        return new StateWriter(context, store, pace, by, unconfirmed, unsavedBytes);
     }
 
     void addFigures(Map<String, Long> figures) {
@@ -140,6 +147,15 @@ final class StateWriter {
             context.promises().fail(promise, e);
         }
         return promise;
+    }
+
+    private void admit(StateStore disk) {
+        disk.admit();
+        long waiting = unsavedBytes.get();
+        if (waiting > HeapBudget.STORE.of(context.loop().maxHeapBytes())) {
+            throw new StoreOverrun(waiting
+                    + " bytes wait for the state store: try again later, the disk is slower than this member writes");
+        }
     }
 
     private List<List<Write>> checkedSlices(List<Write.MapPut> puts) {
@@ -208,7 +224,11 @@ final class StateWriter {
             if (store == null) {
                 onStored(null, released);
             } else {
-                store.whenKept(failure -> onStored(failure, released));
+                unsavedBytes.addAndGet(bytes);
+                store.whenKept(failure -> {
+                    unsavedBytes.addAndGet(-bytes);
+                    onStored(failure, released);
+                });
             }
         }
 
@@ -230,7 +250,7 @@ final class StateWriter {
             }
             SharedState state = node.state();
             if (store != null) {
-                store.admit();
+                admit(store);
             }
             bytes = 0;
             footprint = confirmer == null ? List.of() : new ArrayList<>();

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.callback.BacklogPool;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConflatingBufferTest {
     private final Map<Bytes, Bytes> truth = new HashMap<>();
@@ -23,10 +26,11 @@ class ConflatingBufferTest {
         return new StateNews.Changed(new StateChange(StateType.MAP, "m", key, before, after, Instant.EPOCH, true), 0);
     }
 
-    @Test
-    void mirrorEndsWithTheMapAndEachChangeStartsFromTheLastOneHeard() {
+    @ParameterizedTest
+    @ValueSource(longs = {500, 1 << 20})
+    void mirrorEndsWithTheMapAndEachChangeStartsFromTheLastOneHeard(long poolBytes) {
         Random random = new Random(1);
-        ConflatingBuffer buffer = new ConflatingBuffer(4, 1 << 20);
+        ConflatingBuffer buffer = new ConflatingBuffer(4, 1 << 20, new BacklogPool(poolBytes).open());
         Map<Bytes, Bytes> mirror = new HashMap<>();
         int unaccounted = 0;
         for (int step = 0; step < 10_000 || buffer.size() > 0; step++) {
@@ -49,8 +53,30 @@ class ConflatingBufferTest {
     }
 
     @Test
+    void stalledWatchersShareOnePoolAndGiveItBack() {
+        BacklogPool pool = new BacklogPool(1_000_000);
+        BacklogPool.Account first = pool.open();
+        int alone = changesKept(first);
+        BacklogPool.Account second = pool.open();
+        assertTrue(alone + changesKept(second) <= 50);
+        second.close();
+        first.close();
+
+        assertEquals(alone, changesKept(pool.open()));
+    }
+
+    private int changesKept(BacklogPool.Account backlog) {
+        truth.clear();
+        ConflatingBuffer buffer = new ConflatingBuffer(4096, 1 << 20, backlog);
+        for (int i = 0; i < 200; i++) {
+            buffer.add(write(0, "v".repeat(10_000)));
+        }
+        return buffer.size();
+    }
+
+    @Test
     void keysThatCameAndWentAreKeptUpToTheirBound() {
-        ConflatingBuffer buffer = new ConflatingBuffer(2, 2_100);
+        ConflatingBuffer buffer = new ConflatingBuffer(2, 2_100, new BacklogPool(1 << 20).open());
         for (int key = 0; key < 1_000; key++) {
             buffer.add(write(key, "v"));
             buffer.add(write(key, null));
