@@ -3,6 +3,7 @@ package dev.hearsay.node.topic;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.runtime.Counters;
@@ -32,17 +33,23 @@ public final class Inbox {
     private final TopicListener<byte[]> listener;
     private final Counters<TopicCount> counters;
     private final long maxBytes;
+    private final BacklogPool.Account backlog;
     private final ListenerQueue<String> calls;
     private final Deque<Item> items = new ArrayDeque<>();
 
     /** One gap for each stream. They are older than all items. */
     private final Map<StreamId, Item> overflow = new LinkedHashMap<>();
 
-    private long bytes;
     private boolean closed;
     private boolean sealed;
 
-    Inbox(TopicListener<byte[]> listener, Callbacks callbacks, Counters<TopicCount> counters, long maxBytes) {
+    Inbox(
+            TopicListener<byte[]> listener,
+            Callbacks callbacks,
+            Counters<TopicCount> counters,
+            long maxBytes,
+            BacklogPool.Account backlog) {
+        this.backlog = backlog;
         this.listener = listener;
         this.counters = counters;
         this.maxBytes = maxBytes;
@@ -64,6 +71,7 @@ public final class Inbox {
         boolean open = !closed;
         closed = true;
         items.clear();
+        backlog.close();
         overflow.clear();
         return open;
     }
@@ -79,10 +87,10 @@ public final class Inbox {
             return;
         }
         items.add(item);
-        bytes += item.weight();
-        while (bytes > maxBytes) {
+        backlog.add(item.weight());
+        while (backlog.bytes() > maxBytes || (backlog.isOverdrawn() && items.size() > 1)) {
             Item oldest = items.remove();
-            bytes -= oldest.weight();
+            backlog.add(-oldest.weight());
             long first = overflow.getOrDefault(oldest.stream, oldest).first;
             overflow.put(oldest.stream, new Item(oldest.stream, first, oldest.last, null));
             if (overflow.size() > LocalTopic.MAX_STREAMS) {
@@ -101,7 +109,7 @@ public final class Inbox {
         if (item != null && item.batch != null && item.first < item.last) {
             items.addFirst(new Item(item.stream, item.first + 1, item.last, item.batch));
         } else if (item != null) {
-            bytes -= item.weight();
+            backlog.add(-item.weight());
         }
         return item;
     }

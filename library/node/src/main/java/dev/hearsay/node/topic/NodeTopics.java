@@ -41,7 +41,7 @@ public final class NodeTopics implements HandsOver {
         MessageConfig config = context.setup().messages();
         this.context = context;
         this.directory = new Directory(context);
-        this.window = new PublishWindow(config);
+        this.window = new PublishWindow(config, context.loop().maxHeapBytes());
         this.topics = new Topics(context.loop(), context.links(), directory, config, window);
     }
 

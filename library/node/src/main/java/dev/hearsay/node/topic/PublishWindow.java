@@ -1,25 +1,29 @@
 package dev.hearsay.node.topic;
 
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds the unconfirmed messages of a node. One topic gets half, so a stalled one leaves room for others. Thread-safe. */
+/** Bounds the unconfirmed messages of a node. One topic gets a part, so a stalled one leaves room for others. Thread-safe. */
 public final class PublishWindow {
     private final long maxBytes;
+    private final long maxTopicBytes;
     private final Map<String, Long> byTopic = new HashMap<>();
     private long bytes;
 
     /** Makes a window that is smaller than the logs, so that they can hold what is unconfirmed. */
-    public PublishWindow(MessageConfig config) {
-        this.maxBytes = Retention.maxBytes(config) / 2;
+    public PublishWindow(MessageConfig config, long heapBytes) {
+        long share = HeapBudget.TOPICS.of(heapBytes, config);
+        this.maxBytes = Math.min(Retention.maxBytes(config) / 2, share - share / 8);
+        this.maxTopicBytes = Math.min(Retention.maxBytes(config) / 4, share - share / 4);
     }
 
     /** Takes room for a message. Returns what gives it back, or null if there is none. */
     public synchronized @Nullable Runnable reserve(String topic, byte[] payload) {
         long weight = Batch.weight(payload);
-        if (bytes >= maxBytes || byTopic.getOrDefault(topic, 0L) >= maxBytes / 2) {
+        if (bytes >= maxBytes || byTopic.getOrDefault(topic, 0L) >= maxTopicBytes) {
             return null;
         }
         count(topic, weight);
@@ -33,7 +37,7 @@ public final class PublishWindow {
 
     /** Describes the bound, for a refusal. */
     public String rule() {
-        return "at most " + maxBytes / 2 + " bytes of a topic and " + maxBytes
+        return "at most " + maxTopicBytes + " bytes of a topic and " + maxBytes
                 + " of all may be unconfirmed. Wait for earlier messages, or raise maxBufferedBytes";
     }
 

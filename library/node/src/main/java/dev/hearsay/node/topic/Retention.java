@@ -3,6 +3,7 @@ package dev.hearsay.node.topic;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -13,13 +14,10 @@ import java.util.function.LongSupplier;
  * Bounds the bytes in all logs of a node. The longest log gives way, so a busy stream does not wipe out the history of
  * a quiet one. Messages that are still under way go last: one large message can make its log the longest.
  *
- * <p>A small heap lowers the default bound. Unconfirmed messages then count separately, so the node accepts the same
- * publishes with any heap, and a stalled topic does not displace the messages of other topics.
+ * <p>A small heap lowers the default bound. Confirmed messages then get three quarters of it, and give way to unconfirmed
+ * ones.
  */
 final class Retention {
-    /** Confirmed messages get one of this many parts of the heap. G1 can spend twice its size on a large array. */
-    private static final int HEAP_PARTS = 8;
-
     private static final long MIN_BYTES = 2L * Topic.MAX_BYTES;
 
     /** Why a message is kept, from the weakest reason on. */
@@ -33,6 +31,7 @@ final class Retention {
 
     private final Counters<TopicCount> counters;
     private final long maxBytes;
+    private final long heapShare;
     private final long maxConfirmedBytes;
     private final LongSupplier unconfirmedBytes;
     private long appended;
@@ -40,8 +39,8 @@ final class Retention {
     Retention(Counters<TopicCount> counters, MessageConfig config, long heapBytes, LongSupplier unconfirmedBytes) {
         this.counters = counters;
         this.maxBytes = maxBytes(config);
-        boolean isDefault = config.maxBufferedBytes() == MessageConfig.DEFAULTS.maxBufferedBytes();
-        this.maxConfirmedBytes = isDefault ? Math.min(maxBytes, Math.max(heapBytes / HEAP_PARTS, MIN_BYTES)) : maxBytes;
+        this.heapShare = HeapBudget.TOPICS.of(heapBytes, config);
+        this.maxConfirmedBytes = Math.min(maxBytes, Math.max(heapShare - heapShare / 4, MIN_BYTES));
         this.unconfirmedBytes = unconfirmedBytes;
     }
 
@@ -66,7 +65,9 @@ final class Retention {
     }
 
     private long bound() {
-        return Math.min(maxBytes, maxConfirmedBytes + unconfirmedBytes.getAsLong());
+        long unconfirmed = unconfirmedBytes.getAsLong();
+        long confirmed = Math.min(maxConfirmedBytes, Math.max(heapShare - unconfirmed, MIN_BYTES));
+        return Math.min(maxBytes, confirmed + unconfirmed);
     }
 
     /** Takes all logs of the node. Frees a little extra, so that not every message costs a search. */

@@ -7,12 +7,14 @@ import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,6 +41,7 @@ public final class Topics implements Links.Receiver {
     private final TopicContext context;
     private final Links links;
     private final MessageConfig config;
+    private final BacklogPool backlogs;
 
     /** In the order of their last local use. */
     private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
@@ -66,11 +69,12 @@ public final class Topics implements Links.Receiver {
                 new Retention(counters, config, loop.maxHeapBytes(), window::bytes));
         this.links = links;
         this.config = config;
+        this.backlogs = new BacklogPool(HeapBudget.TOPIC_LISTENERS.of(loop.maxHeapBytes(), config));
     }
 
     /** Makes the inbox of a listener, which must not change payloads. Any thread. */
     public Inbox inbox(TopicListener<byte[]> listener, Callbacks callbacks) {
-        return new Inbox(listener, callbacks, context.counters(), Retention.maxBytes(config));
+        return new Inbox(listener, callbacks, context.counters(), Retention.maxBytes(config), backlogs.open());
     }
 
     /** Counts a message that a listener's codec could not read. Any thread. */

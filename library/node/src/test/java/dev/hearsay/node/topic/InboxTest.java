@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.runtime.Counters;
 import java.util.ArrayDeque;
@@ -19,8 +20,12 @@ class InboxTest implements TopicListener<byte[]> {
 
     private final List<String> heard = new ArrayList<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final Inbox inbox =
-            new Inbox(this, Callbacks.on(tasks::add), new Counters<>("", TopicCount.class), THREE.weight());
+    private final Inbox inbox = new Inbox(
+            this,
+            Callbacks.on(tasks::add),
+            new Counters<>("", TopicCount.class),
+            THREE.weight(),
+            new BacklogPool(Long.MAX_VALUE).open());
 
     @Override
     public void onMessage(TopicMessage<byte[]> message) {

@@ -28,8 +28,8 @@ class RetentionTest {
     }
 
     @Test
-    void unconfirmedMessagesStayInASmallHeapAndDisplaceNoOthers() {
-        Retention retention = new Retention(counters, MessageConfig.DEFAULTS, 64 << 20, () -> 16 * LARGEST.weight());
+    void unconfirmedMessagesStayInASmallHeapAndLeaveTheRestOfItsShareToOthers() {
+        Retention retention = new Retention(counters, MessageConfig.DEFAULTS, 144 << 20, () -> 16 * LARGEST.weight());
         MessageLog stalled = logOf(16, retention);
         stalled.countUnconfirmed(16);
         MessageLog relayed = logOf(100, retention);
