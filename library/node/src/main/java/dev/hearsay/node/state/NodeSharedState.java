@@ -74,6 +74,7 @@ public final class NodeSharedState implements State, Feature {
 
     private @Nullable Confirmations confirmations;
     private @Nullable ConfirmQueue confirmQueue;
+    private @Nullable Tickets tickets;
 
     private boolean changed;
 
@@ -144,13 +145,14 @@ public final class NodeSharedState implements State, Feature {
         setAside = saver;
     }
 
-    /** Lets the member confirm the writes and cooldowns of other members. */
+    /** Lets the member confirm the writes and cooldowns of other members, and keep their tickets. */
     public static void answer(FeatureContext context, Requests requests) {
         Supplier<EntryExchange> exchange =
                 () -> context.feature(NodeSharedState.class).confirmations().exchange;
         requests.register(EntryExchange.REQUEST, request -> exchange.get().onRequest(request.payload()));
         requests.register(
                 EarlierCooldowns.REQUEST, request -> exchange.get().earlier.onRequest(request.payload()));
+        Tickets.answer(requests, () -> context.feature(NodeSharedState.class).tickets());
     }
 
     // ---- on the loop
@@ -160,6 +162,13 @@ public final class NodeSharedState implements State, Feature {
             confirmations = new Confirmations(context, new EntryExchange(context, this, store));
         }
         return confirmations;
+    }
+
+    private Tickets tickets() {
+        if (tickets == null) {
+            tickets = new Tickets(context, core);
+        }
+        return tickets;
     }
 
     private ConfirmQueue confirmQueue() {
@@ -288,7 +297,7 @@ public final class NodeSharedState implements State, Feature {
         for (CompletableFuture<Void> promise : comparisons.getOrDefault(compared.member(), List.of())) {
             if (compared.complete()) {
                 // In a later turn: this one publishes its entries only at its end.
-                context.loop().command(() -> context.promises().complete(promise, null));
+                context.loop().command(() -> tickets().take(() -> context.promises().complete(promise, null)));
             } else {
                 context.promises()
                         .fail(
@@ -307,7 +316,10 @@ public final class NodeSharedState implements State, Feature {
      * @param atMostNanos how long that may take even while it makes progress
      */
     public void handOff(long atMostNanos, Runnable then) {
-        afterHandoff.add(then);
+        CompletableFuture<Void> deposited = tickets().depositAll();
+        afterHandoff.add(() -> {
+            var unused = deposited.thenRun(then);
+        });
         context.loop().turn((node, now, out) -> node.handOffState(atMostNanos, now, out));
     }
 
