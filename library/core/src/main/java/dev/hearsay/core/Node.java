@@ -132,6 +132,7 @@ public final class Node {
         heartbeats = new Heartbeats(context.with(new Prng(~seed + 3)), membership, gossip);
         detector = new FailureDetector(context, membership, gossip, responder, coordinates, heartbeats);
         suspicions.lookWith(detector);
+        membership.onForgotten(detector::forget);
         guards = new Guards(context.with(new Prng(Prng.mix(seed))), membership);
         userEvents = new UserEvents(delegate.serfConfig(), sizes, context::longestPart, dissemination, counters);
         heard = new QueryBuffer(counters);

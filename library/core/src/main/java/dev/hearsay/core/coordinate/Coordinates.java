@@ -51,6 +51,14 @@ public final class Coordinates {
         }
     }
 
+    /** Drops a member's coordinate and round trips. */
+    public void forget(String member) {
+        if (vivaldi != null) {
+            known.remove(member);
+            vivaldi.forget(member);
+        }
+    }
+
     /**
      * Estimates the round trip from this node through one member to another, in nanoseconds; -1 if a coordinate is
      * missing.

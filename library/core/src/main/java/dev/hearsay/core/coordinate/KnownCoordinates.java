@@ -75,6 +75,23 @@ final class KnownCoordinates {
         return forgotten;
     }
 
+    /** Removes a member's coordinate, if there is one. The last record takes its slot. */
+    void remove(String member) {
+        int slot = find(member);
+        if (slot == SlotIndex.NONE) {
+            return;
+        }
+        index.remove(LatencyFilter.hash(member), slot);
+        int last = --size;
+        if (slot != last) {
+            names[slot] = names[last];
+            System.arraycopy(records, last * WIDTH, records, slot * WIDTH, WIDTH);
+            index.remove(LatencyFilter.hash(names[slot]), last);
+            index.add(LatencyFilter.hash(names[slot]), slot);
+        }
+        names[last] = "";
+    }
+
     private int find(String member) {
         for (int cell = index.first(LatencyFilter.hash(member)); cell != SlotIndex.NONE; cell = index.next(cell)) {
             if (names[index.slot(cell)].equals(member)) {

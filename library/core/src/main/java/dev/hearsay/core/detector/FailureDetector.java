@@ -88,6 +88,12 @@ public final class FailureDetector implements Suspicions.Prober {
         this.rollCall = new RollCall(node);
     }
 
+    /** Drops what has been measured about a member. */
+    public void forget(Member member) {
+        roundTrips.unanswered(member);
+        coordinates.forget(member.name());
+    }
+
     /** Schedules the first period at a random phase. */
     public void start(long now, Outbox out) {
         targets.start(now);

@@ -10,6 +10,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class Membership {
     private final Intents intents;
     private final PendingNameClaims conflicts = new PendingNameClaims();
     final FlapDamping damping;
+    private Consumer<Member> onForgotten = member -> {};
     private final Suspicions suspicions;
     private final Restarts restarts;
     private final ClusterBoundary boundary;
@@ -330,6 +332,11 @@ public final class Membership {
         }
     }
 
+    /** Sets what drops the higher components' records of a member that has left the table. */
+    public void onForgotten(Consumer<Member> action) {
+        onForgotten = action;
+    }
+
     /** Forgets flaps and accusations that have faded. */
     public void forgetFlaps(long now) {
         damping.sweep(now);
@@ -445,6 +452,7 @@ public final class Membership {
         intents.forgotten(member.name());
         conflicts.forgotten(member.name());
         damping.forgotten(member.name());
+        onForgotten.accept(member);
         restarts.over(member.name());
         out.emit(new Event.MemberReaped(member));
     }

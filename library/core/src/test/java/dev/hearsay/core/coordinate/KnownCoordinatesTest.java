@@ -30,6 +30,11 @@ class KnownCoordinatesTest {
             expected.remove(oldest);
 
             assertEquals(oldest, known.put(name, said));
+            if (random.below(4) == 0) {
+                String gone = NAMES.get(random.below(NAMES.size()));
+                expected.remove(gone);
+                known.remove(gone);
+            }
             NAMES.forEach(each -> assertEquals(expected.get(each), known.get(each)));
         }
     }
