@@ -26,7 +26,8 @@ final class Turns {
     void onReleased(List<String> names, long grantedAt, long now) {
         Run last = runs.remove(names);
         runs.put(names, new Run(last != null && grantedAt - last.ended < PAUSE ? last.began : grantedAt, now));
-        if (runs.size() > MAX_RUNS) {
+        // A grant that follows so old a run and is still held has used up a turn by itself.
+        while (runs.size() > MAX_RUNS || now - runs.values().iterator().next().ended > PAUSE + TURN) {
             runs.remove(runs.keySet().iterator().next());
         }
     }
