@@ -3,8 +3,12 @@ package dev.hearsay.experiment.steady;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.State;
-import dev.hearsay.api.QueryRequest;import dev.hearsay.api.partition.Partitions;import dev.hearsay.api.service.Check;import dev.hearsay.api.service.Service;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.api.topic.Topic;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -56,11 +60,15 @@ final class Application {
         return List.of(sim.simulation().node(node).core(), cluster, caches);
     }
 
-    /** Fills the bounded memory of recent events and queries, which would otherwise grow through a short run. */
+    /** Fills the bounded memory of recent messages, events and queries, and a lone member's queues, which would otherwise grow through a short run. */
     void fillHistories() {
-        for (int i = 0; i < Cluster.MAX_REMEMBERED_EVENTS; i++) {
+        for (int i = 0; i < Topic.MAX_HISTORY; i++) {
+            await(cluster.topic("news").publish(PAYLOAD));
+        }
+        int count = sim.size() == 1 ? 4096 : Cluster.MAX_REMEMBERED_EVENTS;
+        for (int i = 0; i < count; i++) {
             await(cluster.event("early-" + (10_000 + i), PAYLOAD));
-            var unused = cluster.query(QueryRequest.named("early"));
+            var unused = cluster.query(QueryRequest.named("early-" + (10_000 + i)));
             sim.run(Duration.ofMillis(50));
         }
     }
@@ -73,7 +81,7 @@ final class Application {
         }
     }
 
-    /** Uses a new name once in each capability, together with a peer, which may be this process. */
+    /** Uses a new name once in each capability but topics, together with a peer, which may be this process. */
     void use(String name, Application peer) {
         useState(name);
         useMessages(name, peer.cluster);
@@ -113,14 +121,13 @@ final class Application {
                 peer.onQuery(name, query -> {
                     var unused = query.respond(PAYLOAD);
                 }),
-                peer.topic(name).subscribe(1, message -> delivered.complete(null)));
+                peer.topic("news").subscribe(message -> delivered.complete(null)));
         await(cluster.request(peer.self().name(), name, PAYLOAD));
         await(cluster.event(name, PAYLOAD));
         var unused = cluster.query(QueryRequest.named(name));
         await(cluster.tag("last", name));
         sim.run(Duration.ofMillis(200));
         await(cluster.topic("news").publish(PAYLOAD));
-        await(cluster.topic(name).publish(PAYLOAD));
         await(delivered);
         subscriptions.forEach(Subscription::close);
     }

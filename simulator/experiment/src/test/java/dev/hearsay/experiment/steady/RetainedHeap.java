@@ -41,11 +41,15 @@ final class RetainedHeap {
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Deque<Found> open = new ArrayDeque<>();
 
-    private RetainedHeap() {}
+    private final Set<String> skipped;
 
-    /** Returns the bytes by the nearest of Hearsay's fields that holds them. */
-    static Map<String, Long> of(List<Object> roots) throws ReflectiveOperationException {
-        RetainedHeap heap = new RetainedHeap();
+    private RetainedHeap(Set<String> skipped) {
+        this.skipped = skipped;
+    }
+
+    /** Returns the bytes by the nearest of Hearsay's fields that holds them. The walk does not follow the skipped fields. */
+    static Map<String, Long> of(List<Object> roots, Set<String> skipped) throws ReflectiveOperationException {
+        RetainedHeap heap = new RetainedHeap(skipped);
         roots.forEach(root -> heap.reach(root, "root"));
         Map<String, Long> bytes = new TreeMap<>();
         while (!heap.open.isEmpty()) {
@@ -56,7 +60,7 @@ final class RetainedHeap {
     }
 
     private void reach(Object object, String label) {
-        if (object != null && seen.add(object) && belongsToMember(object)) {
+        if (object != null && !skipped.contains(label) && seen.add(object) && belongsToMember(object)) {
             open.add(new Found(object, label));
         }
     }

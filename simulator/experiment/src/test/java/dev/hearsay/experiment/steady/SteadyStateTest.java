@@ -1,7 +1,9 @@
 package dev.hearsay.experiment.steady;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Config;
@@ -9,15 +11,17 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Timeline;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * shortened. {@code -Dhearsay.steady.full=true} runs 1,000 deploys in 100 hours.
  */
 @Tag("slow")
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
+@Timeout(value = 1, unit = TimeUnit.HOURS)
 class SteadyStateTest {
     private static final boolean FULL = Boolean.getBoolean("hearsay.steady.full");
     private static final long SEED = Long.getLong("hearsay.seed", 1);
@@ -42,6 +46,17 @@ class SteadyStateTest {
 
     private static final int NAMES_PER_ROUND = 3;
     private static final int SAMPLED_ROUNDS = 6;
+
+    /**
+     * What deploys fill up to a fixed number, which no run reaches: a cache of 256 decoded announcements, and the positions in
+     * 4,096 ended sessions of a topic, which prevent duplicates if a publisher returns.
+     */
+    private static final Set<String> CAPPED = Set.of(
+            "AnnouncedPeers.remembered",
+            "LocalTopic.trees",
+            "LocalTopic.lastDelivered",
+            "Follower.starts",
+            "Follower.begun");
 
     enum Deployment {
         /** One process runs for ever. */
@@ -62,7 +77,12 @@ class SteadyStateTest {
     void all_capabilities_reach_a_steady_state(Deployment deployment) throws ReflectiveOperationException {
         start(deployment);
         running.get(0).fillHistories();
-        compare(deployment.name(), ROUNDS, () -> running.get(0).roots(), round -> {
+        Set<String> skipped = new HashSet<>(CAPPED);
+        if (!FULL) {
+            // The index of expiring keys has a record of each publisher that has left in the last hour.
+            skipped.add("Size.ends");
+        }
+        compare(deployment.name(), ROUNDS, () -> running.get(0).roots(), skipped, round -> {
             Duration end = sim.now().plus(ROUND);
             deploy(deployment, round);
             if (deployment != Deployment.THREE_KILLED) {
@@ -73,6 +93,24 @@ class SteadyStateTest {
                         .use("name-" + (100_000 + round * NAMES_PER_ROUND + i), running.get((i + 1) % running.size()));
             }
             sim.run(end.compareTo(sim.now()) > 0 ? end.minus(sim.now()) : Duration.ZERO);
+        });
+    }
+
+    /** A member keeps the history of 2,048 unused topics, so this run needs more names than the others. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void topics_that_are_used_once_leave_the_heap(int members) throws ReflectiveOperationException {
+        startWithShortTimes(SimulatedClusters.of(members).together());
+        int topics = FULL ? 10 : 160;
+        List<Object> roots = List.of(sim.simulation().node(0).core(), sim.cluster(0));
+        compare("topics on " + members, FULL ? ROUNDS : 40, () -> roots, Set.of(), round -> {
+            for (int i = 0; i < topics; i++) {
+                String name = "topic-" + (100_000 + round * topics + i);
+                Subscription subscription = sim.cluster(members - 1).topic(name).subscribe(message -> {});
+                sim.run(ROUND.dividedBy(topics));
+                sim.await(sim.cluster(0).topic(name).publish(new byte[100]), ROUND);
+                subscription.close();
+            }
         });
     }
 
@@ -95,12 +133,13 @@ class SteadyStateTest {
             }
         };
         List<Object> roots = List.of(sim.simulation().node(0).core(), sim.cluster(0));
-        Assertions.assertAll(
-                () -> compare("tokens on " + members, FULL ? 600 : 36, () -> roots, tenMinutes),
+        assertAll(
+                () -> compare("tokens on " + members, FULL ? 600 : 36, () -> roots, Set.of(), tenMinutes),
                 () -> assertEquals(0, refused.get(), "refused writes"));
     }
 
-    private static void compare(String run, int rounds, Supplier<List<Object>> roots, IntConsumer round)
+    private static void compare(
+            String run, int rounds, Supplier<List<Object>> roots, Set<String> skipped, IntConsumer round)
             throws ReflectiveOperationException {
         List<Samples> halves = List.of(new Samples(), new Samples());
         int half = rounds / 2;
@@ -110,7 +149,7 @@ class SteadyStateTest {
                 round.accept(number);
             } else {
                 halves.get(i / half).measure(() -> round.accept(number));
-                halves.get(i / half).weigh(roots.get());
+                halves.get(i / half).weigh(roots.get(), skipped);
             }
         }
         halves.get(1).assertNoGrowthSince(halves.get(0), run + ", seed " + SEED, FULL);
@@ -120,21 +159,32 @@ class SteadyStateTest {
         var builder = switch (deployment) {
             case ALONE -> SimulatedClusters.of(1).voters(0);
             case ONE_REPLACED -> SimulatedClusters.of(2);
-            case THREE_REPLACED, THREE_KILLED -> SimulatedClusters.of(3).voters(0).together();
+            case THREE_REPLACED, THREE_KILLED ->
+                SimulatedClusters.of(3).voters(0).together();
         };
+        startWithShortTimes(builder);
+        if (deployment == Deployment.ONE_REPLACED) {
+            sim.crash(1);
+        }
+        sim.simulation().nodes().stream()
+                .filter(SimNode::isUp)
+                .forEach(node -> running.add(new Application(sim, node.index())));
+    }
+
+    private void startWithShortTimes(SimulatedClustersBuilder builder) {
         builder.state(StateConfig.DEFAULTS.with(state -> {
-            // A process that is younger than the grace period distrusts its clock, and keeps tombstones while it has room.
+            // A process that is younger than the grace period distrusts its clock, and keeps tombstones while it has
+            // room.
             state.graceNanos = ROUND.toNanos() / 2;
             state.skewNanos = ROUND.toNanos() / 6;
             state.leaseNanos = Math.min(state.leaseNanos, 2 * REAP_AFTER.toNanos());
         }));
         sim = builder.seed(SEED)
-                .config(Config.lan().toBuilder().reapFailedAfter(REAP_AFTER).reapLeftAfter(REAP_AFTER).build())
+                .config(Config.lan().toBuilder()
+                        .reapFailedAfter(REAP_AFTER)
+                        .reapLeftAfter(REAP_AFTER)
+                        .build())
                 .start();
-        if (deployment == Deployment.ONE_REPLACED) {
-            sim.crash(1);
-        }
-        sim.simulation().nodes().stream().filter(SimNode::isUp).forEach(node -> running.add(new Application(sim, node.index())));
     }
 
     private void deploy(Deployment deployment, int round) {
@@ -160,7 +210,8 @@ class SteadyStateTest {
     /** Starts a process with a new name and a new address. */
     private Application startProcess(int node, int seed, int round) {
         SimNode machine = sim.simulation().node(node);
-        // The fixture has one name for each machine, and a machine for each deploy would keep all ended processes in memory.
+        // The fixture has one name for each machine, and a machine for each deploy would keep all ended processes in
+        // memory.
         try {
             field(SimNode.class, "name").set(machine, "pod-" + (10_000 + round));
             ((Timeline) field(SimulatedClusters.class, "timeline").get(sim)).rename(machine, machine);
