@@ -364,6 +364,11 @@ public final class SharedState {
         handoff.begin(limitNanos, now, out);
     }
 
+    /** Returns the entries of counters and sets to which this process may add. */
+    public OwnShares shares() {
+        return shares;
+    }
+
     /** See {@link StateHandoff#passOver}. */
     public void passOverHeir(String name, long now, Outbox out) {
         handoff.passOver(name, now, out);
@@ -543,11 +548,6 @@ public final class SharedState {
             }
         }
         return writer -> writer == replica || running.contains(0) || running.contains(ProcessId.ofReplica(writer));
-    }
-
-    /** Returns the entries of counters and sets to which this process may add. */
-    public OwnShares shares() {
-        return shares;
     }
 
     /** Returns the last entries that failed a check. */

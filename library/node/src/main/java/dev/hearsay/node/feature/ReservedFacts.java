@@ -17,6 +17,8 @@ public final class ReservedFacts {
 
     /** Returns whether a key is reserved. */
     public static boolean contains(Bytes key) {
-        return key.equals(SERVICES_INCARNATION) || key.equals(TICKETS) || key.text().startsWith(SERVICE_PREFIX);
+        return key.equals(SERVICES_INCARNATION)
+                || key.equals(TICKETS)
+                || key.text().startsWith(SERVICE_PREFIX);
     }
 }

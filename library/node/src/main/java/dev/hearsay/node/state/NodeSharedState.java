@@ -297,7 +297,8 @@ public final class NodeSharedState implements State, Feature {
         for (CompletableFuture<Void> promise : comparisons.getOrDefault(compared.member(), List.of())) {
             if (compared.complete()) {
                 // In a later turn: this one publishes its entries only at its end.
-                context.loop().command(() -> tickets().take(() -> context.promises().complete(promise, null)));
+                context.loop()
+                        .command(() -> tickets().take(() -> context.promises().complete(promise, null)));
             } else {
                 context.promises()
                         .fail(

@@ -1,11 +1,11 @@
 package dev.hearsay.node.state;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.Views;
@@ -82,13 +82,15 @@ final class Tickets {
                         tickets.get().keep(TicketCodec.decode(request.payload())) ? KEPT : REFUSED));
         requests.register(
                 TAKE,
-                request -> CompletableFuture.completedFuture(TicketCodec.encode(tickets.get().giveAway())));
+                request -> CompletableFuture.completedFuture(
+                        TicketCodec.encode(tickets.get().giveAway())));
     }
 
     // ---- a keeper
 
     private boolean keep(long[] ticket) {
-        long shares = ticket.length + kept.stream().mapToLong(each -> each.length).sum();
+        long shares =
+                ticket.length + kept.stream().mapToLong(each -> each.length).sum();
         if (leaving
                 || ticket.length == 0
                 || kept.size() == MAX_KEPT
@@ -129,7 +131,13 @@ final class Tickets {
             if (!kept.isEmpty()) {
                 core.shares().adopt(giveAway());
             }
-            takeFrom(others().stream().filter(this::isKeeper).limit(MAX_ATTEMPTS).toList().iterator(), taking);
+            takeFrom(
+                    others().stream()
+                            .filter(this::isKeeper)
+                            .limit(MAX_ATTEMPTS)
+                            .toList()
+                            .iterator(),
+                    taking);
         }
         var unused = limitWait(taking).thenRun(then);
     }
@@ -163,7 +171,10 @@ final class Tickets {
         while (!kept.isEmpty() && !members.isEmpty()) {
             CompletableFuture<Void> done = new CompletableFuture<>();
             deposits.add(done);
-            deposit(TicketCodec.encode(kept.remove()), members.stream().limit(MAX_ATTEMPTS).toList().iterator(), done);
+            deposit(
+                    TicketCodec.encode(kept.remove()),
+                    members.stream().limit(MAX_ATTEMPTS).toList().iterator(),
+                    done);
             Collections.rotate(members, -1);
         }
         return limitWait(CompletableFuture.allOf(deposits.toArray(CompletableFuture<?>[]::new)));
@@ -208,7 +219,10 @@ final class Tickets {
     }
 
     private void ask(
-            String member, RequestType<byte[], byte[]> type, byte[] payload, BiConsumer<byte[], @Nullable Throwable> then) {
+            String member,
+            RequestType<byte[], byte[]> type,
+            byte[] payload,
+            BiConsumer<byte[], @Nullable Throwable> then) {
         var unused = Promises.outcome(context.request(member, type, payload))
                 .whenComplete((reply, failure) -> context.loop().command(() -> then.accept(reply, failure)));
     }

@@ -188,7 +188,9 @@ class CounterRestartsTest {
                 }
                 case 6 -> {
                     // The split falls between a request and its reply.
-                    sim.after(Duration.ofNanos(random.nextInt(3_000_000)), () -> sim.heal().isolate(other));
+                    sim.after(
+                            Duration.ofNanos(random.nextInt(3_000_000)),
+                            () -> sim.heal().isolate(other));
                     await(sim.terminate(node));
                 }
                 case 7 -> await(CompletableFuture.allOf(sim.terminate(node), sim.terminate(other)));

@@ -147,7 +147,12 @@ public final class DeltaMutator {
     }
 
     private Entry plus(EntryId id, @Nullable Entry before, long amount, long ttlMillis) {
-        return value(id, PnCount.of(before == null ? Bytes.EMPTY : before.value()).plus(amount).bytes(), ttlMillis);
+        return value(
+                id,
+                PnCount.of(before == null ? Bytes.EMPTY : before.value())
+                        .plus(amount)
+                        .bytes(),
+                ttlMillis);
     }
 
     private @Nullable Entry findLive(EntryId id) {
