@@ -49,10 +49,12 @@ class SteadyStateTest {
 
     /**
      * What deploys fill up to a fixed number, which no run reaches: a cache of 256 decoded announcements, and the positions in
-     * 4,096 ended sessions of a topic, which prevent duplicates if a publisher returns.
+     * 4,096 ended sessions of a topic, which prevent duplicates if a publisher returns. The sketch keeps the size that
+     * the largest comparison has needed, up to a fixed number of cells.
      */
     private static final Set<String> CAPPED = Set.of(
             "AnnouncedPeers.remembered",
+            "LazySketch.sketch",
             "LocalTopic.trees",
             "LocalTopic.lastDelivered",
             "Follower.starts",
