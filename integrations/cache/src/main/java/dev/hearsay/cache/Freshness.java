@@ -27,6 +27,7 @@ final class Freshness {
     private record Verdict(long deadline, boolean bypass, List<String> silent) {}
 
     private final Group group;
+    private final String self;
     private final LocalCaches caches;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Newcomers newcomers;
@@ -50,6 +51,7 @@ final class Freshness {
 
     Freshness(Group group, LocalCaches caches) {
         this.group = group;
+        this.self = group.cluster().self().name();
         this.caches = caches;
         this.newcomers = new Newcomers(group);
         this.reconnections = new Reconnections(group);
@@ -245,7 +247,7 @@ final class Freshness {
     }
 
     private void read(String member) {
-        if (member.equals(group.cluster().self().name())) {
+        if (member.equals(self)) {
             return;
         }
         byte[] fact = group.fact(member, group.factKey());
@@ -258,7 +260,7 @@ final class Freshness {
             return;
         }
         // An unreadable heartbeat counts as silence.
-        Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
+        Heartbeat heartbeat = fact == null ? null : peer.decodeIfChanged(fact);
         if (heartbeat != null) {
             if (!peer.isInSession(heartbeat.session())) {
                 reconnections.onNewSession(member);
@@ -290,7 +292,6 @@ final class Freshness {
         long oldest = 0;
         int connected = 1;
         int cutOff = 0;
-        String self = group.cluster().self().name();
         List<String> silent = new ArrayList<>();
         for (Map.Entry<String, Peer> each : peers.entrySet()) {
             oldest = Math.max(oldest, each.getValue().inTransitNanos(now));

@@ -2,6 +2,7 @@ package dev.hearsay.cache;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.cache.CollectorView.Confirmation;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,7 @@ final class Peer {
     private HeartbeatClock clock;
     private Wait wait;
     private @Nullable Heartbeat last;
+    private byte @Nullable [] lastFact;
     private long confirmedNanos;
     private long heardNanos;
     /** Whether invalidations after the last heartbeat may be missing, and the caches were not cleared for them. */
@@ -200,6 +202,15 @@ final class Peer {
             confirmedNanos = now;
         }
         wait = next;
+    }
+
+    /** Returns the heartbeat in a fact; null if the fact is unreadable, or the same as at the last call. */
+    @Nullable Heartbeat decodeIfChanged(byte[] fact) {
+        if (Arrays.equals(fact, lastFact)) {
+            return null;
+        }
+        lastFact = fact;
+        return Heartbeat.decode(fact);
     }
 
     /** Applies what is new in a heartbeat. */

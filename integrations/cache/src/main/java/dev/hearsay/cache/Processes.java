@@ -36,9 +36,10 @@ final class Processes {
 
     /** Notes the listed process, and returns whether it replaces one that was never heard. */
     boolean replacesUnheard(ClusterMember member) {
-        boolean replaces = member.processId() != listed;
+        int process = member.processId();
+        boolean replaces = process != listed;
         boolean unheard = listsUnheard();
-        listed = member.processId();
+        listed = process;
         unsettled |= replaces || member.status().live();
         return replaces && unheard;
     }

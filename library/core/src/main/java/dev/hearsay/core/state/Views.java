@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,29 @@ public final class Views {
         return entry != null && counts(entry, entries.get(EntryId.first(StateKind.FACT, member)), wallMillis)
                 ? entry.value()
                 : null;
+    }
+
+    /** Returns the members that have any of the {@link #facts} with a wanted key, in one pass over all facts. */
+    public static SortedSet<String> factOwners(
+            NavigableMap<EntryId, Entry> entries, Predicate<Bytes> wanted, long wallMillis) {
+        SortedSet<String> owners = new TreeSet<>();
+        EntryId end = EntryId.first(StateKind.FACT + 1, "");
+        // A member's boot entry precedes its facts. Null once the member is known to be an owner.
+        Entry boot = null;
+        for (Entry entry :
+                entries.subMap(EntryId.first(StateKind.FACT, ""), end).values()) {
+            EntryId id = entry.id();
+            if (id.key().length() == 0) {
+                boot = id.owner() == 0 ? entry : boot;
+            } else if (boot != null
+                    && boot.id().collection().equals(id.collection())
+                    && counts(entry, boot, wallMillis)
+                    && wanted.test(id.key())) {
+                owners.add(id.collection());
+                boot = null;
+            }
+        }
+        return owners;
     }
 
     private static boolean counts(Entry fact, @Nullable Entry boot, long wallMillis) {

@@ -50,12 +50,13 @@ public final class EntriesView implements StateView {
     @Override
     public SortedSet<String> names(StateType type) {
         requireNonNull(type, "type is null");
-        SortedSet<String> names = Views.names(entries, type.kind(), type == StateType.FACT ? factMillis : wallMillis);
-        if (type == StateType.FACT) {
-            // A member may have withdrawn all its facts.
-            names.removeIf(member -> visibleFacts(member).isEmpty());
-        }
-        return names;
+        return type == StateType.FACT
+                ? Views.factOwners(entries, EntriesView::isVisibleFact, factMillis)
+                : Views.names(entries, type.kind(), wallMillis);
+    }
+
+    private static boolean isVisibleFact(Bytes key) {
+        return key.length() > 0 && !ReservedFacts.contains(key);
     }
 
     @Override
@@ -104,6 +105,14 @@ public final class EntriesView implements StateView {
         requireNonNull(prefix, "prefix is null");
         List<Item> page = new ArrayList<>();
         if (type == StateType.FACT) {
+            // The prefix itself is the first possible key, so one fact can be read without the member's others.
+            Bytes exact = limit == 1 && after == null && isVisibleFact(prefix)
+                    ? Views.fact(entries, collection, prefix, factMillis)
+                    : null;
+            if (exact != null) {
+                page.add(new Item(prefix, exact));
+                return page;
+            }
             visibleFacts(collection).forEach((key, value) -> offer(page, key, value, prefix, after, limit));
             return page;
         }

@@ -78,6 +78,21 @@ class EntriesViewTest {
     }
 
     @Test
+    void onlyVisibleFactsNameTheirOwnerOrFillAPageOfOne() {
+        List.of("a", "c", "d").forEach(member -> add(StateKind.FACT, member, "", 0, 0));
+        add(StateKind.FACT, "a", "hearsay.services", 0, 0);
+        add(StateKind.FACT, "b", "without a boot entry", 0, 0);
+        add(StateKind.FACT, "c", "hearsay.services", 0, 0);
+        add(StateKind.FACT, "c", "k", 0, NOW);
+        add(StateKind.FACT, "c", "kl", 0, 0);
+        add(StateKind.FACT, "d", "k", 0, NOW);
+        assertEquals(List.of("c"), List.copyOf(view.names(StateType.FACT)));
+        assertEquals(List.of("kl=kl"), page(StateType.FACT, "k", null, 1));
+        assertEquals(List.of("kl=kl"), page(StateType.FACT, "kl", null, 1));
+        assertEquals(List.of(), page(StateType.FACT, "hearsay.services", null, 1));
+    }
+
+    @Test
     void countersAndRegistersHaveNoKeys() {
         assertThrows(IllegalArgumentException.class, () -> page(StateType.COUNTER, "", null, 1));
         assertThrows(IllegalArgumentException.class, () -> page(StateType.REGISTER, "", null, 1));
