@@ -4,10 +4,11 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.wire.QueryFilters;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The part of a member list that decides a map.
@@ -48,7 +49,7 @@ record Roster(List<Candidate> candidates, List<String> warnings) {
     }
 
     private static Collection<ClusterMember> select(Collection<ClusterMember> members, PartitionSettings settings) {
-        Map<String, ClusterMember> selected = new TreeMap<>();
+        Map<String, ClusterMember> selected = new LinkedHashMap<>();
         for (ClusterMember member : members) {
             if (stays(member) && selected.put(member.name(), member) != null) {
                 throw new IllegalArgumentException("members has '" + member.name() + "' twice: names must be unique");
@@ -60,7 +61,10 @@ record Roster(List<Candidate> candidates, List<String> warnings) {
                     .removeIf(member -> !pattern.matcher(member.tags().getOrDefault(tag, ""))
                             .find());
         });
-        return selected.values();
+        // A member list is already in this order, so sorting takes one pass.
+        return selected.values().stream()
+                .sorted(Comparator.comparing(ClusterMember::name))
+                .toList();
     }
 
     private static boolean stays(ClusterMember member) {

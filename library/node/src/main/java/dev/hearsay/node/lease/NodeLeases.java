@@ -453,7 +453,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public void onEvents(List<Event> events) {
-        checks.compareLists();
+        checks.compareLists(events);
         driver.onEvents(events);
     }
 

@@ -1,5 +1,6 @@
 package dev.hearsay.node.lease;
 
+import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.Checkup;
@@ -11,6 +12,7 @@ import dev.hearsay.node.runtime.PublishedView;
 import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Tags;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,6 +20,7 @@ import java.util.TreeMap;
 final class VoterChecks {
     private final NodeLoop loop;
     private final Voters own;
+    private boolean allAgree;
     private long checkedMembers = -1;
 
     VoterChecks(NodeLoop loop, Voters own) {
@@ -80,17 +83,19 @@ final class VoterChecks {
         }
     }
 
-    /** Keeps the condition {@code voters_differ}. */
-    void compareLists() {
+    /** Keeps the condition {@code voters_differ}. While all agree, only a member that has changed can differ. */
+    void compareLists(List<Event> events) {
+        allAgree = allAgree
+                && events.stream()
+                        .noneMatch(event -> event instanceof Event.MemberEvent about && differs(about.member()));
         PublishedView view = loop.snapshot();
-        if (own.names().isEmpty() || view.version() == checkedMembers) {
+        if (own.names().isEmpty() || allAgree || view.version() == checkedMembers) {
             return;
         }
         checkedMembers = view.version();
         ConditionList list = loop.conditions();
         for (Member member : view.members()) {
-            int other = member.claimed() == MemberState.LEFT ? 0 : own.digestOf(member.meta());
-            if (other != 0 && other != own.digest()) {
+            if (differs(member)) {
                 list.raise(
                         ConditionKind.VOTERS_DIFFER,
                         "member '" + member.name() + "' names other voters than " + own.names()
@@ -101,6 +106,12 @@ final class VoterChecks {
                 return;
             }
         }
+        allAgree = true;
         list.clear(ConditionKind.VOTERS_DIFFER);
+    }
+
+    private boolean differs(Member member) {
+        int other = member.claimed() == MemberState.LEFT ? 0 : own.digestOf(member.meta());
+        return other != 0 && other != own.digest();
     }
 }

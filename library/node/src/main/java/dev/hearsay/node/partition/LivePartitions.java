@@ -13,6 +13,7 @@ import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.service.NodeServices;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +34,9 @@ final class LivePartitions implements Partitions {
 
     /** The pause between two computations grows with their cost, so that churn cannot occupy the loop. */
     private static final long PAUSE_NANOS_PER_COPY = 10_000;
+
+    /** Both the cost of a computation and the rate of changes in a deploy grow with the number of members. */
+    private static final long PAUSE_NANOS_PER_MEMBER = 500_000;
 
     private static final long MIN_PAUSE_NANOS = 10_000_000;
 
@@ -128,7 +132,7 @@ final class LivePartitions implements Partitions {
         NodeServices services = host.context().feature(NodeServices.class);
         Set<String> listed = services.allInstances(service).stream()
                 .map(ServiceInstance::member)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         return members.filter(
                         member -> listed.contains(member.name()) || services.offersUnlisted(member.name(), service))
                 .toList();
@@ -191,7 +195,8 @@ final class LivePartitions implements Partitions {
         PartitionMap before = map;
         PartitionMap after = before.withMembers(members());
         map = after;
-        long pause = MIN_PAUSE_NANOS;
+        long pause = Math.max(
+                MIN_PAUSE_NANOS, PAUSE_NANOS_PER_MEMBER * after.members().size());
         if (!after.equals(before)) {
             pause = Math.max(
                     pause,

@@ -32,13 +32,15 @@ final class Overlay {
 
     /** Adds a subscriber other than this node. */
     void add(String member) {
-        ring.add(place(member));
-        neighbors = null;
+        if (ring.add(place(member))) {
+            neighbors = null;
+        }
     }
 
     void remove(String member) {
-        ring.remove(place(member));
-        neighbors = null;
+        if (ring.remove(place(member))) {
+            neighbors = null;
+        }
     }
 
     List<String> neighbors() {
