@@ -31,6 +31,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.sync.AntiEntropy;
 import dev.hearsay.core.sync.DelegateState;
+import dev.hearsay.core.sync.ListRepair;
 import dev.hearsay.core.sync.Pingers;
 import dev.hearsay.core.sync.Reconnects;
 import java.util.List;
@@ -68,6 +69,7 @@ public final class Node {
     final Heartbeats heartbeats;
     final Guards guards;
     final AntiEntropy antiEntropy;
+    final ListRepair listRepair;
     final Reconnects reconnects;
     final Pingers pingers;
     final Reaper reaper;
@@ -141,6 +143,7 @@ public final class Node {
         replies = new Replies(asking, membership, delegate, heard, queries, answers, dissemination);
         DelegateState above = new DelegateState(delegate, membership, intents, userEvents, heard, counters);
         antiEntropy = new AntiEntropy(context, membership, above, forwarding);
+        listRepair = new ListRepair(context, membership, antiEntropy);
         reconnects = new Reconnects(context.with(new Prng(Prng.mix(seed + 4))), membership, antiEntropy);
         pingers = new Pingers(context, membership, antiEntropy);
         reaper = new Reaper(context, membership);
@@ -276,8 +279,8 @@ public final class Node {
     }
 
     /** Exchanges member lists with a live member that has shown another view, ahead of the periodic push/pull. */
-    public void compareMembers(String member, Outbox out) {
-        antiEntropy.compare(member, out);
+    public void compareMembers(String member, long now, Outbox out) {
+        listRepair.compare(member, now, out);
     }
 
     /** Probes a live member out of turn, because its process may have ended. */

@@ -152,6 +152,7 @@ final class Router implements Message.Receiver, Timer.Handler {
         node.detector.onProtocolPeriod(now, out);
         node.membership.tendDamped(now, out);
         node.intents.onProtocolPeriod(node.membership);
+        node.listRepair.onProtocolPeriod(now, out);
     }
 
     @Override

@@ -130,8 +130,8 @@ public final class Forwarding {
      * Mails a member that has joined through this node to the others of a small pool. Members that start together know
      * few others, so their gossip misses some. A join costs more than these packets, so the bucket does not pay for them.
      */
-    public void introduce(Member newcomer, int live, Outbox out) {
-        if (delay > 0 && live <= Gossip.MAIL) {
+    public void introduce(Member newcomer, Outbox out) {
+        if (dissemination.mailReachesAll()) {
             gossip.mailOwn(newcomer.toAlive(), out);
         }
     }

@@ -8,6 +8,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.Sizes;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.Sampling;
@@ -21,6 +22,9 @@ import java.util.List;
 public final class Gossip {
     /** Most members that one piece of mail goes to, unless it is for all. A guess. */
     public static final int MAIL = 32;
+
+    /** One in this many picks of a member that has left is kept. A guess. */
+    private static final int LEFT_ONE_IN = 16;
 
     private final Config config;
     private final MemberTable table;
@@ -132,7 +136,8 @@ public final class Gossip {
      * the survivors would miss each other's news. So the live go first then.
      */
     private List<Member> targets(long now) {
-        List<Member> picked = Sampling.pick(table, config.gossipFanout(), random, m -> worthTelling(m, now));
+        List<Member> picked =
+                Sampling.pick(table, config.gossipFanout(), random, m -> worthTelling(m, now) && !skips(m));
         if (table.live() <= 1 || table.size() < 2 * table.live()) {
             return picked;
         }
@@ -145,6 +150,14 @@ public final class Gossip {
                 table, picked.size() - 1, random, m -> !m.name().equals(self)));
         targets.addAll(gone);
         return targets.subList(0, Math.min(picked.size(), targets.size()));
+    }
+
+    /**
+     * Skips most picks of a member that has left a large cluster. Such members are half of the list in a quick deploy, and
+     * wasting half of the sends makes a miss hundreds of times as likely.
+     */
+    private boolean skips(Member member) {
+        return member.claimed() == MemberState.LEFT && table.live() > MAIL && random.below(LEFT_ONE_IN) != 0;
     }
 
     /**

@@ -23,10 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Membership {
     /**
-     * Most arrivals that a node repeats from the first list it gets: about 20 s of gossip. The pool knows its own members,
-     * except perhaps the newest, which stand last. Repeating 10,000 would fill every packet for minutes.
+     * Most arrivals that a node repeats from the first list it gets. The pool knows its own members, except perhaps the
+     * newest, which stand last. Real news would wait for seconds behind the repetitions of a long list.
      */
-    static final int MAX_REPEATED_AT_JOIN = 1024;
+    static final int MAX_REPEATED_AT_JOIN = 64;
+
+    /** How often an arrival is passed on. */
+    private enum Repeat {
+        NEVER,
+        BRIEFLY,
+        FULLY
+    }
 
     private final NodeContext node;
     private final MemberTable table;
@@ -48,6 +55,8 @@ public final class Membership {
 
     private boolean leaving;
     private boolean young = true;
+    private boolean hasMerged;
+    private long arrivals;
 
     /** Makes the membership of a node; {@link #start} enters the node itself. */
     public Membership(NodeContext node, Identity identity, Rumors rumors, Intents intents) {
@@ -92,11 +101,16 @@ public final class Membership {
     }
 
     /**
-     * Ends this node's youth. A young node repeats arrivals only briefly, because its informant is telling the others
-     * too: when n nodes start at once, this saves most of their n^2 repetitions.
+     * Ends this node's youth. A young node repeats the arrivals in a list only briefly, because most are news only to that
+     * node. It repeats a rumor in full: in a quick deploy, hardly any old member is left to do so.
      */
     public void growUp() {
         young = false;
+    }
+
+    /** Returns how many new members and restarts this node has heard of. */
+    public long arrivals() {
+        return arrivals;
     }
 
     /** Returns the component that handles accusations. */
@@ -130,7 +144,7 @@ public final class Membership {
 
     /** Handles news that a member is alive. */
     public void onAlive(Message.Alive news, long now, Outbox out) {
-        onAlive(news, true, false, now, out);
+        onAlive(news, Repeat.FULLY, false, now, out);
     }
 
     /** Handles such news in a packet. */
@@ -142,10 +156,10 @@ public final class Membership {
             out.emit(foreign);
             return;
         }
-        onAlive(news, true, from.equals(news.address()), now, out);
+        onAlive(news, Repeat.FULLY, from.equals(news.address()), now, out);
     }
 
-    private void onAlive(Message.Alive news, boolean repeatArrival, boolean firstHand, long now, Outbox out) {
+    private void onAlive(Message.Alive news, Repeat repeatArrival, boolean firstHand, long now, Outbox out) {
         Member known = table.find(news.node());
         if (!self.versions().compatible(news.versions()) && !news.node().equals(self.name())) {
             counters.count(Counter.VERSIONS_REJECTED);
@@ -182,7 +196,7 @@ public final class Membership {
         }
     }
 
-    private void arrive(Message.Alive news, boolean repeat, long now, Outbox out) {
+    private void arrive(Message.Alive news, Repeat repeat, long now, Outbox out) {
         if (refused(news)) {
             return;
         }
@@ -194,9 +208,10 @@ public final class Membership {
         Member member = alive(news, intents.leaving(news.node(), news.incarnation()), now);
         table.put(member);
         restarts.heard(member, now);
-        if (repeat && young) {
+        arrivals++;
+        if (repeat == Repeat.BRIEFLY) {
             rumors.spreadBriefly(news);
-        } else if (repeat) {
+        } else if (repeat == Repeat.FULLY) {
             rumors.spread(news);
         }
         out.emit(new Event.MemberJoined(member));
@@ -229,6 +244,7 @@ public final class Membership {
         ProcessId before = ProcessId.of(known.claim(), node.peers());
         ProcessId process = ProcessId.of(claim(news), node.peers());
         boolean restarted = known.claimed() == MemberState.LEFT || process.restartedSince(before);
+        arrivals += restarted ? 1 : 0;
         intents.renewed(known.name(), before, process);
         suspicions.refuted(known, restarted, now);
         boolean damped = damping.judge(known, restarted, table.live(), now);
@@ -348,17 +364,21 @@ public final class Membership {
      * partitions or subscribe to topics.
      */
     public void merge(List<Claim> claims, long now, Outbox out) {
-        long unrepeated = table.size() > 1
-                ? 0
-                : claims.stream().filter(claim -> claim.state().live()).count() - MAX_REPEATED_AT_JOIN;
+        // Gossip can overtake the seed's reply, so a young node may know some members before its first list.
+        boolean first = table.size() == 1 || (young && !hasMerged);
+        hasMerged |= claims.size() > 1;
+        long unrepeated =
+                first ? claims.stream().filter(claim -> claim.state().live()).count() - MAX_REPEATED_AT_JOIN : 0;
+        // A lone claim is a new member's own, which nobody else is spreading yet.
+        Repeat others = young && claims.size() > 1 ? Repeat.BRIEFLY : Repeat.FULLY;
         for (Claim claim : claims) {
-            boolean repeat = unrepeated-- <= 0;
+            Repeat repeat = unrepeated-- > 0 ? Repeat.NEVER : others;
             if (believed(claim)) {
                 counters.count(Counter.NEWS_STALE);
                 continue;
             }
             if (claim.state() == MemberState.SUSPECT && table.find(claim.node()) == null) {
-                onAlive(new Member(claim, false, now).toAlive(), false, false, now, out);
+                onAlive(new Member(claim, false, now).toAlive(), Repeat.NEVER, false, now, out);
             }
             switch (claim.state()) {
                 case ALIVE ->

@@ -17,6 +17,7 @@ import dev.hearsay.core.StreamMessage.Digest;
 import dev.hearsay.core.StreamMessage.PushPull;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.dissemination.Forwarding;
+import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -148,7 +149,9 @@ public final class AntiEntropy {
         if (!interval.young()) {
             membership.growUp();
         }
-        boolean brief = !interval.young() && node.peers().can(partner.get(0), Peers.Ability.DIFFERENCES);
+        // A young node expects differences, so a short list is not worth the second round trip.
+        boolean brief = (!interval.young() || table.live() > Gossip.MAIL)
+                && node.peers().can(partner.get(0), Peers.Ability.DIFFERENCES);
         out.schedule(interval.next(brief), new Timer.PushPullTick());
         exchange(partner.get(0), brief, out);
     }
@@ -162,11 +165,13 @@ public final class AntiEntropy {
         }
     }
 
-    private List<Member> pickPartner() {
+    /** Returns a random member that is alive, or none. */
+    List<Member> pickPartner() {
         return Sampling.pickLive(table, 1, random, m -> !node.isSelf(m) && m.state() == MemberState.ALIVE);
     }
 
-    private void exchange(Member partner, boolean brief, Outbox out) {
+    /** Begins an exchange, with a digest if it is brief. */
+    void exchange(Member partner, boolean brief, Outbox out) {
         Address with = partner.address();
         if (membership.restarts().announced(partner.meta())) {
             rejoin(NO_JOIN, with, true, out);
@@ -174,14 +179,6 @@ public final class AntiEntropy {
             ask(PendingSync.periodic(with, Kind.DIGEST), digests.brief(), out);
         } else {
             begin(PendingSync.periodic(with, Kind.PUSH_PULL), false, out);
-        }
-    }
-
-    /** Begins an exchange with that member, if it is alive or suspect, and can tell the differences. */
-    public void compare(String name, Outbox out) {
-        Member partner = table.find(name);
-        if (partner != null && partner.claimed().live() && node.peers().can(partner, Peers.Ability.DIFFERENCES)) {
-            ask(PendingSync.periodic(partner.address(), Kind.DIGEST), digests.brief(), out);
         }
     }
 
@@ -248,7 +245,7 @@ public final class AntiEntropy {
         boolean news = lone != null && !lists(lone);
         merge(remote, now, out);
         if (lone != null && news && lists(lone) && table.live() > 2) {
-            forwarding.introduce(requireNonNull(table.find(lone.node())), table.live(), out);
+            forwarding.introduce(requireNonNull(table.find(lone.node())), out);
         }
     }
 

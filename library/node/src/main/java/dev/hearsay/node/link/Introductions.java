@@ -11,15 +11,13 @@ import java.util.Map;
  * push/pull would take up to half a minute. On the loop.
  */
 final class Introductions {
-    /** Gossip about a new member usually arrives sooner. Also the pause between two comparisons, whatever the pool's size. */
+    /** Gossip about a new member usually arrives sooner. */
     private static final long PATIENCE_NANOS = 1_000_000_000;
 
     private final NodeLoop loop;
 
     /** Cancels the timer of each link that waits. */
     private final Map<Link, Runnable> timers = new LinkedHashMap<>();
-
-    private boolean pausing;
 
     Introductions(NodeLoop loop) {
         this.loop = loop;
@@ -44,12 +42,9 @@ final class Introductions {
         if (known == null || loop.stopped()) {
             return;
         }
-        if (pausing || Link.absence(known) != null) {
-            watch(link);
-        } else {
-            pausing = true;
-            loop.schedule(() -> pausing = false, PATIENCE_NANOS);
-            loop.turn((node, now, out) -> node.compareMembers(known.name(), out));
+        if (Link.absence(known) == null) {
+            loop.compareMembers(known.name());
         }
+        watch(link);
     }
 }

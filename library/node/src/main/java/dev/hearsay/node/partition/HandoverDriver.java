@@ -297,11 +297,7 @@ final class HandoverDriver implements HandoverOutbox {
 
     @Override
     public void compareMembers(String member) {
-        host.loop().execute(() -> {
-            if (!host.loop().stopped()) {
-                host.loop().turn((node, now, out) -> node.compareMembers(routes.nextHop(member), out));
-            }
-        });
+        host.loop().compareMembers(routes.nextHop(member));
     }
 
     @Override

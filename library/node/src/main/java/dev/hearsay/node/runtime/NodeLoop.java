@@ -88,6 +88,14 @@ public interface NodeLoop {
     /** Joins as {@link #join} does, but only if whoever answers belongs to this cluster. */
     long rejoin(Address address, boolean replay, Consumer<PendingJoins.Outcome> onDone);
 
+    /**
+     * Reports evidence that this member's list differs from that member's; any thread. Membership compares the two lists,
+     * within a {@linkplain dev.hearsay.core.sync.ListRepair rate limit}. Report again if the evidence shows again.
+     */
+    default void compareMembers(String member) {
+        command(() -> turn((node, now, out) -> node.compareMembers(member, now, out)));
+    }
+
     /** Returns the list of what is wrong with the node; any thread. */
     ConditionList conditions();
 

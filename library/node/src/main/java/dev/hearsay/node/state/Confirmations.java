@@ -126,7 +126,7 @@ final class Confirmations {
             }
             // A forwarder that cannot reach the member may know that the member has left.
             if (!direct && standing == Standing.UNREACHABLE && quorum.comparesRosters()) {
-                exchange.compareMembers(receiver);
+                context.loop().compareMembers(receiver);
             }
             if (tally.onAnswer(member, direct, standing, reply.standing() == Standing.LEAVING)) {
                 advance();

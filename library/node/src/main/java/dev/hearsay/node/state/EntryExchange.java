@@ -8,9 +8,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -21,21 +19,12 @@ final class EntryExchange {
     static final RequestType<byte[], byte[]> REQUEST =
             RequestType.of("hearsay.confirm").withTimeout(Duration.ofSeconds(10));
 
-    /** Just below the pause before a request is repeated, so that each repetition can lead to new comparisons. */
-    private static final long COMPARISON_WINDOW_NANOS = Tally.PATIENCE_NANOS * 4 / 5;
-
-    /** Comparisons of member lists in one window, whatever the number of members and rounds. A guess. */
-    private static final int MAX_COMPARISONS = 4;
-
     final EarlierCooldowns earlier;
 
     private final FeatureContext context;
     private final NodeSharedState state;
     private final @Nullable StateStore store;
     private @Nullable Roster roster;
-
-    /** The members whose lists were compared in the current window. */
-    private final Set<String> compared = new LinkedHashSet<>();
 
     EntryExchange(FeatureContext context, NodeSharedState state, @Nullable StateStore store) {
         this.context = context;
@@ -52,19 +41,6 @@ final class EntryExchange {
         return roster;
     }
 
-    /**
-     * Compares member lists, because gossip may have missed either side, and the periodic push/pull can come after a
-     * write's timeout. A comparison above the limit is dropped: the round asks again, and finds any remaining difference.
-     */
-    void compareMembers(String member) {
-        if (compared.isEmpty()) {
-            context.loop().schedule(compared::clear, COMPARISON_WINDOW_NANOS);
-        }
-        if (compared.size() < MAX_COMPARISONS && compared.add(member)) {
-            context.loop().turn((node, now, out) -> node.compareMembers(member, out));
-        }
-    }
-
     /** Sends a request to its member or to a forwarder, and reports the reply in a later turn. */
     void ask(String receiver, ConfirmRequest request, Consumer<ConfirmReply> then) {
         if (receiver.equals(context.name())) {
@@ -76,7 +52,7 @@ final class EntryExchange {
                 ConfirmReply decoded = ConfirmCodec.decodeReply(reply);
                 // A forwarder does this too, and so repairs the list of a member that the writer cannot reach.
                 if (!roster().accountsFor(decoded.members())) {
-                    compareMembers(receiver);
+                    context.loop().compareMembers(receiver);
                 }
                 then.accept(decoded);
             } else if (receiver.equals(request.member()) && earlier.lacksHandler(receiver, failure)) {

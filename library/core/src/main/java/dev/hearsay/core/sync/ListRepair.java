@@ -1,0 +1,75 @@
+package dev.hearsay.core.sync;
+
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.dissemination.Gossip;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.Membership;
+import dev.hearsay.core.membership.NodeContext;
+import dev.hearsay.core.membership.Peers;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides when to compare member lists ahead of the periodic push/pull, which may be half a minute away. All reasons share
+ * one rate limit.
+ *
+ * <p>One reason is evidence from a capability, such as a reply that names an unknown member. The other is a wave of arrivals.
+ * A rumor that each member repeats m times misses a share of e^-m (Demers et al. 1987, section 1.4). A deploy has n rumors
+ * for n members, so some member misses one, and has no evidence of that. But that member hears of the other arrivals.
+ */
+public final class ListRepair {
+    /** Just below the 250 ms after which confirmations and partitions ask again, so that each repetition can compare. */
+    private static final long WINDOW_NANOS = 200_000_000;
+
+    /** Comparisons in one window, whatever the size of the cluster. A guess. */
+    private static final int MAX_COMPARISONS = 4;
+
+    private final NodeContext node;
+    private final Membership membership;
+    private final AntiEntropy antiEntropy;
+
+    /** The partners in the current window. */
+    private final List<String> partners = new ArrayList<>();
+
+    private long windowBegan;
+    private long arrivalsCompared;
+
+    public ListRepair(NodeContext node, Membership membership, AntiEntropy antiEntropy) {
+        this.node = node;
+        this.membership = membership;
+        this.antiEntropy = antiEntropy;
+    }
+
+    /**
+     * Compares lists with that member, if the member is alive or suspect, and answers digests. A comparison above the limit
+     * is dropped, because a difference that remains shows again.
+     */
+    public void compare(String name, long now, Outbox out) {
+        Member partner = node.table().find(name);
+        if (partner == null || !partner.claimed().live() || !node.peers().can(partner, Peers.Ability.DIFFERENCES)) {
+            return;
+        }
+        if (partners.isEmpty() || now - windowBegan >= WINDOW_NANOS) {
+            partners.clear();
+            windowBegan = now;
+        }
+        if (partners.size() < MAX_COMPARISONS && !partners.contains(name)) {
+            partners.add(name);
+            antiEntropy.exchange(partner, true, out);
+        }
+    }
+
+    /** Compares lists with a random member after a period with arrivals. A small cluster has too few rumors to need that. */
+    public void onProtocolPeriod(long now, Outbox out) {
+        boolean arrived = membership.arrivals() != arrivalsCompared;
+        arrivalsCompared = membership.arrivals();
+        if (arrived
+                && node.table().live() > Gossip.MAIL
+                && node.config().pushPullIntervalNanos() > 0
+                && node.peers().can(membership.self(), Peers.Ability.DIFFERENCES)) {
+            for (Member partner : antiEntropy.pickPartner()) {
+                compare(partner.name(), now, out);
+            }
+        }
+    }
+}
