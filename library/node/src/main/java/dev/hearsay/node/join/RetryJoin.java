@@ -287,8 +287,8 @@ final class RetryJoin {
                 .filter(member -> member.state().live() && !member.name().equals(name))
                 .toList();
         if (!loop.stopped() && !gone() && !others.isEmpty()) {
-            loop.rejoin(
-                    others.get(Math.floorMod(random.nextInt(), others.size())).address(), true, outcome -> {});
+            loop.compareMembers(
+                    others.get(Math.floorMod(random.nextInt(), others.size())).name());
         }
     }
 
