@@ -15,7 +15,7 @@ public final class DeployBench {
 
     private DeployBench() {}
 
-    /** Takes the number of members and a seed. {@code basic} uses only a service and shared state, and {@code cold} omits the update. */
+    /** Takes the number of members and a seed. {@code basic} uses only a service and shared state, and {@code cold} ends after the cold start. */
     public static void main(String[] args) {
         List<String> numbers = new ArrayList<>(List.of(args));
         boolean basic = numbers.remove("basic");
@@ -31,9 +31,9 @@ public final class DeployBench {
         Map<String, Integer> violations;
         try (Deployment deployment = new Deployment(members, seed, !basic, DeployBench::printProgress)) {
             print("cold start", deployment.coldStart());
-            print("settling", deployment.rest(SETTLING));
-            print("rest", deployment.rest(REST));
             if (!cold) {
+                print("settling", deployment.rest(SETTLING));
+                print("rest", deployment.rest(REST));
                 print("update", deployment.update());
             }
             violations = deployment.audit();
@@ -68,7 +68,12 @@ public final class DeployBench {
                 phase.meanBytes() / 1000,
                 (double) phase.meanBytes() / millis,
                 (double) phase.mostBytes() / millis);
-        phase.timings().forEach((kind, timing) -> System.out.printf(
-                Locale.ROOT, "  %-22s %8d times, longest %6d ms%n", kind, timing.count(), timing.longest().toMillis()));
+        phase.timings()
+                .forEach((kind, timing) -> System.out.printf(
+                        Locale.ROOT,
+                        "  %-22s %8d times, longest %6d ms%n",
+                        kind,
+                        timing.count(),
+                        timing.longest().toMillis()));
     }
 }

@@ -133,10 +133,12 @@ final class Deployment implements AutoCloseable {
     private void replaceVoter(int machine) {
         Pod old = running.get(sim.name(machine));
         if (machine < voters && old != null) {
-            stop(old, () -> create(machine, Duration.ZERO, pod -> {
-                onReplaced(pod);
-                replaceVoter(machine + 1);
-            }));
+            stop(
+                    old,
+                    () -> create(machine, Duration.ZERO, pod -> {
+                        onReplaced(pod);
+                        replaceVoter(machine + 1);
+                    }));
         }
     }
 
@@ -151,10 +153,12 @@ final class Deployment implements AutoCloseable {
             Pod pod = new Pod(sim, machine, ledger);
             running.put(pod.name, pod);
             pod.cluster.listen(event -> onEvent(pod, event));
-            pod.start(allCapabilities, () -> sim.after(PROBE, () -> {
-                serving.add(pod);
-                onAvailable.accept(pod);
-            }));
+            pod.start(
+                    allCapabilities,
+                    () -> sim.after(PROBE, () -> {
+                        serving.add(pod);
+                        onAvailable.accept(pod);
+                    }));
         });
     }
 
@@ -219,7 +223,8 @@ final class Deployment implements AutoCloseable {
 
     private Phase measure(Runnable phase) {
         Duration began = sim.now();
-        long[] before = IntStream.range(0, sim.size()).mapToLong(this::bytesSent).toArray();
+        long[] before =
+                IntStream.range(0, sim.size()).mapToLong(this::bytesSent).toArray();
         phase.run();
         LongSummaryStatistics sent = IntStream.range(0, sim.size())
                 .mapToLong(machine -> bytesSent(machine) - before[machine])

@@ -63,7 +63,10 @@ final class Ledger {
             openCalls--;
             time(kind, began);
             if (failure != null) {
-                check(false, kind + " failed: " + String.valueOf(failure.getMessage()).replaceAll("\\d+", "N"));
+                check(
+                        false,
+                        kind + " failed: "
+                                + String.valueOf(failure.getMessage()).replaceAll("\\d+", "N"));
             }
         });
     }

@@ -132,7 +132,10 @@ final class Pod {
     }
 
     boolean lists(Pod other) {
-        return cluster.member(other.name).map(ClusterMember::address).filter(other.address::equals).isPresent();
+        return cluster.member(other.name)
+                .map(ClusterMember::address)
+                .filter(other.address::equals)
+                .isPresent();
     }
 
     Partitions partitions() {

@@ -73,7 +73,8 @@ final class Traffic {
 
     private void callService(Pod pod) {
         var instances = pod.cluster.services().instances(Pod.APP);
-        pod.request("service call", instances.get(random.nextInt(instances.size())).member());
+        pod.request(
+                "service call", instances.get(random.nextInt(instances.size())).member());
     }
 
     private void updateKey(Pod pod) {
