@@ -111,6 +111,11 @@ public final class Dissemination implements Rumors {
     }
 
     @Override
+    public void spreadVacancy(Message.Dead update) {
+        put(news, new Update(new Subject(Kind.VACANCY, update.node()), update, sizes.of(update), false), false);
+    }
+
+    @Override
     public void spreadIntent(String node, Message.Upper intent) {
         put(news, new Update(new Subject(Kind.INTENT, node), intent, sizes.of(intent), false), false);
     }

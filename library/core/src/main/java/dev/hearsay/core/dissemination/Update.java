@@ -8,6 +8,7 @@ final class Update {
     /** What an update carries. */
     enum Kind {
         NEWS,
+        VACANCY,
         INTENT,
         EVENT,
         QUERY,

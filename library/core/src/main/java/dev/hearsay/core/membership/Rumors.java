@@ -17,6 +17,12 @@ public interface Rumors {
     /** Spreads news that many others are spreading at the same time: only as often as in the smallest cluster. */
     void spreadBriefly(Message.News news);
 
+    /**
+     * Spreads the end of a process whose name passes to another address. News of the successor does not replace it, because a
+     * member refuses that news until it has heard this.
+     */
+    void spreadVacancy(Message.Dead news);
+
     /** Spreads an intent about a member; it replaces older intents about the same member. */
     void spreadIntent(String node, Message.Upper intent);
 

@@ -526,6 +526,9 @@ public final class Suspicions {
             damping.givenUp(news.node(), now);
         }
         rumors.spread(news);
+        if (membership.successor(known, now) != null) {
+            rumors.spreadVacancy(news);
+        }
         membership.replace(known, become(known, next, news.incarnation(), now), news.accuser(), out);
         membership.passOnName(news.node(), now, out);
     }
