@@ -13,6 +13,7 @@ import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.exchange.Exchange;
 import dev.hearsay.core.state.exchange.ExchangeContext;
+import dev.hearsay.core.state.exchange.MissingEntries;
 import dev.hearsay.core.state.exchange.Offers;
 import dev.hearsay.core.state.exchange.Responder;
 import dev.hearsay.core.state.exchange.StateHandoff;
@@ -558,6 +559,11 @@ public final class SharedState {
     /** Returns the sum of all hashes. Two different states have the same sum with a chance of 2^-64. */
     public long sum() {
         return table.sum();
+    }
+
+    /** Returns the means to compare entries with another member outside of gossip. */
+    public MissingEntries missingEntries() {
+        return new MissingEntries(table, merging);
     }
 
     /** Returns the bytes of this node's own writes that wait to be sent. */

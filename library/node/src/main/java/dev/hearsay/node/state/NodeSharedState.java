@@ -22,6 +22,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
+import dev.hearsay.core.state.exchange.MissingEntries;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -409,6 +410,21 @@ public final class NodeSharedState implements State, Feature {
     /** Returns all entries, with the changes of this turn. */
     public NavigableMap<EntryId, Entry> entries() {
         return core.entries();
+    }
+
+    /** See {@link SharedState#sum}. */
+    public long sum() {
+        return core.sum();
+    }
+
+    /** See {@link SharedState#replica}. */
+    public long replica() {
+        return replica;
+    }
+
+    /** See {@link SharedState#missingEntries}. */
+    public MissingEntries missingEntries() {
+        return core.missingEntries();
     }
 
     /** Publishes the pool's time. If it has jumped back, names each member's first fact, as facts may have looked expired. */
