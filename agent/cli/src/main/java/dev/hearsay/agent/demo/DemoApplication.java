@@ -2,10 +2,12 @@ package dev.hearsay.agent.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.rpc.LeaseClient;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import java.io.IOException;
@@ -50,6 +52,15 @@ final class DemoApplication {
         try (RpcClient client = agent.connect()) {
             List<byte[]> values = client.state().mapValue(MAP, KEY).values();
             return values.isEmpty() ? "" : new String(values.get(0), UTF_8);
+        }
+    }
+
+    /** Returns whether every voter tells the agent that it votes. */
+    static boolean allVotersVote(DemoAgent agent) throws IOException, RpcException {
+        try (RpcClient client = agent.connect()) {
+            return new ObjectMapper()
+                    .readTree(new LeaseClient(client).list()).path("voters").findValuesAsText("state").stream()
+                            .allMatch(LeaseStatus.State.READY.text()::equals);
         }
     }
 

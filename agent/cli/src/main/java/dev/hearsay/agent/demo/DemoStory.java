@@ -194,6 +194,10 @@ final class DemoStory {
     private void depart(DemoAgent leaver) throws IOException, RpcException, InterruptedException, DemoFailure {
         List<DemoAgent> rest = others(leaver);
         screen.line("");
+        if (DemoAgent.VOTERS.contains(leaver.name())) {
+            screen.line(leaver.name() + " is a voter, so it stays until the restarted voter votes again.");
+            awaitAnswer(rest, "the voters", DemoApplication::allVotersVote, true);
+        }
         screen.line(
                 "hearsay leave -rpc-addr=" + leaver.rpcAddress() + ": " + leaver.name() + " shuts down gracefully.");
         long began = System.nanoTime();

@@ -132,6 +132,7 @@ class DemoTest {
                                         .values()
                                         .get(0),
                                 StandardCharsets.UTF_8));
+                assertFalse(leases(n2).contains("starting"), "n3 has left before n2 could vote");
                 // This needs the vote of n2, so it shows a lease that is kept beyond the story's end.
                 Await.until("n1 holds the lease", BOUND, () -> leases(n2).contains("\"member\":\"n1\""));
             }
