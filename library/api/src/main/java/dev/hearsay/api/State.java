@@ -31,8 +31,8 @@ import java.util.function.Consumer;
  *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
  * </ul>
  *
- * <p>A {@linkplain dev.hearsay.api.lease.Leases lock} does not make reads current, so reading, changing and writing a
- * key under a lock can lose updates.
+ * <p>To read, change and write a key, take a {@linkplain dev.hearsay.api.lease.Leases lock}. Its holder reads what
+ * earlier holders wrote.
  *
  * <p>A read of a whole collection omits the values that its codec cannot decode. The member counts them in
  * {@code decode_failures} of {@link #stats}, and logs one a minute.

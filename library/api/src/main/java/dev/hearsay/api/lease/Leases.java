@@ -30,8 +30,10 @@ import java.util.function.Consumer;
  * leases.tryClaim("task/17").join().ifPresent(claim -> { try (claim) { work(); } });
  * }</pre>
  *
- * <p><b>A lock does not make {@linkplain dev.hearsay.api.State shared state} current.</b> The next holder may not have
- * received the previous holder's writes, even confirmed ones. Keep data that needs atomic updates in a database.
+ * <p>The writes to {@linkplain dev.hearsay.api.State shared state} that a member completed before it released a lease are
+ * visible to every later holder. Claims promise this among connected members. If the lease expires, or its holder crashes or
+ * is cut off before the voters have fetched the writes, only those that a majority of the voters has confirmed are sure to be
+ * visible. Shared state checks no token, so a holder that was paused can still overwrite its successor's writes.
  *
  * <p>Leases and claims have separate names. Neither is reentrant: a member that holds a name cannot take it again.
  *
@@ -171,7 +173,8 @@ public interface Leases {
 
     /**
      * Takes the lease, or completes empty if it has a holder. A killed holder counts until its votes expire. Fails with a
-     * {@link LeaseException} that says why if no majority has decided within 10 s.
+     * {@link LeaseException} that says why if no majority has decided within 10 s, or if the shared state of earlier holders
+     * has not arrived within another 14 s.
      */
     CompletableFuture<Optional<Lease>> tryHold(String name);
 
@@ -222,6 +225,7 @@ public interface Leases {
     /**
      * Completes when this member can vote, the maximum term after its start, or at once if it is no voter. A rolling restart
      * that waits for this does not disturb the holders. A voter that sees no majority also awaits a join that is under way.
+     * A voter with a new address waits up to a minute more, until another voter lists that address.
      */
     CompletableFuture<Void> ready();
 

@@ -143,6 +143,12 @@ final class Candidate {
         ask(request, now, out);
     }
 
+    /** Returns the id of the request that is making an attempt, or null if the attempt has ended. */
+    @Nullable Long requestOf(long attempt) {
+        Request request = attempts.get(attempt);
+        return request == null ? null : request.id;
+    }
+
     /** Ends a request in any phase. */
     void release(long id, LeaseOutbox out) {
         Request request = requests.remove(id);

@@ -141,6 +141,12 @@ final class Claimant {
         begin(request, now, out);
     }
 
+    /** Returns the id of the request that is making an attempt, or null if the attempt has ended. */
+    @Nullable Long requestOf(long attempt) {
+        Request request = attempts.get(attempt);
+        return request == null ? null : request.id;
+    }
+
     /** Ends a request in any phase. */
     void release(long id, Time now, LeaseOutbox out) {
         Request request = requests.remove(id);
@@ -409,6 +415,10 @@ final class Claimant {
                 }
             }
         }
+    }
+
+    boolean takesPart(String member) {
+        return members.contains(member);
     }
 
     /** Forgets a member that the member list has forgotten. */

@@ -3,18 +3,29 @@ package dev.hearsay.node.lease;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.api.lease.Holder;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.exchange.MissingEntries;
 import dev.hearsay.node.lease.LeaseMessage.Answer;
 import dev.hearsay.node.lease.LeaseMessage.Ask;
 import dev.hearsay.node.lease.LeaseMessage.Drop;
+import dev.hearsay.node.lease.LeaseMessage.Fetch;
+import dev.hearsay.node.lease.LeaseMessage.Fetched;
 import dev.hearsay.node.lease.LeaseMessage.Freed;
 import dev.hearsay.node.lease.LeaseMessage.Held;
+import dev.hearsay.node.lease.LeaseMessage.Marked;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
 import dev.hearsay.node.lease.LeaseMessage.Report;
+import dev.hearsay.node.lease.LeaseMessage.Settled;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Sync;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
+import dev.hearsay.wire.WireException;
+import dev.hearsay.wire.message.StateCodec;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Messages as bytes: a type, then the record's components in order. Texts and lists follow their lengths of two bytes.
- * Readers ignore further bytes, which later versions may add.
+ * A {@link Mark} may follow. Readers ignore further bytes, which later versions may add.
  */
 final class LeaseCodec {
     private static final Verdict[] VERDICTS = Verdict.values();
@@ -73,6 +84,20 @@ final class LeaseCodec {
             octet(9).longs(m.attempt());
         } else if (message instanceof Sync m) {
             octet(10).octet(m.wantsReply() ? 1 : 0).list(m.claims(), this::held);
+        } else if (message instanceof Settled m) {
+            octet(12).longs(m.attempt());
+        } else if (message instanceof Fetch m) {
+            octet(13)
+                    .longs(m.id())
+                    .integer(m.process())
+                    .octet(m.orAll() ? 1 : 0)
+                    .entryId(m.after());
+            list(m.cells(), cell -> longs(cell.sum()).integer(cell.check()).integer(cell.count()));
+        } else if (message instanceof Fetched m) {
+            octet(14).longs(m.id()).integer(m.process()).page(m.page());
+        } else if (message instanceof Marked m) {
+            write(m.unmarked());
+            integer(m.mark().process()).longs(m.mark().sum());
         }
     }
 
@@ -81,7 +106,7 @@ final class LeaseCodec {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
             byte type = in.get();
-            return switch (type) {
+            LeaseMessage message = switch (type) {
                 case 0, 11 ->
                     new Propose(
                             in.get() != 0,
@@ -101,11 +126,68 @@ final class LeaseCodec {
                 case 8 -> held(in);
                 case 9 -> new Drop(in.getLong());
                 case 10 -> new Sync(in.get() != 0, list(in, LeaseCodec::held));
+                case 12 -> new Settled(in.getLong());
+                case 13 -> new Fetch(in.getLong(), in.getInt(), in.get() != 0, entryId(in), list(in, LeaseCodec::cell));
+                case 14 -> new Fetched(in.getLong(), in.getInt(), page(in));
                 default -> null;
             };
-        } catch (BufferUnderflowException e) {
+            return message == null || in.remaining() < Integer.BYTES + Long.BYTES
+                    ? message
+                    : Marked.of(message, new Mark(in.getInt(), in.getLong()));
+        } catch (BufferUnderflowException | WireException e) {
             return null;
         }
+    }
+
+    private void page(MissingEntries.@Nullable Page page) {
+        octet(page == null ? 0 : 1);
+        if (page != null) {
+            list(page.entries(), entry -> blob(StateCodec.encode(entry)));
+            entryId(page.last());
+        }
+    }
+
+    private static MissingEntries.@Nullable Page page(ByteBuffer in) throws WireException {
+        if (in.get() == 0) {
+            return null;
+        }
+        List<Entry> entries = new ArrayList<>();
+        for (byte[] entry : list(in, LeaseCodec::blob)) {
+            entries.add(StateCodec.decode(entry, 0));
+        }
+        return new MissingEntries.Page(entries, entryId(in));
+    }
+
+    private void entryId(@Nullable EntryId id) {
+        octet(id == null ? 0 : 1);
+        if (id != null) {
+            octet(id.kind()).text(id.collection()).blob(id.key().toArray()).longs(id.owner());
+        }
+    }
+
+    private static @Nullable EntryId entryId(ByteBuffer in) {
+        return in.get() == 0
+                ? null
+                : new EntryId(Byte.toUnsignedInt(in.get()), text(in), Bytes.adopt(blob(in)), in.getLong());
+    }
+
+    private static StateFrame.Cell cell(ByteBuffer in) {
+        return new StateFrame.Cell(in.getLong(), in.getInt(), in.getInt());
+    }
+
+    private LeaseCodec blob(byte[] bytes) {
+        integer(bytes.length).room(bytes.length).put(bytes);
+        return this;
+    }
+
+    private static byte[] blob(ByteBuffer in) {
+        int length = in.getInt();
+        if (length < 0 || length > in.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
     }
 
     private void held(Held claim) {

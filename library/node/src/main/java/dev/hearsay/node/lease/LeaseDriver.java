@@ -25,7 +25,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,15 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaseDriver {
     private static final Logger log = LoggerFactory.getLogger(LeaseDriver.class);
+
+    /** How long a winner may keep others waiting while it fetches state. It doubles with each attempt of a request. */
+    private static final long FIRST_PATIENCE = 2 * Time.SECOND;
+
+    /** A request that does not wait fails after this patience, which makes 14 s in all. */
+    private static final long MAX_PATIENCE = 4 * FIRST_PATIENCE;
+
+    /** Long enough for a waiting member in a data centre to take the votes that a winner has given back. */
+    private static final long YIELD = 40 * Time.MILLISECOND;
 
     private enum Count {
         LEASES_HELD,
@@ -51,10 +62,27 @@ final class LeaseDriver {
         @Nullable Handle handle;
 
         long grantedAt;
+        boolean waits;
+
+        /** Gives the request to the protocol. */
+        Runnable ask = () -> {};
+
+        Acquisition acquisition = new Acquisition(0);
+        long patience = FIRST_PATIENCE;
+        Runnable cancelPatience = () -> {};
+
+        /** Set between the win and the grant. It makes the handle, or returns null while this member lacks state. */
+        @Nullable Supplier<@Nullable Handle> won;
 
         Request(List<String> names, Requester requester) {
             this.names = names;
             this.requester = requester;
+        }
+
+        void endAcquisition() {
+            cancelPatience.run();
+            won = null;
+            acquisition = new Acquisition(0);
         }
     }
 
@@ -65,11 +93,13 @@ final class LeaseDriver {
     private final Runnable onClaimsChanged;
     private final Counters<Count> counters = new Counters<>("hearsay.", Count.class);
     private final AtomicLong lastId = new AtomicLong();
-    private final Output out = new Output();
+    private final Output out = new Output(false);
+    private final Output releasing = new Output(true);
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final Map<Long, Consumer<LeaseStatus>> surveys = new HashMap<>();
     private final Turns turns = new Turns();
     private @Nullable LeaseProtocol protocol;
+    private @Nullable Visibility visibility;
     private @Nullable LeaseLinks links;
     private @Nullable MajorityWatch majority;
 
@@ -118,11 +148,18 @@ final class LeaseDriver {
     }
 
     void askForLease(long id, String name, long term, boolean waits) {
-        protocol().candidate.request(id, name, term, waits, now(), out);
+        ask(id, waits, () -> protocol().candidate.request(id, name, term, waits, now(), out));
     }
 
     void askForClaim(long id, List<String> names, boolean waits) {
-        protocol().claimant.request(id, names, waits, now(), out);
+        ask(id, waits, () -> protocol().claimant.request(id, names, waits, now(), out));
+    }
+
+    private void ask(long id, boolean waits, Runnable ask) {
+        Request request = requireNonNull(requests.get(id));
+        request.waits = waits;
+        request.ask = ask;
+        ask.run();
     }
 
     long nanosUntilTurn(List<String> names) {
@@ -131,6 +168,11 @@ final class LeaseDriver {
 
     long nanosUntilVoting() {
         return protocol().voter.startingNanos(now());
+    }
+
+    /** See {@link VoterArrival#whenListed}. */
+    void whenListed(Runnable action) {
+        visibility().arrival.whenListed(action);
     }
 
     /** Runs that after the delay, if the request is still open. */
@@ -157,6 +199,12 @@ final class LeaseDriver {
         protocol().surveys.begin(id, name, now(), out);
     }
 
+    void onTurnEnd() {
+        if (visibility != null) {
+            visibility.state.onTurnEnd();
+        }
+    }
+
     void onEvents(List<Event> events) {
         for (Event event : events) {
             if (protocol != null && event instanceof Event.MemberEvent about) {
@@ -164,6 +212,16 @@ final class LeaseDriver {
                 requireNonNull(majority).check();
             }
         }
+        if (visibility != null && events.stream().anyMatch(Event.MemberEvent.class::isInstance)) {
+            // In a later turn, because a fetch may be merging a page in this one.
+            loop.command(this::stopWaitingForDeparted);
+        }
+    }
+
+    /** A claim waits for the state of live members only. */
+    private void stopWaitingForDeparted() {
+        visibility().fetches.review();
+        List.copyOf(requests.keySet()).forEach(this::grantIfCurrent);
     }
 
     private void follow(LeaseProtocol machines, String name) {
@@ -177,6 +235,7 @@ final class LeaseDriver {
         Trailer trailer = Trailer.decode(member.meta());
         boolean runs = member.claimed().live() && trailer.restartSeconds() == 0;
         machines.claimant.onMember(name, runs && trailer.capabilities().contains(Capability.LEASES), now(), out);
+        visibility().arrival.onMember(name, machines.voter.startingNanos(now()));
         // A member that has failed may run on beyond a split.
         machines.guard.onVoters(
                 name,
@@ -197,6 +256,12 @@ final class LeaseDriver {
                     ^ Prng.mix(now.wallMicros() + context.name().hashCode());
             LeaseProtocol made = new LeaseProtocol(context.name(), voters, table, out, seed, now);
             protocol = made;
+            visibility = new Visibility(
+                    context,
+                    seed,
+                    (member, message) -> links().send(member, message),
+                    made.claimant::takesPart,
+                    this::onAgreed);
             loop.snapshot().members().forEach(member -> follow(made, member.name()));
             majority = new MajorityWatch(
                     loop,
@@ -207,12 +272,21 @@ final class LeaseDriver {
         return protocol;
     }
 
+    private Visibility visibility() {
+        protocol();
+        return requireNonNull(visibility);
+    }
+
+    private void onMessage(String from, LeaseMessage received) {
+        visibility().onMessage(from, received, message -> protocol().onMessage(from, message, now(), out));
+    }
+
     LeaseLinks links() {
         if (links == null) {
             links = new LeaseLinks(
                     context.links(),
                     context.name(),
-                    (from, message) -> protocol().onMessage(from, message, now(), out),
+                    this::onMessage,
                     member -> protocol().claimant.onLinkDown(member, now(), out));
             context.links().listen(links);
         }
@@ -230,8 +304,82 @@ final class LeaseDriver {
                 reportLoss(lease);
             }
         }
-        protocol().candidate.release(id, out);
-        protocol().claimant.release(id, now(), out);
+        returnVotes(id, request != null && request.handle != null ? releasing : out);
+    }
+
+    private void returnVotes(long id, Output output) {
+        protocol().candidate.release(id, output);
+        protocol().claimant.release(id, now(), output);
+    }
+
+    // ---- from the win to the grant
+
+    private void onAgreed(String voter, long attempt, Mark mark) {
+        Long id = protocol().requestOf(attempt);
+        Request request = id == null ? null : requests.get(id);
+        if (id != null && request != null && request.handle == null) {
+            if (request.acquisition.attempt != attempt) {
+                request.acquisition = new Acquisition(attempt);
+            }
+            request.acquisition.onVote(voter, mark);
+            grantIfCurrent(id);
+        }
+    }
+
+    private void onWon(long id, Request request, Supplier<@Nullable Handle> won) {
+        boolean renewed = request.won != null;
+        request.won = won;
+        grantIfCurrent(id);
+        if (!renewed && request.handle == null) {
+            request.cancelPatience = loop.schedule(() -> startOver(id), request.patience);
+        }
+    }
+
+    private void grantIfCurrent(long id) {
+        Request request = requests.get(id);
+        if (request == null || request.won == null) {
+            return;
+        }
+        Acquisition acquisition = request.acquisition;
+        acquisition.compare(visibility().state::includes);
+        Handle handle = request.won.get();
+        if (handle != null) {
+            grant(request, handle);
+            return;
+        }
+        BooleanSupplier wanted = () -> requests.containsKey(id) && request.handle == null;
+        acquisition.fetch((voter, mark) -> visibility().fetches.await(voter, mark, wanted, fetched -> {
+            acquisition.onFetchEnded(voter, fetched);
+            grantIfCurrent(id);
+        }));
+    }
+
+    private void grant(Request request, Handle handle) {
+        request.endAcquisition();
+        request.handle = handle;
+        request.grantedAt = loop.nanoTime();
+        counters.add(handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, 1);
+        ActivityLog activity = context.started(ActivityLog.class);
+        if (activity != null && handle instanceof Lease lease) {
+            activity.onGranted(lease);
+        }
+        request.requester.onGranted(handle);
+    }
+
+    /** Gives back the votes of a winner that lacks state, so that a member which has it can go first. Its fetches go on. */
+    private void startOver(long id) {
+        Request request = requests.get(id);
+        if (request == null || loop.stopped()) {
+            return;
+        }
+        request.endAcquisition();
+        returnVotes(id, out);
+        if (request.waits || request.patience < MAX_PATIENCE) {
+            request.patience = Math.min(MAX_PATIENCE, 2 * request.patience);
+            beginAfter(YIELD, id, request.ask);
+        } else {
+            out.failed(id, "this member has not received the shared state of earlier holders in time");
+        }
     }
 
     private void reportLoss(Handle lease) {
@@ -244,6 +392,12 @@ final class LeaseDriver {
 
     /** The protocol's view of the node. */
     private final class Output implements LeaseOutbox, Claimant.Roster {
+        private final boolean endsGrant;
+
+        Output(boolean endsGrant) {
+            this.endsGrant = endsGrant;
+        }
+
         @Override
         public ProcessId process(String name) {
             return ApiConversion.process(loop.member(name));
@@ -256,7 +410,7 @@ final class LeaseDriver {
 
         @Override
         public void send(String member, LeaseMessage message) {
-            links().send(member, message);
+            visibility().send(member, message, endsGrant);
         }
 
         @Override
@@ -273,7 +427,7 @@ final class LeaseDriver {
         public void schedule(Timer timer) {
             Runnable fire = () -> {
                 if (!loop.stopped()) {
-                    protocol().onTimer(timer, now(), this);
+                    protocol().onTimer(timer, now(), out);
                 }
             };
             loop.schedule(fire, Math.max(0, timer.at() - loop.nanoTime()));
@@ -283,9 +437,13 @@ final class LeaseDriver {
         public void leased(long id, long token, Time until) {
             Request request = requests.get(id);
             if (request != null && request.handle == null) {
-                counters.add(Count.LEASES_HELD, 1);
                 requireNonNull(majority).onGranted();
-                grant(request, new Handle.OfLease(context, request.names.get(0), token, until, () -> release(id)));
+                onWon(
+                        id,
+                        request,
+                        () -> request.acquisition.hasStateOf(voters.majority()) && now().until(until) > 0
+                                ? new Handle.OfLease(context, request.names.get(0), token, until, () -> release(id))
+                                : null);
             } else if (request != null && request.handle instanceof Handle.OfLease lease && !lease.renew(until)) {
                 lost(id);
                 loop.schedule(() -> release(id), Math.max(0, until.nanos() - loop.nanoTime()));
@@ -295,18 +453,12 @@ final class LeaseDriver {
         @Override
         public void claimed(long id, long token, int agreed) {
             Request request = requireNonNull(requests.get(id));
-            counters.add(Count.CLAIMS_HELD, 1);
-            grant(request, new Handle.OfClaim(context, request.names, token, agreed, () -> release(id)));
-        }
-
-        private void grant(Request request, Handle handle) {
-            request.handle = handle;
-            request.grantedAt = loop.nanoTime();
-            ActivityLog activity = context.started(ActivityLog.class);
-            if (activity != null && handle instanceof Lease lease) {
-                activity.onGranted(lease);
-            }
-            request.requester.onGranted(handle);
+            onWon(
+                    id,
+                    request,
+                    () -> request.acquisition.hasStateOfAll(protocol().claimant::takesPart)
+                            ? new Handle.OfClaim(context, request.names, token, agreed, () -> release(id))
+                            : null);
         }
 
         @Override
@@ -324,8 +476,12 @@ final class LeaseDriver {
 
         @Override
         public void lost(long id) {
-            Request request = requests.remove(id);
-            if (request != null && request.handle != null) {
+            Request request = requests.get(id);
+            if (request != null && request.handle == null) {
+                request.endAcquisition();
+                loop.command(() -> startOver(id));
+            } else if (request != null && request.handle != null) {
+                requests.remove(id);
                 boolean lease = request.handle instanceof Lease;
                 counters.add(lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
                 counters.add(lease ? Count.LEASES_LOST : Count.CLAIMS_LOST, 1);

@@ -50,7 +50,7 @@ final class LeaseLinks implements Links.Receiver {
             links.loop.command(() -> onMessage.accept(self, message));
             return;
         }
-        boolean ordered = message instanceof LeaseMessage.OfClaims;
+        boolean ordered = message.unmarked() instanceof LeaseMessage.OfClaims;
         boolean sent;
         try {
             Link link = ordered ? links.to(member) : forVotes(member);
@@ -103,19 +103,22 @@ final class LeaseLinks implements Links.Receiver {
 
     @Override
     public void onFrame(Link link, Frame frame) {
-        LeaseMessage message = LeaseCodec.decode(frame.body());
-        if (message == null) {
+        LeaseMessage received = LeaseCodec.decode(frame.body());
+        if (received == null) {
             links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
             return;
         }
+        LeaseMessage message = received.unmarked();
         // An Ask or a Held that arrives after its Drop would block the name for good.
         if (message instanceof LeaseMessage.OfClaims && !link.admitInOrder(Frame.Kind.LEASE)) {
             return;
         }
-        boolean asks = message instanceof LeaseMessage.Propose || message instanceof LeaseMessage.Survey;
+        boolean asks = message instanceof LeaseMessage.Propose
+                || message instanceof LeaseMessage.Survey
+                || message instanceof LeaseMessage.Fetch;
         arrivedOn = asks ? link : null;
         try {
-            onMessage.accept(link.member(), message);
+            onMessage.accept(link.member(), received);
         } finally {
             arrivedOn = null;
         }

@@ -1,10 +1,19 @@
 package dev.hearsay.node.lease;
 
 import dev.hearsay.api.lease.Holder;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.exchange.MissingEntries;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What members say about leases and claims. {@link LeaseCodec} has the bytes. */
 sealed interface LeaseMessage {
+    /** Returns the message without its {@link Mark}. */
+    default LeaseMessage unmarked() {
+        return this;
+    }
+
     /** A message about leases. These may be lost, late, repeated and out of order. */
     sealed interface OfLeases extends LeaseMessage {}
 
@@ -74,4 +83,22 @@ sealed interface LeaseMessage {
 
     /** Replaces all that the receiver knows of the sender's claims. */
     record Sync(boolean wantsReply, List<Held> claims) implements OfClaims {}
+
+    /** A message with its sender's mark behind it, where earlier releases ignore the mark. */
+    record Marked(LeaseMessage unmarked, Mark mark) implements LeaseMessage {
+        static LeaseMessage of(LeaseMessage message, Mark mark) {
+            return mark.equals(Mark.EMPTY) ? message : new Marked(message, mark);
+        }
+    }
+
+    /** Brings the mark of a vote that had {@link Mark#PENDING}. Like the next two, it may be lost or out of order. */
+    record Settled(long attempt) implements LeaseMessage {}
+
+    /** Asks the process of a mark for a {@linkplain MissingEntries#page page} of the entries that the sender lacks. */
+    record Fetch(
+            long id, int process, boolean orAll, @Nullable EntryId after, List<StateFrame.Cell> cells)
+            implements LeaseMessage {}
+
+    /** Answers {@link Fetch}. The page is null if the cells were too few. */
+    record Fetched(long id, int process, MissingEntries.@Nullable Page page) implements LeaseMessage {}
 }

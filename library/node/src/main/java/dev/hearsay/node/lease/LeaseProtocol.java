@@ -3,6 +3,7 @@ package dev.hearsay.node.lease;
 import dev.hearsay.core.Prng;
 import dev.hearsay.node.lease.LeaseOutbox.Timer;
 import dev.hearsay.node.runtime.Voters;
+import org.jspecify.annotations.Nullable;
 
 /** Makes one process's state machines, and routes messages and timers to them. */
 final class LeaseProtocol {
@@ -20,6 +21,12 @@ final class LeaseProtocol {
         this.guard = new ListGuard(self, voters, voter);
         this.surveys = new Surveys(voters, guard.dissenters());
         this.claimant = new Claimant(self, table, roster, random);
+    }
+
+    /** Returns the id of the request that is making an attempt, or null if the attempt has ended. */
+    @Nullable Long requestOf(long attempt) {
+        Long lease = candidate.requestOf(attempt);
+        return lease != null ? lease : claimant.requestOf(attempt);
     }
 
     void onMessage(String from, LeaseMessage message, Time now, LeaseOutbox out) {

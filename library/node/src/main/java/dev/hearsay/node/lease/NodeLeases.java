@@ -362,7 +362,7 @@ public final class NodeLeases implements Leases, HandsOver {
                         () -> !(voters.names().contains(context.name())
                                 && context.joining()
                                 && voters.lackMajority(loop)),
-                        () -> context.promises().complete(ready, null));
+                        () -> driver.whenListed(() -> context.promises().complete(ready, null)));
     }
 
     @Override
@@ -439,6 +439,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public void onTurnEnd() {
+        driver.onTurnEnd();
         // A voter's first term runs from the node's start, not from the first proposal.
         if (!starting) {
             starting = true;

@@ -9,6 +9,8 @@
  * claims   Claimant   -- Ask, Held, Drop, Sync ----&gt;  ClaimTable at each live member
  * </pre>
  *
+ * <p>{@code Visibility} passes shared state from one holder to the next.
+ *
  * <p>{@code src/test/spin/leases.pml} is the model of {@code Candidate} and {@code Voter}. Change it with them.
  *
  * <p><b>Internal:</b> it may change in any release.

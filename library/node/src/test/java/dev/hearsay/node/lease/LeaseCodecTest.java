@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.hearsay.api.lease.Holder;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.exchange.MissingEntries.Page;
 import dev.hearsay.node.lease.LeaseMessage.Held;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import java.util.Arrays;
@@ -18,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The bytes of each message. Members of later releases must still read them. */
 class LeaseCodecTest {
     private static final Held HELD = new Held(1, 2, 3, List.of("a"));
+    private static final EntryId ID = new EntryId(2, "a", Bytes.of(new byte[] {7}), 0);
 
     /** In the bytes, a dot stands for the seven zeros at the start of a small number. */
     static Stream<Arguments> messages() {
@@ -38,6 +44,12 @@ class LeaseCodecTest {
                 Arguments.of(new LeaseMessage.Ask(1, 2, List.of("a", "b")), "06 .01 .02 0002 000161 000162"),
                 Arguments.of(new LeaseMessage.Answer(1, Verdict.HELD_ELSEWHERE, 2), "07 .01 07 .02"),
                 Arguments.of(HELD, "08 .01 .02 00000003 0001 000161"),
+                Arguments.of(new LeaseMessage.Settled(1), "0c .01"),
+                Arguments.of(
+                        new LeaseMessage.Fetch(1, 2, true, ID, List.of(new StateFrame.Cell(3, 4, 5))),
+                        "0d .01 00000002 01 01 02 000161 0000000107 .00 0001 .03 00000004 00000005"),
+                Arguments.of(new LeaseMessage.Fetched(1, 2, null), "0e .01 00000002 00"),
+                Arguments.of(new LeaseMessage.Fetched(1, 2, new Page(List.of(), null)), "0e .01 00000002 01 0000 00"),
                 Arguments.of(new LeaseMessage.Drop(1), "09 .01"),
                 Arguments.of(new LeaseMessage.Sync(true, List.of(HELD)), "0a 01 0001 .01 .02 00000003 0001 000161"));
     }
@@ -56,7 +68,24 @@ class LeaseCodecTest {
     }
 
     @Test
+    void aMarkFollowsTheBytesThatEarlierReleasesRead() {
+        LeaseMessage marked = LeaseMessage.Marked.of(new LeaseMessage.Drop(1), new Mark(2, 3));
+        byte[] bytes = LeaseCodec.encode(marked);
+        assertEquals(
+                "09" + "0000000000000001" + "00000002" + "0000000000000003",
+                HexFormat.of().formatHex(bytes));
+        assertEquals(marked, LeaseCodec.decode(bytes));
+    }
+
+    @Test
+    void aPageCarriesAValueThatIsLongerThanAText() {
+        Entry entry = Entry.of(ID, 1, 1, 0, Bytes.of(new byte[70_000]));
+        LeaseMessage page = new LeaseMessage.Fetched(1, 2, new Page(List.of(entry), ID));
+        assertEquals(page, LeaseCodec.decode(LeaseCodec.encode(page)));
+    }
+
+    @Test
     void anUnknownTypeIsDropped() {
-        assertNull(LeaseCodec.decode(new byte[] {12, 0, 0}));
+        assertNull(LeaseCodec.decode(new byte[] {15, 0, 0}));
     }
 }

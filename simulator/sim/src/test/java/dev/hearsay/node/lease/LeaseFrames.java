@@ -10,7 +10,7 @@ public final class LeaseFrames {
 
     /** Returns, for example, {@code PROPOSE job #1 with t2}. */
     public String describe(byte[] body) {
-        LeaseMessage message = LeaseCodec.decode(body);
+        LeaseMessage message = LeaseCodec.decode(body).unmarked();
         if (message instanceof LeaseMessage.Propose m) {
             return m.renews()
                     ? "RENEW " + m.name() + attempt(m.attempt())
@@ -23,6 +23,10 @@ public final class LeaseFrames {
             return "RELEASE " + m.name() + attempt(m.attempt());
         } else if (message instanceof LeaseMessage.Freed m) {
             return "FREED " + m.name();
+        } else if (message instanceof LeaseMessage.Survey) {
+            return "SURVEY";
+        } else if (message instanceof LeaseMessage.Report m) {
+            return "REPORT " + m.verdict();
         } else if (message instanceof LeaseMessage.Ask m) {
             return "ASK " + m.names() + attempt(m.attempt());
         } else if (message instanceof LeaseMessage.Answer m) {

@@ -1,0 +1,114 @@
+package dev.hearsay.node.lease;
+
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.lease.LeaseMessage.Answer;
+import dev.hearsay.node.lease.LeaseMessage.Drop;
+import dev.hearsay.node.lease.LeaseMessage.Fetch;
+import dev.hearsay.node.lease.LeaseMessage.Fetched;
+import dev.hearsay.node.lease.LeaseMessage.Marked;
+import dev.hearsay.node.lease.LeaseMessage.Propose;
+import dev.hearsay.node.lease.LeaseMessage.Release;
+import dev.hearsay.node.lease.LeaseMessage.Report;
+import dev.hearsay.node.lease.LeaseMessage.Settled;
+import dev.hearsay.node.lease.LeaseMessage.Survey;
+import dev.hearsay.node.lease.LeaseMessage.Verdict;
+import dev.hearsay.node.lease.LeaseMessage.Vote;
+import dev.hearsay.node.lease.ReleasedWrites.Scope;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Lets the holder of a lock read what earlier holders wrote. This layer lies between the links and the {@link LeaseProtocol},
+ * adds a {@link Mark} to releases and votes, and takes it off again. It delays neither, so mutual exclusion does not
+ * depend on it. docs/internals/lease-reference.md has the argument. On the loop.
+ *
+ * <pre>
+ * holder                 voter                    next holder
+ *   | -- Release, mark --&gt; |                          |
+ *   | &lt;-- Fetch ---------- | &lt;-- Propose ------------ |
+ *   | -- Fetched --------&gt; | -- Vote, PENDING ------&gt; |
+ *                          | -- Settled, mark ------&gt; |
+ *                          | &lt;-- Fetch -------------- |
+ *                          | -- Fetched ------------&gt; | granted
+ * </pre>
+ */
+final class Visibility {
+    /** Hears the marks of the votes for this member's attempts. */
+    interface Votes {
+        void onAgreed(String voter, long attempt, Mark mark);
+    }
+
+    final LocalState state;
+    final StateFetches fetches;
+    final VoterArrival arrival;
+
+    private final ReleasedWrites released;
+    private final BiConsumer<String, LeaseMessage> send;
+    private final Predicate<String> votesOnClaims;
+    private final Votes votes;
+
+    /** The lease of the last proposal. A voter answers at once, and its vote does not repeat the name. */
+    private Scope proposed = Scope.ALL_LEASES;
+
+    Visibility(
+            FeatureContext context,
+            long seed,
+            BiConsumer<String, LeaseMessage> send,
+            Predicate<String> votesOnClaims,
+            Votes votes) {
+        this.state = new LocalState(context);
+        this.fetches = new StateFetches(context.loop(), state, seed, send);
+        this.released = new ReleasedWrites(context.loop(), state, fetches, send);
+        this.arrival =
+                new VoterArrival(context.loop(), context.name(), context.setup().voters(), send);
+        this.send = send;
+        this.votesOnClaims = votesOnClaims;
+        this.votes = votes;
+    }
+
+    /**
+     * Sends a message of the protocol.
+     *
+     * @param endsGrant whether it gives back a lock that the application has held, as opposed to an attempt
+     */
+    void send(String member, LeaseMessage message, boolean endsGrant) {
+        Mark mark = Mark.EMPTY;
+        if (message instanceof Vote vote && vote.verdict() == Verdict.AGREED) {
+            mark = released.markVote(proposed, member, vote.attempt());
+        } else if (message instanceof Answer answer && answer.verdict() == Verdict.AGREED) {
+            mark = released.markVote(Scope.CLAIMS, member, answer.attempt());
+        } else if (endsGrant || message instanceof Report) {
+            mark = state.mark();
+        }
+        send.accept(member, Marked.of(message, mark));
+    }
+
+    /** Handles a message's mark, and then passes the message on. */
+    void onMessage(String from, LeaseMessage received, Consumer<LeaseMessage> protocol) {
+        LeaseMessage message = received.unmarked();
+        Mark mark = received instanceof Marked marked ? marked.mark() : Mark.EMPTY;
+        if (message instanceof Propose proposal) {
+            proposed = Scope.of(proposal.name());
+        } else if (message instanceof Release release) {
+            released.fetch(Scope.of(release.name()), from, mark, () -> true);
+        } else if (message instanceof Drop) {
+            released.fetch(Scope.CLAIMS, from, mark, () -> votesOnClaims.test(from));
+        } else if (message instanceof Survey survey && arrival.isPremature(from, survey)) {
+            return;
+        } else if (message instanceof Report report && arrival.onReport(from, report)) {
+            released.fetch(Scope.ALL_LEASES, from, mark, () -> true);
+        } else if (message instanceof Vote vote && vote.verdict() == Verdict.AGREED) {
+            votes.onAgreed(from, vote.attempt(), mark);
+        } else if (message instanceof Answer answer && answer.verdict() == Verdict.AGREED) {
+            votes.onAgreed(from, answer.attempt(), mark);
+        } else if (message instanceof Settled settled) {
+            votes.onAgreed(from, settled.attempt(), mark);
+        } else if (message instanceof Fetch fetch) {
+            state.answer(fetch, reply -> send.accept(from, reply));
+        } else if (message instanceof Fetched reply) {
+            fetches.onFetched(from, reply);
+        }
+        protocol.accept(message);
+    }
+}
