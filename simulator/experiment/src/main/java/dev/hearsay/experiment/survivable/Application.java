@@ -52,6 +52,7 @@ final class Application {
     private final Cluster cluster;
     private final State.SharedMap<String> map;
     private final ConfirmedWrites confirmed;
+    private final LockedIncrements locked;
     private final Set<Integer> received = new LinkedHashSet<>();
     private CompletableFuture<?> openCalls = CompletableFuture.completedFuture(null);
     private @Nullable Partitions partitions;
@@ -74,6 +75,7 @@ final class Application {
         this.cluster = clusters.cluster(machine);
         this.map = cluster.state().map(NAME, Codec.TEXT);
         this.confirmed = new ConfirmedWrites(this, cluster.state(), script, ledger, running);
+        this.locked = new LockedIncrements(this, cluster, script, ledger, running);
     }
 
     int machine() {
@@ -204,6 +206,7 @@ final class Application {
             track("a confirmed write", confirmed.writeWithOneCopy());
             track("a write for all", confirmed.writeAndReadEverywhere());
         }
+        track("a locked increment", locked.increment());
         if (partitions != null) {
             track("a request to a key", partitions.request("cart-" + ledger.nextId(), NAME, new byte[nextSize()]));
         }

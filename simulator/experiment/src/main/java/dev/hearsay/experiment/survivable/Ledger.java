@@ -39,6 +39,7 @@ final class Ledger {
     private int killed = NOBODY;
     private int lastId;
     private int lostAtKill;
+    private int incrementedTo;
     private boolean finalRound;
     private @Nullable InvariantViolation violation;
 
@@ -94,6 +95,17 @@ final class Ledger {
     void onConfirmed(int process, Collection<String> keys) {
         onWritten(process, keys);
         confirmed.computeIfAbsent(process, none -> new LinkedHashSet<>()).addAll(keys);
+    }
+
+    void onIncremented(int number) {
+        incrementedTo = number;
+    }
+
+    /** Judges the number that a lock's new holder reads. An increment that has failed may have raised it too. */
+    void verifyLockedRead(int process, int number) {
+        if (number < incrementedTo) {
+            fail(process, "a locked increment is lost: the holder reads " + number + " after " + incrementedTo);
+        }
     }
 
     /** Judges a read that began after all members had confirmed the key. */

@@ -52,6 +52,7 @@ final class Platform implements AutoCloseable {
                 .seed(script.seed())
                 .bootstrapWaits()
                 .network(Network.lan().withBandwidth(setup.megabits() * 1_000_000L / Byte.SIZE))
+                .voters(LockedIncrements.voters(script))
                 .durable(machine -> setup.hasStores())
                 .stateOf(machine -> fault == Kind.SMALLER_HEAP ? SMALL_HEAP : StateConfig.DEFAULTS)
                 .tags(machine -> replicas.contains(machine) ? Map.of("role", Application.NAME) : Map.of());

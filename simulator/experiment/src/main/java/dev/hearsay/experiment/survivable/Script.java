@@ -216,6 +216,7 @@ record Script(
                 + " at a time, bursts of " + burst
                 + " writes"
                 + traits.stream().map(trait -> ", " + words(trait)).collect(Collectors.joining())
+                + "\nlock: " + words(LockedIncrements.Lock.of(this))
                 + "\nlongest callbacks, in ms: " + pace + "\nfault: " + words(fault.kind) + "\n";
     }
 
