@@ -1,6 +1,7 @@
 package dev.hearsay.node;
 
 import dev.hearsay.core.Event;
+import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
@@ -148,6 +149,13 @@ final class Features implements Feature {
             if (feature != null) {
                 feature.onFact(fact);
             }
+        }
+    }
+
+    @Override
+    public void onReservedEntry(Entry entry) {
+        for (Feature feature : running) {
+            feature.onReservedEntry(entry);
         }
     }
 

@@ -30,6 +30,7 @@ import dev.hearsay.node.callback.RejectedCalls;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.join.SourceRunner;
@@ -476,6 +477,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                 Entry entry = change.after() == null ? change.before() : change.after();
                 if (entry != null && entry.id().kind() == StateKind.FACT) {
                     features.onFact(entry.id());
+                } else if (entry != null
+                        && change.after() != null
+                        && !entry.deleted()
+                        && ReservedMaps.contains(entry.id())) {
+                    features.onReservedEntry(entry);
                 }
             }
             return state.on(event);

@@ -23,6 +23,9 @@ public final class StateKind {
     /** A value that the owner gave a register. Concurrent values stay side by side (multi-value register). */
     public static final int REGISTER = 5;
 
+    /** How many of a member's facts may be subscriptions to topics. */
+    public static final int MAX_SUBSCRIPTION_FACTS = 1 << 14;
+
     private StateKind() {}
 
     /** Returns whether entries of that kind outlive their writer. A member states its facts again instead. */

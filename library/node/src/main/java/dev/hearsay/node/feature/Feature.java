@@ -1,6 +1,7 @@
 package dev.hearsay.node.feature;
 
 import dev.hearsay.core.Event;
+import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ public interface Feature {
      * must not begin another one.
      */
     default void onFact(EntryId fact) {}
+
+    /** Takes a new value in one of the {@link ReservedMaps}. This is in the middle of a turn too. */
+    default void onReservedEntry(Entry entry) {}
 
     /** Publishes what the turn has changed. */
     default void onTurnEnd() {}

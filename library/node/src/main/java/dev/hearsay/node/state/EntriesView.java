@@ -10,6 +10,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.node.feature.ReservedMaps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -50,9 +51,12 @@ public final class EntriesView implements StateView {
     @Override
     public SortedSet<String> names(StateType type) {
         requireNonNull(type, "type is null");
-        return type == StateType.FACT
-                ? Views.factOwners(entries, EntriesView::isVisibleFact, factMillis)
-                : Views.names(entries, type.kind(), wallMillis);
+        if (type == StateType.FACT) {
+            return Views.factOwners(entries, EntriesView::isVisibleFact, factMillis);
+        }
+        SortedSet<String> names = Views.names(entries, type.kind(), wallMillis);
+        names.removeIf(name -> ReservedMaps.contains(EntryId.first(type.kind(), name)));
+        return names;
     }
 
     private static boolean isVisibleFact(Bytes key) {
@@ -156,7 +160,7 @@ public final class EntriesView implements StateView {
 
     @Override
     public int size() {
-        int size = sizes.total(wallMillis);
+        int size = sizes.total(wallMillis) - size(StateKind.MAP, ReservedMaps.TOPIC_ENDS);
         for (String member : Views.names(entries, StateKind.FACT, factMillis)) {
             size += visibleFacts(member).size();
         }
@@ -173,6 +177,7 @@ public final class EntriesView implements StateView {
                         entries.ceilingKey(EntryId.first(kind, "")),
                         id -> id != null && id.kind() == kind,
                         id -> entries.ceilingKey(EntryId.behind(kind, id.collection())))
+                .filter(id -> !ReservedMaps.contains(id))
                 .map(EntryId::collection)
                 .filter(name -> size(kind, name) > 0);
     }

@@ -13,6 +13,7 @@ import dev.hearsay.core.state.Write;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.runtime.ConditionKind;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         long wallMillis = wallMillis();
         BackupWriter backup = new BackupWriter(out, wallMillis);
         for (Entry entry : entries().values()) {
-            if (entry.holds(wallMillis)) {
+            if (entry.holds(wallMillis) && !ReservedMaps.contains(entry.id())) {
                 backup.write(entry);
             }
         }

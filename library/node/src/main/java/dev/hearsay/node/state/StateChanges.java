@@ -10,6 +10,7 @@ import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.node.feature.ReservedMaps;
 import java.time.Instant;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -59,7 +60,7 @@ public final class StateChanges {
      */
     public void tell(Event.StateChanged event, NavigableMap<EntryId, Entry> entries, Consumer<StateChange> told) {
         Entry subject = event.after() != null ? event.after() : event.before();
-        if (subject == null) {
+        if (subject == null || ReservedMaps.contains(subject.id())) {
             return;
         }
         switch (subject.id().kind()) {

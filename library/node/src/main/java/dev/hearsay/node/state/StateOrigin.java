@@ -3,6 +3,7 @@ package dev.hearsay.node.state;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.feature.ReservedMaps;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class StateOrigin {
     void onChanged(@Nullable Entry entry) {
         if (entry != null
                 && StateKind.isData(entry.id().kind())
+                && !ReservedMaps.contains(entry.id())
                 && HybridClock.millis(entry.time()) < oldestWriteMillis) {
             oldestWriteMillis = HybridClock.millis(entry.time());
         }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * member that is gone expire everywhere at the same time.
  */
 public final class OwnFacts {
-    /** The limit on a member's facts. Its subscriptions to topics have the same limit again. */
+    /** The limit on a member's facts. Its subscriptions to topics have a limit of their own. */
     static final int MAX_FACTS = 1024;
 
     /** Subscriptions are counted apart: their callers have no future that a refusal could fail. */
@@ -63,9 +63,9 @@ public final class OwnFacts {
             Entry known = facts.containsKey(key) ? table.find(id) : null;
             return known == null ? entries : List.of(mutator.end(known));
         }
-        if (!facts.containsKey(key)
-                && (isSubscription(key) ? subscriptions : facts.size() - subscriptions) == MAX_FACTS) {
-            throw new IllegalArgumentException("this member has " + MAX_FACTS + " facts: there may be no more");
+        int most = isSubscription(key) ? StateKind.MAX_SUBSCRIPTION_FACTS : MAX_FACTS;
+        if (!facts.containsKey(key) && (isSubscription(key) ? subscriptions : facts.size() - subscriptions) == most) {
+            throw new IllegalArgumentException("this member has " + most + " facts: there may be no more");
         }
         if (!told) {
             entries.add(boot(mutator));

@@ -1,0 +1,17 @@
+package dev.hearsay.node.feature;
+
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
+
+/** The maps that features keep to themselves. A handoff carries them, but they are not listed, watched or counted as data. */
+public final class ReservedMaps {
+    /** Where the sessions of stopped publishers end. */
+    public static final String TOPIC_ENDS = "hearsay.topic-ends";
+
+    private ReservedMaps() {}
+
+    /** Returns whether an entry belongs to a reserved map. */
+    public static boolean contains(EntryId id) {
+        return id.kind() == StateKind.MAP && id.collection().equals(TOPIC_ENDS);
+    }
+}
