@@ -5,7 +5,7 @@ public interface ShutdownReport {
     /**
      * Returns whether the member has failed to hand over shared state or partition states, although the cluster may
      * still be running. The result is false for the {@linkplain #lastMember last member}, and for shared state that
-     * the member's store keeps.
+     * the member's store keeps. The result is also true if a subscriber may miss this member's messages without a gap.
      */
     boolean lostData();
 

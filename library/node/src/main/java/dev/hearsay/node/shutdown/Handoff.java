@@ -11,6 +11,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
@@ -279,6 +280,7 @@ final class Handoff {
         long millis = context.poolMillis();
         return read(state -> (int) state.entries().values().stream()
                 .filter(entry -> StateKind.isData(entry.id().kind()) && entry.holds(millis))
+                .filter(entry -> !ReservedMaps.contains(entry.id()))
                 .count());
     }
 
