@@ -1,7 +1,8 @@
 package dev.hearsay.api.topic;
 
 /**
- * Consecutive messages that a listener will never get, because it fell too far behind or its codec cannot read them. A gap before a session's first
+ * Consecutive messages that a listener will never get, because it fell too far behind, all their holders have stopped,
+ * or its codec cannot read them. A gap before a session's first
  * delivered message may include messages older than the subscription.
  *
  * @param publisher the name of the member that published them

@@ -6,7 +6,9 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A named channel from any member to all that subscribe. Each listener gets each message once and in its publisher's
- * order, or hears of a {@link Gap}. Messages are kept in memory only. Thread-safe.
+ * order, or hears of a {@link Gap}. Messages are kept in memory only. A message vanishes without a gap only if its
+ * publisher crashes or reports {@link dev.hearsay.api.ShutdownReport#lostData()}. The gaps of a stopped publisher are
+ * known for an hour. Thread-safe.
  *
  * @param <T> the type of the payload
  */
@@ -23,22 +25,23 @@ public interface Topic<T> {
     /** The most payload bytes in those: 4 MiB. */
     int MAX_HISTORY_BYTES = 4 << 20;
 
-    /** The most open subscriptions of one node. */
+    /** The most open subscriptions of a member with a tiny heap. A member may have 32 for each MiB, up to 16,384. */
     int MAX_SUBSCRIPTIONS = 1024;
 
     /** Returns the name. */
     String name();
 
     /**
-     * Publishes a copy of the payload. The future completes when another member has the message, or when this member is
-     * ready and knows no other subscriber. It never waits for a listener, and cancelling it does not recall the message.
-     * A subscriber that is declared failed during the wait still counts, unless its machine then refuses a connection.
+     * Publishes a copy of the payload. The future completes when another subscriber has the message, or when no other
+     * subscriber is alive. It never waits for a listener, and cancelling it does not recall the message.
      *
-     * <p>It fails with {@link dev.hearsay.api.message.OverloadedException} if too many bytes are unconfirmed: nothing
-     * was published. It fails with {@link java.util.concurrent.TimeoutException} after
-     * {@link dev.hearsay.api.message.MessageConfig#timeout()}: the message may still arrive. A message that is published
-     * before the member is ready gets 30 s more. While a new or returning subscriber catches up, the timeout starts
-     * anew with each earlier message that this member sends to it, for at most 30 s more and not during a shutdown.
+     * <p>The future fails with {@link java.util.concurrent.TimeoutException} after
+     * {@link dev.hearsay.api.message.MessageConfig#timeout()}: the message may still arrive. That time is up to 30 s
+     * longer while this member joins or a subscriber catches up, and shorter during a shutdown.
+     *
+     * <p>The future fails with {@link dev.hearsay.api.message.OverloadedException} if too many bytes are unconfirmed or
+     * too many topics are in use: nothing was published. It fails with {@link IllegalStateException} once the member
+     * hands off its shared state or is closed.
      *
      * @throws IllegalArgumentException if the payload has more than {@value #MAX_BYTES} bytes
      */
@@ -55,7 +58,7 @@ public interface Topic<T> {
      *
      * @param last how many earlier messages of each publisher come first, as far as they are kept
      * @throws IllegalArgumentException if {@code last} is not 0 to {@value #MAX_HISTORY}
-     * @throws IllegalStateException if the node is closed, or has {@value #MAX_SUBSCRIPTIONS} subscriptions
+     * @throws IllegalStateException if the node is closed, or has {@linkplain #MAX_SUBSCRIPTIONS too many} subscriptions
      */
     Cluster.Subscription subscribe(int last, TopicListener<T> listener);
 

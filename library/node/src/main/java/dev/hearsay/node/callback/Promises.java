@@ -3,6 +3,8 @@ package dev.hearsay.node.callback;
 import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.core.Node;
 import dev.hearsay.node.runtime.NodeLoop;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -73,6 +75,41 @@ public final class Promises {
     /** Like {@link #make()}, for a write. If the node closes while it is pending, the failure says that it may have been applied. */
     public <T> CompletableFuture<T> makeForWrite() {
         return reported("a write to shared state", track(loop.quickPromise(), writes, () -> {}));
+    }
+
+    /** Makes a group of {@link #reported} futures, which fail if the node is or becomes closed. */
+    public PromiseGroup makeGroup(String call) {
+        CompletableFuture<Void> shared = outcome(track(new NodeFuture<Void>(loop), made, () -> {}));
+        PromiseGroup group =
+                new PromiseGroup(shared, loop::promise, (futures, failure) -> settleAll(call, futures, failure));
+        var unused = shared.whenComplete((value, failure) -> group.onOutcome(failure));
+        return group;
+    }
+
+    /** Futures without chained functions share one task. Any other gets its own, because a function may block. */
+    private void settleAll(String call, List<CompletableFuture<Void>> futures, @Nullable Throwable failure) {
+        List<NodeFuture<Void>> unchained = new ArrayList<>(futures.size());
+        for (CompletableFuture<Void> future : futures) {
+            if (failure != null) {
+                failures.accept(call, failure);
+            }
+            if (!(future instanceof NodeFuture<Void> answer) || answer.getNumberOfDependents() > 0) {
+                settle(future, null, failure);
+            } else if (answer.settle(null, failure)) {
+                unchained.add(answer);
+            }
+        }
+        if (!unchained.isEmpty()) {
+            run(executor::executeForNews, () -> unchained.forEach(this::publishUnchained));
+        }
+    }
+
+    private void publishUnchained(NodeFuture<Void> future) {
+        if (future.getNumberOfDependents() == 0) {
+            future.publish();
+        } else {
+            run(future::publish);
+        }
     }
 
     /** Sets who hears of the failures of writes and other {@link #reported} calls, on any thread. */

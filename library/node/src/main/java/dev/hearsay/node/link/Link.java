@@ -338,8 +338,12 @@ public final class Link {
     }
 
     private boolean transferring() {
-        return Arrays.stream(queues).anyMatch(queue -> queue.bytes() > 0)
-                || Arrays.stream(assemblers).anyMatch(FrameAssembler::busy);
+        for (int kind = 0; kind < KINDS.length; kind++) {
+            if (queues[kind].bytes() > 0 || assemblers[kind].busy()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void enter(Phase next) {

@@ -92,7 +92,11 @@ final class Batch {
 
     /** Returns a payload, which must not be changed. */
     byte[] payload(int index) {
-        return count() == 1 ? body : Arrays.copyOfRange(body, start(index), ends[index]);
+        return count() == 1 ? body : copyOfPayload(index);
+    }
+
+    byte[] copyOfPayload(int index) {
+        return Arrays.copyOfRange(body, start(index), ends[index]);
     }
 
     /** Returns the messages from an index on. There must be one. */

@@ -131,6 +131,34 @@ final class BroadcastTree {
         return edges().stream().anyMatch(edge -> edge.ahead() && !edge.stale());
     }
 
+    boolean hasEdge(String member) {
+        return edges.containsKey(member);
+    }
+
+    /** Returns whether the member is known to have got as far as this node. */
+    boolean hasReached(String member) {
+        return hasEdge(member) && edge(member).caughtUp();
+    }
+
+    /** Skips to the end of the stream. Returns false instead while a member offers more messages. */
+    boolean settle(SessionEnd end) {
+        if (log.next() >= end.next()) {
+            return true;
+        }
+        if (expectsMore()) {
+            return false;
+        }
+        incarnation = end.incarnation();
+        skipTo(end.next());
+        return true;
+    }
+
+    private void skipTo(long sequence) {
+        topic.onGap(id, Math.max(1, log.next()), sequence - 1);
+        log.restartAt(sequence, context.now());
+        spread();
+    }
+
     /** Starts at a sequence, which is history up to {@code live}. */
     void start(long sequence, long live) {
         liveFrom = live;
@@ -192,9 +220,7 @@ final class BroadcastTree {
                 spread();
             }
         } else if (head.sequence() > log.next() && !parent.avoidGap(edge)) {
-            topic.onGap(id, log.next(), head.sequence() - 1);
-            log.restartAt(head.sequence(), context.now());
-            spread();
+            skipTo(head.sequence());
         }
     }
 

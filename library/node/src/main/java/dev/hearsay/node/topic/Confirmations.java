@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's messages on one topic that no other member has confirmed yet.
@@ -16,29 +17,31 @@ final class Confirmations {
     /** The most extra time of a message while this member joins or a subscriber catches up. A silent seed takes 10 s. */
     private static final long EXTRA_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** A subscriber that catches up postpones the deadline, but not beyond the limit. */
-    private record Pending(long sequence, long deadline, long limit, Topics.Outcome outcome) {}
+    /** A batch, by its last message. A subscriber that catches up postpones the deadline. */
+    private record Pending(long sequence, long began, long deadline, Topics.Outcome outcome) {}
 
     private final NodeLoop loop;
     private final Directory directory;
+    private final ShutdownPatience patience;
     private final String topic;
     private final Duration timeout;
-    private final Deque<Pending> pending = new ArrayDeque<>();
-    private boolean timerSet;
+    private final Deque<Pending> pending = new ArrayDeque<>(1);
+    private @Nullable Runnable cancelTimer;
     private long postponedUntil;
 
     Confirmations(TopicContext context, String topic, Duration timeout) {
         this.loop = context.loop();
         this.directory = context.directory();
+        this.patience = context.patience();
         this.topic = topic;
         this.timeout = timeout;
         this.postponedUntil = loop.nanoTime();
     }
 
     void await(long sequence, Topics.Outcome outcome) {
-        long deadline = loop.nanoTime() + timeout.toNanos();
-        long limit = deadline + EXTRA_NANOS;
-        pending.add(new Pending(sequence, directory.isComplete() ? deadline : limit, limit, outcome));
+        long now = loop.nanoTime();
+        long deadline = now + timeout.toNanos() + (directory.isComplete() ? 0 : EXTRA_NANOS);
+        pending.add(new Pending(sequence, now, deadline, outcome));
         setTimer();
     }
 
@@ -59,31 +62,48 @@ final class Confirmations {
         return pending.isEmpty();
     }
 
-    private void setTimer() {
-        if (!timerSet && !pending.isEmpty()) {
-            timerSet = true;
-            // A later message can be due before an early one that is confirmed meanwhile.
-            long left = Math.min(timeout.toNanos(), nanosLeft(pending.element()));
-            loop.schedule(this::expire, Math.max(0, left));
-        }
-    }
-
-    private long nanosLeft(Pending message) {
-        long now = loop.nanoTime();
-        return Math.max(message.deadline - now, Math.min(postponedUntil - now, message.limit - now));
-    }
-
-    private void expire() {
-        timerSet = false;
-        while (!pending.isEmpty() && nanosLeft(pending.element()) <= 0) {
-            pending.remove().outcome.accept(new TimeoutException(describeTimeout()));
+    /** The deadlines have changed. */
+    void resetTimer() {
+        if (cancelTimer != null) {
+            cancelTimer.run();
+            cancelTimer = null;
         }
         setTimer();
     }
 
-    private String describeTimeout() {
+    private void setTimer() {
+        if (cancelTimer == null && !pending.isEmpty()) {
+            // A later message can be due before an early one that is confirmed meanwhile.
+            long left = Math.min(timeout.toNanos(), nanosLeft(pending.element()));
+            cancelTimer = loop.schedule(this::expire, Math.max(0, left));
+        }
+    }
+
+    private long nanosLeft(Pending batch) {
+        long now = loop.nanoTime();
+        long limit = batch.began + timeout.toNanos() + EXTRA_NANOS;
+        long left = Math.max(batch.deadline - now, Math.min(postponedUntil - now, limit - now));
+        // The handoff of a member that is still joining waits for the join anyway.
+        return directory.isComplete() ? Math.min(left, patience.nanosLeft(batch.began)) : left;
+    }
+
+    private void expire() {
+        cancelTimer = null;
+        Pending oldest = pending.peek();
+        if (oldest != null && nanosLeft(oldest) <= 0) {
+            while (!pending.isEmpty() && nanosLeft(pending.element()) <= 0) {
+                Pending batch = pending.remove();
+                batch.outcome.accept(new TimeoutException(describeTimeout(batch)));
+            }
+            patience.onTimeout(oldest.began, timeout.toNanos());
+        }
+        setTimer();
+    }
+
+    private String describeTimeout(Pending batch) {
+        boolean shortened = loop.nanoTime() - batch.deadline < 0;
         String cause = directory.isComplete()
-                ? " within " + timeout.toMillis() + " ms"
+                ? (shortened ? " in time for this member's shutdown" : " within " + timeout.toMillis() + " ms")
                 : ", and this member is not ready (" + directory.obstacle() + ")";
         return "no subscriber of '" + topic + "' confirmed the message" + cause + ": it may still arrive";
     }

@@ -1,14 +1,16 @@
 package dev.hearsay.node.topic;
 
-import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
+import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.Locality;
@@ -16,9 +18,11 @@ import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Members;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +45,11 @@ public final class Directory {
     private final Map<String, Write> unwritten = new LinkedHashMap<>();
     private final LogLimit refusalLines = new LogLimit();
     private boolean retrying;
-    private long lastSession;
+
+    /** The highest number of a session or subscription that has ended. */
+    private long lastRetired;
+
+    private long processBits = -1;
 
     /** Reads nothing yet. Any thread. */
     public Directory(FeatureContext context) {
@@ -60,18 +68,49 @@ public final class Directory {
     /** Returns when a {@link #subscription} began, by the pool's time at its member; 0 if the value does not tell. */
     static long startMillis(Bytes subscription) {
         try {
-            return Long.parseLong(subscription.text()) >> RANDOM_BITS;
+            return startMillis(Long.parseLong(subscription.text()));
         } catch (NumberFormatException malformed) {
             return 0;
         }
     }
 
+    static long startMillis(long subscription) {
+        return subscription >> RANDOM_BITS;
+    }
+
     /** Returns the sorted names of the live subscribers. */
     public List<String> subscribers(String topic) {
-        return members.all().stream()
-                .map(ClusterMember::name)
+        return audience(topic).stream().filter(this::live).toList();
+    }
+
+    /** Returns the sorted names of the subscribers, whatever their status. */
+    List<String> audience(String topic) {
+        return Views.collections(context.entries(), StateKind.FACT).stream()
                 .filter(member -> subscription(member, topic) != null)
                 .toList();
+    }
+
+    /** Returns the topics to which any of these members may subscribe. */
+    Set<String> topicsOf(List<String> names) {
+        Set<String> topics = new HashSet<>();
+        for (String member : names) {
+            for (Entry fact : Views.collection(context.entries(), StateKind.FACT, member)) {
+                String topic = fact.deleted() ? null : topicOf(fact.id());
+                if (topic != null) {
+                    topics.add(topic);
+                }
+            }
+        }
+        return topics;
+    }
+
+    /** Returns whether a member that is out of reach may have subscribed unnoticed. */
+    boolean mayLackSubscriptions() {
+        return context.feature(NodeArrival.class).hasMissedCluster()
+                || loop.snapshot().members().stream()
+                        .filter(member ->
+                                member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD)
+                        .anyMatch(member -> sharesState(member.name()));
     }
 
     /** Returns whether this member has its cluster's state. Until then, an empty list of subscribers proves nothing. */
@@ -86,6 +125,11 @@ public final class Directory {
     /** Returns whether this member's graceful shutdown has begun. */
     boolean isStopping() {
         return context.lifecycle().phase().compareTo(Phase.DRAINING) >= 0;
+    }
+
+    /** Returns whether the time for this member's last writes has passed. */
+    boolean isHandingOff() {
+        return context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0;
     }
 
     /** Says why the directory is not complete. */
@@ -113,35 +157,48 @@ public final class Directory {
         return member != null && member.claimed().live();
     }
 
-    boolean failed(String name) {
-        Member member = loop.member(name);
-        return member != null && member.claimed() == MemberState.DEAD;
+    boolean isListed(String name) {
+        return loop.member(name) != null;
     }
 
-    /** Returns a value that changes each time the member subscribes anew, or null if it is no live subscriber. */
+    /** An unlisted member counts, because a newcomer does not learn of members that have already failed. */
+    boolean failed(String name) {
+        Member member = loop.member(name);
+        return member == null || member.claimed() == MemberState.DEAD;
+    }
+
+    /** Returns a value that changes each time the member subscribes anew, or null if it does not subscribe. */
     @Nullable Bytes subscription(String member, String topic) {
         Bytes value = Views.fact(context.entries(), member, Bytes.of(PREFIX + topic), context.factMillis());
         // A successor without shared state cannot withdraw the facts under its name.
-        return value != null
-                        && live(member)
-                        && members.find(member)
-                                .filter(known -> known.capabilities().contains(Capability.STATE))
-                                .isPresent()
-                ? value
-                : null;
+        return value != null && (!isListed(member) || sharesState(member)) ? value : null;
+    }
+
+    private boolean sharesState(String member) {
+        return members.find(member)
+                .filter(known -> known.capabilities().contains(Capability.STATE))
+                .isPresent();
     }
 
     long poolMillis() {
         return context.poolMillis();
     }
 
-    /** Returns a number that rises with the time of day, and ends with bits of the process id. */
+    /**
+     * Returns a number that rises with the time of day, and ends with bits of the process id. Topics may share a number,
+     * or thousands of new topics would drive the numbers ahead of the time.
+     */
     long newSession() {
-        loop.turn((node, now, out) -> {
-            long process = sessionBits(ProcessId.ofReplica(node.state().replica()));
-            lastSession = Math.max(lastSession + (1L << RANDOM_BITS), (poolMillis() << RANDOM_BITS) | process);
-        });
-        return lastSession;
+        if (processBits < 0) {
+            loop.turn((node, now, out) ->
+                    processBits = sessionBits(ProcessId.ofReplica(node.state().replica())));
+        }
+        return Math.max(lastRetired + (1L << RANDOM_BITS), (poolMillis() << RANDOM_BITS) | processBits);
+    }
+
+    /** Makes all later sessions higher than this one. */
+    void retire(long session) {
+        lastRetired = Math.max(lastRetired, session);
     }
 
     private static long sessionBits(long number) {
@@ -154,13 +211,22 @@ public final class Directory {
         return process.isAnnounced() && sessionBits(process.number()) == sessionBits(stream.session());
     }
 
-    void declare(String topic, boolean subscribed) {
+    /** Announces a subscription, and returns its number. */
+    long subscribe(String topic) {
+        long subscription = newSession();
+        declare(topic, Bytes.of(Long.toString(subscription)));
+        return subscription;
+    }
+
+    void unsubscribe(String topic, long subscription) {
+        retire(subscription);
+        declare(topic, null);
+    }
+
+    private void declare(String topic, @Nullable Bytes value) {
         unwritten.remove(topic);
-        Bytes key = Bytes.of(PREFIX + topic);
-        if (subscribed) {
-            unwritten.put(topic, new Write.Fact(key, Bytes.of(Long.toString(newSession()))));
-        } else if (subscription(self, topic) != null) {
-            unwritten.put(topic, new Write.Fact(key, null));
+        if (value != null || (live(self) && subscription(self, topic) != null)) {
+            unwritten.put(topic, new Write.Fact(Bytes.of(PREFIX + topic), value));
         }
         if (!retrying) {
             writeOrRetry();

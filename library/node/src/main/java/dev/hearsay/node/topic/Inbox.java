@@ -126,7 +126,7 @@ public final class Inbox {
             counters.add(TopicCount.MISSED, gap.count());
             listener.onGap(gap);
         } else {
-            byte[] payload = item.batch.payload(item.batch.count() - 1 - (int) (item.last - item.first));
+            byte[] payload = item.batch.copyOfPayload(item.batch.count() - 1 - (int) (item.last - item.first));
             listener.onMessage(new TopicMessage<>(stream.publisher(), stream.session(), item.first, payload));
         }
     }

@@ -8,12 +8,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One topic at this node: its listeners, the other subscribers, and a tree for each stream. */
@@ -48,24 +50,39 @@ final class LocalTopic {
     }
 
     private final TopicContext context;
+    private final TopicTable table;
     private final String name;
     private final ZoneOverlay overlay;
     private final Confirmations confirmations;
-    private final Map<String, Bytes> subscribers = new HashMap<>();
+    private final Map<String, Bytes> subscribers = new LinkedHashMap<>();
     private final NavigableMap<StreamId, BroadcastTree> trees = new TreeMap<>();
     private final List<Follower> followers = new ArrayList<>();
 
     /** By publisher, the session of the last message that listeners got. */
     private final Map<String, BroadcastTree> lastDelivered = new HashMap<>();
 
-    /** Subscribers that were declared failed while publishes waited. They may only be paused, and confirm after all. */
-    private final Set<String> failedSubscribers = new HashSet<>();
+    /**
+     * The subscribers that are declared failed, and whether publishes have waited since before that verdict. Such a
+     * subscriber may only be paused, and confirm after all.
+     */
+    private final Map<String, Boolean> failedSubscribers = new LinkedHashMap<>();
 
     private @Nullable BroadcastTree own;
+    private boolean ownEnded;
     private long subscribedAt;
 
-    LocalTopic(TopicContext context, String name, Duration timeout) {
+    /** The number under which this member has declared its subscription. */
+    private long ownSubscription;
+
+    /** When the newest known subscription began, in milliseconds by its member's clock. */
+    private long newestSubscription;
+
+    /** See {@link SessionEnd#subscribedBy}. Covers each known subscription, even if its member's clock is ahead. */
+    private long subscribedBy;
+
+    LocalTopic(TopicContext context, String name, Duration timeout, TopicTable table) {
         this.context = context;
+        this.table = table;
         this.name = name;
         this.overlay = new ZoneOverlay(name, context.directory().self());
         this.confirmations = new Confirmations(context, name, timeout);
@@ -122,12 +139,26 @@ final class LocalTopic {
         return trees.subMap(id, false, id.withSession(Long.MAX_VALUE), true).values();
     }
 
-    /** Returns whether it holds nothing but published messages. */
-    boolean idle() {
-        return followers.isEmpty() && confirmations.isEmpty();
+    boolean hasListeners() {
+        return !followers.isEmpty();
     }
 
-    void publish(Publication publication) {
+    /** Returns whether the topic has no subscriber, not even a failed one, and no publish waits. */
+    boolean isUnwanted() {
+        return followers.isEmpty() && subscribers.isEmpty() && failedSubscribers.isEmpty() && confirmations.isEmpty();
+    }
+
+    boolean isPastRepair() {
+        return own == null || own.quietNanos() > REPAIR_NANOS;
+    }
+
+    boolean involves(String member) {
+        return subscribers.containsKey(member)
+                || failedSubscribers.containsKey(member)
+                || trees().stream().anyMatch(tree -> tree.hasEdge(member));
+    }
+
+    void publish(Batch batch, Topics.Outcome outcome) {
         if (own == null) {
             Directory directory = context.directory();
             own = new BroadcastTree(context, this, new StreamId(name, directory.self(), directory.newSession()));
@@ -135,23 +166,24 @@ final class LocalTopic {
             own.start(1, 1);
         }
         if (confirmations.isEmpty()) {
-            failedSubscribers.clear();
+            failedSubscribers.replaceAll((member, awaited) -> false);
         }
         MessageLog log = own.log();
-        long sequence = log.next();
-        own.append(publication.batch(), context.now());
-        boolean unwanted = nobodyElseSubscribes();
-        for (Topics.Outcome outcome : publication.outcomes()) {
-            if (unwanted) {
-                outcome.accept(null);
-            } else {
-                log.countUnconfirmed(1);
-                confirmations.await(sequence++, failure -> {
-                    log.countUnconfirmed(-1);
-                    outcome.accept(failure);
-                });
-            }
+        own.append(batch, context.now());
+        subscribedBy = Math.max(
+                subscribedBy, Math.max(newestSubscription, context.directory().poolMillis()));
+        if (nobodyElseSubscribes()) {
+            outcome.accept(null);
+        } else {
+            int count = batch.count();
+            log.countUnconfirmed(count);
+            confirmations.await(log.next() - 1, failure -> {
+                log.countUnconfirmed(-count);
+                table.touch(this);
+                outcome.accept(failure);
+            });
         }
+        table.touch(this);
     }
 
     private boolean nobodyElseSubscribes() {
@@ -161,12 +193,13 @@ final class LocalTopic {
     void subscribe(Inbox inbox, int history, long time) {
         if (followers.isEmpty()) {
             subscribedAt = time;
-            context.directory().declare(name, true);
+            ownSubscription = context.directory().subscribe(name);
             placeSelf(true);
             neighbors().forEach(context.scheduler()::prepare);
         }
         Follower follower = new Follower(inbox, history, new HashMap<>(), new HashSet<>());
         followers.add(follower);
+        table.touch(this);
         List<BroadcastTree> inOrder = new ArrayList<>(trees());
         if (inOrder.stream().allMatch(tree -> tree.incarnation() != 0)) {
             inOrder.sort(Comparator.comparingLong(BroadcastTree::incarnation));
@@ -190,10 +223,47 @@ final class LocalTopic {
         }
     }
 
+    void resetTimer() {
+        confirmations.resetTimer();
+    }
+
+    /** Returns the end of this member's session, or null if this member has published nothing. */
+    @Nullable SessionEnd endSession() {
+        ownEnded = true;
+        return own == null ? null : new SessionEnd(own.id(), own.log().next(), subscribedBy, own.incarnation());
+    }
+
+    /** Returns whether each known subscriber has confirmed all messages of this member. */
+    boolean hasReachedAll() {
+        return own == null
+                || (failedSubscribers.isEmpty() && subscribers.keySet().stream().allMatch(own::hasReached));
+    }
+
+    /** Reports what listeners lack of an ended session as a gap. Returns false if that has to wait. */
+    boolean settle(SessionEnd end) {
+        BroadcastTree known = trees.get(end.stream());
+        boolean begun = known != null && known.log().started();
+        if (followers.isEmpty() || (!begun && Directory.startMillis(ownSubscription) > end.subscribedBy())) {
+            return true;
+        }
+        BroadcastTree tree = known == null ? addTree(end.stream()) : known;
+        return tree != null && (tree == own || tree.settle(end));
+    }
+
+    private @Nullable BroadcastTree addTree(StreamId stream) {
+        if (followers.isEmpty() || !makeRoom()) {
+            return null;
+        }
+        BroadcastTree tree = new BroadcastTree(context, this, stream);
+        trees.put(stream, tree);
+        return tree;
+    }
+
     void unsubscribe(Inbox inbox) {
         followers.removeIf(follower -> follower.inbox == inbox);
         if (followers.isEmpty()) {
-            context.directory().declare(name, false);
+            context.directory().unsubscribe(name, ownSubscription);
+            table.touch(this);
             placeSelf(false);
             trees().stream().filter(tree -> tree != own).toList().forEach(this::forget);
         }
@@ -203,16 +273,18 @@ final class LocalTopic {
     boolean onFrame(String member, TopicHead head, byte[] body) {
         BroadcastTree tree = trees.get(head.stream());
         if (tree == null) {
-            if (followers.isEmpty() || !makeRoom()) {
+            tree = addTree(head.stream());
+            if (tree == null) {
                 return false;
             }
-            tree = new BroadcastTree(context, this, head.stream());
-            trees.put(tree.id(), tree);
         } else if (tree == own) {
             if (head.next() > tree.log().next()) {
                 return false;
             }
-            confirmations.confirmBefore(head.next());
+            // A subscriber that has skipped to the recorded end has a gap instead of the messages.
+            if (!ownEnded || head.first() < head.next()) {
+                confirmations.confirmBefore(head.next());
+            }
         }
         tree.onFrame(member, head, body);
         return true;
@@ -255,13 +327,16 @@ final class LocalTopic {
     /** Reads the status and subscription of these members again. */
     void refresh(Collection<String> members) {
         Directory directory = context.directory();
+        boolean wasUnwanted = isUnwanted();
         List<String> formerNeighbors = neighbors();
         placeSelf(!followers.isEmpty());
         for (String member : members) {
             if (member.equals(directory.self())) {
                 continue;
             }
-            Bytes subscription = directory.subscription(member, name);
+            Bytes declared = directory.subscription(member, name);
+            boolean gone = !directory.live(member);
+            Bytes subscription = gone ? null : declared;
             Bytes before = subscription == null ? subscribers.remove(member) : subscribers.put(member, subscription);
             boolean changed = !Objects.equals(before, subscription);
             if (changed && subscription == null) {
@@ -269,12 +344,15 @@ final class LocalTopic {
             } else if (subscription != null) {
                 overlay.add(member, directory.locality(member));
             }
-            if (!directory.failed(member)) {
+            if (declared != null && directory.failed(member)) {
+                boolean awaited = awaitsFailed(member) || (before != null && !confirmations.isEmpty());
+                failedSubscribers.put(member, awaited && directory.isListed(member));
+            } else {
                 failedSubscribers.remove(member);
-            } else if (before != null && !confirmations.isEmpty()) {
-                failedSubscribers.add(member);
             }
-            boolean gone = !directory.live(member);
+            if (declared != null) {
+                newestSubscription = Math.max(newestSubscription, Directory.startMillis(declared));
+            }
             for (BroadcastTree tree : trees()) {
                 // A publisher serves its stream whether it subscribes or not.
                 if (gone
@@ -293,23 +371,29 @@ final class LocalTopic {
             }
         }
         trees().forEach(BroadcastTree::announceNews);
+        if (!confirmations.isEmpty()) {
+            subscribedBy = Math.max(subscribedBy, newestSubscription);
+        }
         completeUnwanted();
+        if (wasUnwanted != isUnwanted()) {
+            table.touch(this);
+        }
     }
 
     /** Returns whether publishes wait for this subscriber although it is declared failed. */
     boolean awaitsFailed(String member) {
-        return failedSubscribers.contains(member);
+        return failedSubscribers.getOrDefault(member, false);
     }
 
     /** The process of a failed member has ended, so it misses no message. */
     void onProcessEnded(String member) {
-        if (failedSubscribers.remove(member)) {
+        if (failedSubscribers.replace(member, true, false)) {
             completeUnwanted();
         }
     }
 
     private void completeUnwanted() {
-        if (nobodyElseSubscribes() && failedSubscribers.isEmpty()) {
+        if (nobodyElseSubscribes() && !failedSubscribers.containsValue(true)) {
             confirmations.confirmBefore(Long.MAX_VALUE);
         }
     }
@@ -338,16 +422,25 @@ final class LocalTopic {
 
     private boolean makeRoom() {
         if (trees.size() >= MAX_STREAMS) {
-            // A recent stream is still announced, and would be delivered again.
-            trees().stream()
-                    .filter(tree -> tree.quietNanos() > 2 * ENDED_HISTORY_NANOS && ended(tree))
-                    .max(Comparator.comparingLong(BroadcastTree::quietNanos))
-                    .ifPresent(this::forget);
+            longEnded().max(Comparator.comparingLong(BroadcastTree::quietNanos)).ifPresent(this::forget);
         }
         return trees.size() < MAX_STREAMS;
     }
 
-    private void forget(BroadcastTree tree) {
+    /** Returns the streams that may be forgotten. A recent stream is still announced, and would be delivered again. */
+    Stream<BroadcastTree> longEnded() {
+        return trees().stream().filter(tree -> tree.quietNanos() > 2 * ENDED_HISTORY_NANOS && ended(tree));
+    }
+
+    /** The topic is forgotten. */
+    void close() {
+        trees().forEach(BroadcastTree::close);
+        if (own != null) {
+            context.directory().retire(own.id().session());
+        }
+    }
+
+    void forget(BroadcastTree tree) {
         tree.close();
         trees.remove(tree.id());
         lastDelivered.remove(tree.id().publisher(), tree);

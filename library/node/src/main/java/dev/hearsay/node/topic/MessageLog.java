@@ -116,7 +116,8 @@ final class MessageLog {
 
     /** Drops what was published before the time, except for the history. */
     void expire(long time) {
-        long history = historyBefore(next);
+        boolean allHistory = next - first <= Topic.MAX_HISTORY && bytes <= Topic.MAX_HISTORY_BYTES;
+        long history = allHistory ? first : historyBefore(next);
         while (first < history && get(first).next() <= history && get(first).published - time < 0) {
             dropOldest();
         }

@@ -6,13 +6,13 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.MessageConfig;
-import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
@@ -35,7 +35,10 @@ public final class NodeTopics implements HandsOver {
     private final Directory directory;
     private final Topics topics;
     private final PublishWindow window;
-    private final Semaphore subscriptions = new Semaphore(Topic.MAX_SUBSCRIPTIONS);
+    private final PublishQueue queue;
+    private final SessionEnds ends;
+    private final int maxSubscriptions;
+    private final Semaphore subscriptions;
 
     public NodeTopics(FeatureContext context) {
         MessageConfig config = context.setup().messages();
@@ -43,6 +46,11 @@ public final class NodeTopics implements HandsOver {
         this.directory = new Directory(context);
         this.window = new PublishWindow(config, context.loop().maxHeapBytes());
         this.topics = new Topics(context.loop(), context.links(), directory, config, window);
+        this.queue = new PublishQueue(context, topics, window);
+        this.ends =
+                new SessionEnds(context.loop(), topics, context.setup().state().maxValueBytes());
+        this.maxSubscriptions = TopicTable.maxSubscriptions(context.loop().maxHeapBytes());
+        this.subscriptions = new Semaphore(maxSubscriptions);
     }
 
     /** Returns the receiver of the frames of topics. */
@@ -53,6 +61,11 @@ public final class NodeTopics implements HandsOver {
     @Override
     public void onFact(EntryId id) {
         topics.onFact(id);
+    }
+
+    @Override
+    public void onReservedEntry(Entry entry) {
+        ends.onRecord(entry.value());
     }
 
     @Override
@@ -70,8 +83,24 @@ public final class NodeTopics implements HandsOver {
     }
 
     @Override
+    public CompletableFuture<Void> beginHandover(long budgetNanos) {
+        topics.onHandoverBegun(budgetNanos);
+        return HandsOver.super.beginHandover(budgetNanos);
+    }
+
+    @Override
     public void stopDelivery() {
         topics.finish(context.callbacks().work());
+    }
+
+    @Override
+    public void lastWrites() {
+        ends.write();
+    }
+
+    @Override
+    public boolean hasLostData(boolean writesConfirmed) {
+        return ends.isLost(writesConfirmed);
     }
 
     @Override
@@ -131,29 +160,9 @@ public final class NodeTopics implements HandsOver {
                 throw new IllegalArgumentException(
                         "message has " + encoded.length + " bytes: a topic takes at most " + MAX_BYTES + " (1 MiB)");
             }
-            CompletableFuture<Void> promise = context.promises()
-                    .reported("publishing to a topic", context.promises().make());
-            Runnable release = window.reserve(name, encoded);
-            if (release == null) {
-                context.promises()
-                        .fail(
-                                promise,
-                                new OverloadedException(
-                                        context.name(), "cannot publish to '" + name + "': " + window.rule()));
-                return promise;
-            }
             // An application's codec may reuse its array.
             byte[] bytes = codec.equals(Codec.BYTES) || codec.equals(Codec.TEXT) ? encoded : encoded.clone();
-            context.loop()
-                    .command(() -> topics.publish(name, bytes, failure -> {
-                        release.run();
-                        if (failure == null) {
-                            context.promises().complete(promise, null);
-                        } else {
-                            context.promises().fail(promise, failure);
-                        }
-                    }));
-            return promise;
+            return queue.publish(name, bytes);
         }
 
         @Override
@@ -165,10 +174,11 @@ public final class NodeTopics implements HandsOver {
             }
             if (!subscriptions.tryAcquire()) {
                 throw new IllegalStateException(
-                        "a member may have at most " + MAX_SUBSCRIPTIONS + " subscriptions to topics: close one");
+                        "this member may have at most " + maxSubscriptions + " subscriptions to topics: close one");
             }
             long now = context.loop().nanoTime();
             context.loop().command(() -> topics.subscribe(name, inbox, last, now));
+            queue.endBatch(name);
             return () -> {
                 if (inbox.close()) {
                     context.loop().command(() -> topics.unsubscribe(name, inbox));
@@ -182,17 +192,18 @@ public final class NodeTopics implements HandsOver {
             return context.promises().ask((node, now) -> directory.subscribers(name));
         }
 
+        @SuppressWarnings("unchecked") // The array is the listener's own, so that codec need not copy it.
+        private T decode(byte[] bytes) {
+            return codec.equals(Codec.BYTES) ? (T) bytes : codec.decode(bytes);
+        }
+
         private TopicListener<byte[]> decoding(TopicListener<T> listener) {
             return new TopicListener<>() {
                 @Override
                 public void onMessage(TopicMessage<byte[]> raw) {
-                    // The log shares the array, which any other codec may change or hand on.
-                    byte[] bytes = codec.equals(Codec.TEXT)
-                            ? raw.payload()
-                            : raw.payload().clone();
                     T payload;
                     try {
-                        payload = codec.decode(bytes);
+                        payload = decode(raw.payload());
                     } catch (RuntimeException | Error e) {
                         onUnreadable(name, raw, e);
                         listener.onGap(new Gap(raw.publisher(), raw.session(), raw.sequence(), raw.sequence()));

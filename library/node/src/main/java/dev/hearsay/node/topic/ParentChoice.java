@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A parent that lacks a message is replaced after a few round trips, which rarely costs anything. One that is
  * sending it gets more time, because replacing it costs a second copy.
  *
+ * <p>A publisher that was replaced for its silence is taken back when it speaks again. Otherwise each pause for garbage
+ * collection could add a hop for good.
+ *
  * <p>A {@linkplain ZoneOverlay detour} through another zone is the last resort. It is given up now and then, because the
  * members of the own zone may all follow this node, and would never be ahead of it.
  */
@@ -42,6 +45,7 @@ final class ParentChoice {
      * NONE     to GRAFTED   a member announces a message that this node lacks
      * GRAFTED  to PUSHING   the parent answers the graft
      * either   to GRAFTED   another member stays ahead for too long, or holds what the parent would skip
+     * PUSHING  to GRAFTED   the publisher is taken back
      * either   to NONE      the parent says that it does not push, is lost, or must wait for an earlier session
      * PUSHING  to NONE      a detour has had its time, or the publisher is asked for what the parent would skip
      * </pre>
@@ -65,6 +69,12 @@ final class ParentChoice {
 
     private long behindSince;
     private boolean timerSet;
+
+    /** The publisher, if it was the parent until it fell silent. */
+    private @Nullable Edge silentPublisher;
+
+    /** How far the stream was known to go at that time. */
+    private long silentAt;
 
     /** When the publisher was last asked for what the parent would skip; null if never. */
     private @Nullable Long publisherAskedAt;
@@ -136,6 +146,7 @@ final class ParentChoice {
             allowTransfer(Math.max(3 * (now - behindSince), transferNanos - transferNanos / 8));
         }
         endDetour(now);
+        takePublisherBack();
         Edge other = bestOther(true);
         if (other == null && state == State.GRAFTED) {
             other = parent; // The graft may need repeating.
@@ -156,6 +167,17 @@ final class ParentChoice {
         if (!timerSet) {
             timerSet = true;
             context.loop().schedule(this::onTimer, silenceNanos / 2);
+        }
+    }
+
+    /** Waits until no message is known to be under way, which would come twice. */
+    private void takePublisherBack() {
+        Edge publisher = silentPublisher;
+        if (publisher != null && state == State.PUSHING && publisher.theirNext() > silentAt && !publisher.ahead()) {
+            silentPublisher = null;
+            if (!is(publisher) && tree.edges().contains(publisher) && !tree.isDetour(publisher)) {
+                graft(publisher);
+            }
         }
     }
 
@@ -183,6 +205,9 @@ final class ParentChoice {
             if (sending) {
                 // This node's own link may be the slow one.
                 allowTransfer(2 * transferNanos);
+            } else if (parent != null && parent.member().equals(tree.id().publisher())) {
+                silentPublisher = parent;
+                silentAt = target;
             }
             graft(candidate);
         }

@@ -4,7 +4,6 @@ import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Bounds the unconfirmed messages of a node. One topic gets a part, so a stalled one leaves room for others. Thread-safe. */
 public final class PublishWindow {
@@ -20,14 +19,15 @@ public final class PublishWindow {
         this.maxTopicBytes = Math.min(Retention.maxBytes(config) / 4, share - share / 4);
     }
 
-    /** Takes room for a message. Returns what gives it back, or null if there is none. */
-    public synchronized @Nullable Runnable reserve(String topic, byte[] payload) {
-        long weight = Batch.weight(payload);
-        if (bytes >= maxBytes || byTopic.getOrDefault(topic, 0L) >= maxTopicBytes) {
-            return null;
+    /** Takes room for a message. Returns false if there is none. */
+    synchronized boolean reserve(String topic, long weight) {
+        long ofTopic = byTopic.getOrDefault(topic, 0L);
+        if (bytes >= maxBytes || ofTopic >= maxTopicBytes) {
+            return false;
         }
-        count(topic, weight);
-        return () -> count(topic, -weight);
+        bytes += weight;
+        byTopic.put(topic, ofTopic + weight);
+        return true;
     }
 
     /** Returns the weight of all unconfirmed messages. */
@@ -41,9 +41,9 @@ public final class PublishWindow {
                 + " of all may be unconfirmed. Wait for earlier messages, or raise maxBufferedBytes";
     }
 
-    private synchronized void count(String topic, long more) {
-        bytes += more;
-        byTopic.merge(topic, more, Long::sum);
+    synchronized void release(String topic, long weight) {
+        bytes -= weight;
+        byTopic.merge(topic, -weight, Long::sum);
         byTopic.remove(topic, 0L);
     }
 }

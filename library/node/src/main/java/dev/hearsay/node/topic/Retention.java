@@ -20,6 +20,9 @@ import java.util.function.LongSupplier;
 final class Retention {
     private static final long MIN_BYTES = 2L * Topic.MAX_BYTES;
 
+    /** A search visits every log, and so makes room for about one small message in each. */
+    private static final long EXTRA_BYTES_PER_LOG = 256;
+
     /** Why a message is kept, from the weakest reason on. */
     private enum Need {
         REPAIR,
@@ -75,7 +78,8 @@ final class Retention {
         Queue<MessageLog> victims =
                 new PriorityQueue<>(Comparator.comparing(this::needOfOldest).thenComparingLong(log -> -log.bytes()));
         logs.stream().filter(log -> log.bytes() > 0).forEach(victims::add);
-        long target = bound() - maxConfirmedBytes / 64;
+        long extra = Math.max(maxConfirmedBytes / 64, EXTRA_BYTES_PER_LOG * logs.size());
+        long target = bound() - Math.min(maxConfirmedBytes / 8, extra);
         while (counters.get(TopicCount.BYTES_RETAINED) > target) {
             MessageLog log = victims.remove();
             log.dropOldest();

@@ -8,6 +8,7 @@ record TopicContext(
         NodeLoop loop,
         Directory directory,
         FrameScheduler scheduler,
+        ShutdownPatience patience,
         Counters<TopicCount> counters,
         Retention retention) {
     long now() {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 record TopicHead(Type type, StreamId stream, long first, long next, long sequence, long detail, long incarnation) {
     private static final Type[] TYPES = Type.values();
-    private static final long MAX_SEQUENCE = 1L << 62;
+    private static final int REPLACEMENT = 0xFFFD;
+    static final long MAX_SEQUENCE = 1L << 62;
 
     /** The ordinal is on the wire. */
     enum Type {
@@ -66,15 +67,19 @@ record TopicHead(Type type, StreamId stream, long first, long next, long sequenc
             StreamId stream = new StreamId(text(in), text(in), in.getLong());
             TopicHead head = new TopicHead(
                     TYPES[type], stream, in.getLong(), in.getLong(), in.getLong(), in.getLong(), incarnation(in));
-            // Decoding changes names that are not UTF-8, and they could outgrow a head when they are passed on.
-            byte[] again = head.encode();
-            int length = in.position();
-            boolean unchanged =
-                    again.length - Integer.BYTES == length && Arrays.equals(again, 0, length, bytes, 0, length);
-            return head.consistent() && unchanged ? head : null;
+            return head.consistent() && head.hasNamesOf(bytes, in.position()) ? head : null;
         } catch (BufferUnderflowException truncated) {
             return null;
         }
+    }
+
+    /** Decoding changes names that are not UTF-8, and they could outgrow a head when they are passed on. */
+    private boolean hasNamesOf(byte[] bytes, int length) {
+        if (stream.topic().indexOf(REPLACEMENT) < 0 && stream.publisher().indexOf(REPLACEMENT) < 0) {
+            return true;
+        }
+        byte[] again = encode();
+        return again.length - Integer.BYTES == length && Arrays.equals(again, 0, length, bytes, 0, length);
     }
 
     /** Leaves the position after the fields that every release sends. */

@@ -16,6 +16,8 @@ import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The topics that a node subscribes or publishes to. Routes commands and frames to them, and bounds their memory. */
 public final class Topics implements Links.Receiver {
-    /** Beyond this, the longest unused topic without listeners is forgotten, with its history. */
-    private static final int MAX_TOPICS = 2 * Topic.MAX_SUBSCRIPTIONS;
-
     /** How often old messages are dropped and announcements repeated. A guess. */
     private static final long SWEEP_NANOS = 30_000_000_000L;
 
@@ -42,18 +41,13 @@ public final class Topics implements Links.Receiver {
     private final Links links;
     private final MessageConfig config;
     private final BacklogPool backlogs;
-
-    /** In the order of their last local use. */
-    private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
-
+    private final TopicTable topics;
     private final Set<String> changedMembers = new LinkedHashSet<>();
 
     /** By topic, the members whose subscriptions have changed. */
     private final Map<String, Set<String>> changedSubscribers = new LinkedHashMap<>();
 
-    /** By topic, the messages that wait for the loop to finish the tasks that it already has. */
-    private final Map<String, Publication> gathered = new LinkedHashMap<>();
-
+    private boolean sessionsEnded;
     private boolean refreshDue;
     private boolean awaitsDirectory;
     private boolean sweeping;
@@ -65,14 +59,16 @@ public final class Topics implements Links.Receiver {
                 loop,
                 directory,
                 new FrameScheduler(loop, links, this::onLoss),
+                new ShutdownPatience(loop, this::resetTimers),
                 counters,
                 new Retention(counters, config, loop.maxHeapBytes(), window::bytes));
+        this.topics = new TopicTable(loop.maxHeapBytes());
         this.links = links;
         this.config = config;
         this.backlogs = new BacklogPool(HeapBudget.TOPIC_LISTENERS.of(loop.maxHeapBytes(), config));
     }
 
-    /** Makes the inbox of a listener, which must not change payloads. Any thread. */
+    /** Makes the inbox of a listener, which gets its own copy of each payload. Any thread. */
     public Inbox inbox(TopicListener<byte[]> listener, Callbacks callbacks) {
         return new Inbox(listener, callbacks, context.counters(), Retention.maxBytes(config), backlogs.open());
     }
@@ -87,38 +83,19 @@ public final class Topics implements Links.Receiver {
         context.counters().addTo(stats);
     }
 
-    /** Publishes a payload, which must not change afterwards. Those that already wait for the loop join its batch. */
-    public void publish(String name, byte[] payload, Outcome outcome) {
-        if (gathered.isEmpty()) {
-            context.loop().command(this::publishGathered);
-        }
-        Publication publication = gathered.get(name);
-        if (publication == null || !publication.hasRoomFor(payload)) {
-            if (publication != null) {
-                publish(name, publication);
-            }
-            publication = new Publication();
-            gathered.put(name, publication);
-        }
-        publication.add(payload, outcome);
-    }
-
-    private void publishGathered() {
-        gathered.forEach(this::publish);
-        gathered.clear();
-    }
-
-    private void publish(String name, Publication publication) {
-        if (!makeRoomFor(name)) {
-            for (Outcome outcome : publication.outcomes()) {
-                outcome.accept(new OverloadedException(
-                        context.directory().self(),
-                        "cannot publish to '" + name + "': at most " + MAX_TOPICS + " topics may be in use at once"));
-            }
+    void publish(String name, Batch batch, Outcome outcome) {
+        String self = context.directory().self();
+        if (sessionsEnded || context.directory().isHandingOff()) {
+            outcome.accept(new IllegalStateException(
+                    "cannot publish to '" + name + "': member '" + self + "' is leaving or has left"));
             return;
         }
-        context.counters().add(TopicCount.PUBLISHED, publication.outcomes().size());
-        use(name).publish(publication);
+        if (!topics.makeRoomFor(name)) {
+            outcome.accept(new OverloadedException(self, "cannot publish to '" + name + "': " + topics.rule()));
+            return;
+        }
+        context.counters().add(TopicCount.PUBLISHED, batch.count());
+        use(name).publish(batch, outcome);
         evict();
         if (!awaitsDirectory && !context.directory().isComplete()) {
             awaitsDirectory = true;
@@ -129,14 +106,12 @@ public final class Topics implements Links.Receiver {
     /** Completes the early publishes of topics that turn out to have no other subscriber. */
     private void onDirectoryComplete() {
         awaitsDirectory = false;
-        topics.forEach((name, topic) -> topic.refresh(context.directory().subscribers(name)));
+        topics.all().forEach(topic -> topic.refresh(context.directory().audience(topic.name())));
     }
 
     /** Adds a listener that subscribed at the given time of the loop's clock. The caller bounds their number. */
     public void subscribe(String name, Inbox inbox, int history, long time) {
-        // Earlier messages are history to this listener.
-        publishGathered();
-        makeRoomFor(name);
+        topics.makeRoomFor(name);
         use(name).subscribe(inbox, history, time);
     }
 
@@ -144,14 +119,14 @@ public final class Topics implements Links.Receiver {
     public void unsubscribe(String name, Inbox inbox) {
         LocalTopic topic = requireNonNull(topics.get(name));
         topic.unsubscribe(inbox);
-        if (topic.idle() && topic.trees().isEmpty()) {
-            topics.remove(name);
+        if (!topic.hasListeners() && topic.trees().isEmpty()) {
+            topics.forget(topic);
         }
     }
 
     /** A member's status or subscriptions may have changed. They are read after the node's turn. */
     public void onMemberChanged(String member) {
-        if (!topics.isEmpty()) {
+        if (!topics.all().isEmpty()) {
             changedMembers.add(member);
             refreshSoon();
         }
@@ -163,7 +138,7 @@ public final class Topics implements Links.Receiver {
         if (fact.key().length() == 0) {
             // It says which process's facts count.
             onMemberChanged(fact.collection());
-        } else if (topic != null && topics.containsKey(topic)) {
+        } else if (topic != null && topics.get(topic) != null) {
             changedSubscribers
                     .computeIfAbsent(topic, name -> new LinkedHashSet<>())
                     .add(fact.collection());
@@ -185,7 +160,7 @@ public final class Topics implements Links.Receiver {
         changedSubscribers.clear();
         refreshDue = false;
         if (!members.isEmpty()) {
-            topics.values().forEach(topic -> topic.refresh(members));
+            refreshMembers(members);
         }
         subscribers.forEach((name, changed) -> {
             LocalTopic topic = topics.get(name);
@@ -194,23 +169,71 @@ public final class Topics implements Links.Receiver {
             }
         });
         for (String member : members) {
-            if (topics.values().stream().anyMatch(topic -> topic.awaitsFailed(member))) {
-                links.checkGone(member, () -> topics.values().forEach(topic -> topic.onProcessEnded(member)));
+            if (topics.all().stream().anyMatch(topic -> topic.awaitsFailed(member))) {
+                links.checkGone(member, () -> topics.all().forEach(topic -> topic.onProcessEnded(member)));
             }
         }
     }
 
+    /** Most topics have nothing to do with a given member, and are spared the look-ups in shared state. */
+    private void refreshMembers(List<String> members) {
+        Directory directory = context.directory();
+        boolean all = members.contains(directory.self());
+        Set<String> subscribed = directory.topicsOf(members);
+        for (LocalTopic topic : topics.all()) {
+            if (all || subscribed.contains(topic.name()) || members.stream().anyMatch(topic::involves)) {
+                topic.refresh(members);
+            }
+        }
+    }
+
+    void onHandoverBegun(long budgetNanos) {
+        context.patience().onHandoverBegun(budgetNanos);
+    }
+
+    private void resetTimers() {
+        topics.all().forEach(LocalTopic::resetTimer);
+    }
+
     /** Gives listeners no further messages, and has a leave wait for unconfirmed ones. The node still forwards. */
     void finish(RunningWork work) {
-        publishGathered();
-        topics.values().forEach(topic -> topic.finish(work));
+        context.patience().onHandoverEnded();
+        topics.all().forEach(topic -> topic.finish(work));
+    }
+
+    /**
+     * Refuses further messages, and returns the ends of the sessions that a subscriber may lack, once. If subscriptions
+     * may be unknown here, the most recently used other sessions count too.
+     */
+    List<SessionEnd> endSessions() {
+        if (sessionsEnded) {
+            return List.of();
+        }
+        sessionsEnded = true;
+        List<SessionEnd> lacked = new ArrayList<>();
+        List<SessionEnd> others = new ArrayList<>();
+        for (LocalTopic topic : topics.all()) {
+            SessionEnd end = topic.endSession();
+            if (end != null) {
+                (topic.hasReachedAll() ? others : lacked).add(end);
+            }
+        }
+        if (!others.isEmpty() && context.directory().mayLackSubscriptions()) {
+            others.sort(Comparator.comparingLong(SessionEnd::subscribedBy).reversed());
+            others.stream().limit(TopicTable.KEPT_TOPICS).forEach(lacked::add);
+        }
+        return lacked;
+    }
+
+    /** See {@link LocalTopic#settle}. */
+    boolean settle(SessionEnd end) {
+        LocalTopic topic = topics.get(end.stream().topic());
+        return topic == null || topic.settle(end);
     }
 
     /** The node has stopped. Frees all messages. */
     public void stop() {
-        trees().forEach(BroadcastTree::close);
         topics.clear();
-        gathered.clear();
     }
 
     @Override
@@ -234,44 +257,30 @@ public final class Topics implements Links.Receiver {
     }
 
     private void onLoss(String member) {
-        trees().forEach(tree -> tree.onLoss(member));
-    }
-
-    private List<BroadcastTree> trees() {
-        return topics.values().stream().flatMap(topic -> topic.trees().stream()).toList();
-    }
-
-    private boolean makeRoomFor(String name) {
-        if (topics.size() < MAX_TOPICS || topics.containsKey(name)) {
-            return true;
-        }
-        topics.values().stream().filter(LocalTopic::idle).findFirst().ifPresent(oldest -> {
-            oldest.trees().forEach(BroadcastTree::close);
-            topics.remove(oldest.name());
-        });
-        return topics.size() < MAX_TOPICS;
+        topics.trees().forEach(tree -> tree.onLoss(member));
     }
 
     private LocalTopic use(String name) {
-        LocalTopic topic = topics.remove(name);
+        LocalTopic topic = topics.get(name);
         if (topic == null) {
             links.listen(this);
-            topic = new LocalTopic(context, name, config.timeout());
-            topic.refresh(context.directory().subscribers(name));
+            topic = new LocalTopic(context, name, config.timeout(), topics);
+            topics.add(topic);
+            topic.refresh(context.directory().audience(name));
+            scheduleSweep();
         }
-        topics.put(name, topic);
-        scheduleSweep();
         return topic;
     }
 
     private void evict() {
         if (context.retention().exceeded()) {
-            context.retention().evict(trees().stream().map(BroadcastTree::log).toList());
+            context.retention()
+                    .evict(topics.trees().stream().map(BroadcastTree::log).toList());
         }
     }
 
     private void scheduleSweep() {
-        if (!sweeping && !topics.isEmpty()) {
+        if (!sweeping && !topics.all().isEmpty()) {
             sweeping = true;
             context.loop().schedule(this::sweep, SWEEP_NANOS);
         }
@@ -279,7 +288,8 @@ public final class Topics implements Links.Receiver {
 
     private void sweep() {
         sweeping = false;
-        topics.values().forEach(LocalTopic::sweep);
+        topics.trim();
+        topics.all().forEach(LocalTopic::sweep);
         // A publish that has timed out no longer has room of its own.
         evict();
         scheduleSweep();

@@ -31,6 +31,7 @@ class EdgeTest {
                 loop,
                 null,
                 new FrameScheduler(loop, null, member -> {}),
+                new ShutdownPatience(loop, () -> {}),
                 counters,
                 new Retention(counters, MessageConfig.DEFAULTS, Long.MAX_VALUE, () -> 0));
     }

@@ -90,6 +90,15 @@ class TopicCatchUpTest {
 
     @SimulatedTest(nodes = 3, seeds = 5)
     void aHandlerThatAwaitsItsPublishDoesNotCostTheShutdownItsPartitions(SimulatedClustersBuilder builder) {
+        assertShutdownLosesNothing(builder, 1);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void twentyWaitsInARowDoNotCostTheShutdownItsPartitions(SimulatedClustersBuilder builder) {
+        assertShutdownLosesNothing(builder, 20);
+    }
+
+    private void assertShutdownLosesNothing(SimulatedClustersBuilder builder, int publishes) {
         SimulatedClusters clusters = roll(builder.callbackThreads(), VERY_SLOW);
         Partitions own = partitions(clusters, PUBLISHER);
         partitions(clusters, SUBSCRIBER);
@@ -100,7 +109,7 @@ class TopicCatchUpTest {
                 .filter(own::isMine)
                 .findFirst()
                 .orElseThrow();
-        CompletableFuture<String> reply = own.request(key, REPORT, "");
+        CompletableFuture<String> reply = own.request(key, REPORT, Integer.toString(publishes));
         clusters.run(ofSeconds(1));
         assertFalse(reply.isDone());
 
@@ -116,10 +125,12 @@ class TopicCatchUpTest {
                 .count(PARTITIONS)
                 .onRelease(Codec.TEXT, partition -> "state")
                 .onRequest(REPORT, request -> {
-                    CompletableFuture<Void> published = publish(clusters);
-                    while (!published.isDone()) {
-                        Thread.interrupted();
-                        clusters.sleep(Duration.ofMillis(50));
+                    for (int left = Integer.parseInt(request.payload()); left > 0; left--) {
+                        CompletableFuture<Void> published = publish(clusters);
+                        while (!published.isDone()) {
+                            Thread.interrupted();
+                            clusters.sleep(Duration.ofMillis(50));
+                        }
                     }
                     return "done";
                 })

@@ -304,6 +304,21 @@ class TopicsTest {
     }
 
     @Test
+    void aSubscriberReturnsToAPublisherThatWasSilentForAMoment() {
+        start(SimulatedClusters.of(3));
+        publishEach(1, 4);
+        pool.run(SECOND).cutLink(0, 2);
+        publishEach(1, 4);
+        awaitLast(Duration.ofMillis(200));
+        pool.heal().run(Duration.ofSeconds(3));
+        publishEach(1, 4);
+        pool.run(SECOND).pause(1);
+        publish(0, 4);
+        pool.run(Duration.ofMillis(10));
+        assertEquals(range(1, 4), at(2).values);
+    }
+
+    @Test
     void lateSubscribersGetTheLastMessagesAlsoAfterThePublisherHasDied() {
         start(SimulatedClusters.of(4));
         at(2).subscription.close();
@@ -428,9 +443,9 @@ class TopicsTest {
     }
 
     @Test
-    void theLongestUnusedTopicsAreForgotten() {
+    void surplusTopicsWithoutSubscribersAreForgottenAfterTheTimeForRepairs() {
         IntStream.range(0, 3000).forEach(i -> pool.cluster(0).topic("t" + i).publish(new byte[0]));
-        pool.run(SECOND);
+        pool.run(Duration.ofMinutes(6));
         assertEquals(3000, figure(0, "published"));
         assertEquals(2048 * 128, figure(0, "bytes_retained"));
     }
@@ -444,7 +459,7 @@ class TopicsTest {
                 "message has 1048577 bytes: a topic takes at most 1048576 (1 MiB)",
                 refusal(() -> publish(0, Topic.MAX_BYTES + 1)));
         assertEquals("last 101 is out of range: must be 0 to 100", refusal(() -> subscribe(0, 101)));
-        IntStream.range(0, Topic.MAX_SUBSCRIPTIONS).forEach(i -> subscribe(0, 0));
+        IntStream.range(0, 16_384).forEach(i -> subscribe(0, 0));
         assertThrows(IllegalStateException.class, () -> subscribe(0, 0));
     }
 

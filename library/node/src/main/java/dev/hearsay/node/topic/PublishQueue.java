@@ -1,0 +1,86 @@
+package dev.hearsay.node.topic;
+
+import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.node.callback.PromiseGroup;
+import dev.hearsay.node.feature.FeatureContext;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Takes messages from the application's threads to the loop. A message joins its topic's batch until the loop takes
+ * that batch, so batches grow with the load, and no message waits for others. Thread-safe.
+ */
+final class PublishQueue {
+    private static final String CALL = "publishing to a topic";
+
+    private final FeatureContext context;
+    private final Topics topics;
+    private final PublishWindow window;
+    private final Queue<Publication> waiting = new ArrayDeque<>();
+
+    /** By topic, the waiting publication that further messages may join. */
+    private final Map<String, Publication> open = new HashMap<>();
+
+    PublishQueue(FeatureContext context, Topics topics, PublishWindow window) {
+        this.context = context;
+        this.topics = topics;
+        this.window = window;
+    }
+
+    /** Publishes a payload, which must not change afterwards. */
+    CompletableFuture<Void> publish(String topic, byte[] payload) {
+        CompletableFuture<Void> future;
+        synchronized (this) {
+            if (!window.reserve(topic, Batch.weight(payload))) {
+                return refuse(topic);
+            }
+            Publication publication = open.get(topic);
+            if (publication != null && publication.hasRoomFor(payload)) {
+                publication.add(payload);
+                return publication.futures().add();
+            }
+            publication = new Publication(topic, context.promises().makeGroup(CALL));
+            publication.add(payload);
+            future = publication.futures().add();
+            if (future.isDone()) {
+                return future; // The member is closed.
+            }
+            open.put(topic, publication);
+            waiting.add(publication);
+        }
+        context.loop().command(this::publishOldest);
+        return future;
+    }
+
+    private CompletableFuture<Void> refuse(String topic) {
+        PromiseGroup refused = context.promises().makeGroup(CALL);
+        refused.settle(new OverloadedException(context.name(), "cannot publish to '" + topic + "': " + window.rule()));
+        return refused.add();
+    }
+
+    /** Keeps later messages of the topic behind the commands that the loop already has. */
+    synchronized void endBatch(String topic) {
+        open.remove(topic);
+    }
+
+    private synchronized Publication take() {
+        Publication oldest = waiting.remove();
+        open.remove(oldest.topic(), oldest);
+        return oldest;
+    }
+
+    private void publishOldest() {
+        Publication publication = take();
+        String topic = publication.topic();
+        PromiseGroup futures = publication.futures();
+        Batch batch = publication.batch();
+        long weight = batch.weight();
+        topics.publish(topic, batch, failure -> {
+            window.release(topic, weight);
+            futures.settle(failure);
+        });
+    }
+}
