@@ -45,6 +45,10 @@ final class NatsPubSub implements PubSub {
 
     @Override
     public AutoCloseable subscribe(Consumer<byte[]> listener) throws IOException {
+        return listen(listener);
+    }
+
+    static AutoCloseable listen(Consumer<byte[]> listener) throws IOException {
         BrokerConnection connection = connect();
         connection.write("SUB bench 1");
         awaitServer(connection);

@@ -13,6 +13,15 @@ interface PubSub extends AutoCloseable {
         };
     }
 
+    /** Subscribes to a system that another process has started. Subscribers are numbered from 1. */
+    static AutoCloseable listen(String system, int number, Consumer<byte[]> listener) throws IOException {
+        return switch (system) {
+            case "redis" -> RedisPubSub.listen(listener);
+            case "nats" -> NatsPubSub.listen(listener);
+            default -> HearsayPubSub.listen(number, listener);
+        };
+    }
+
     /** Starts a subscriber, and returns what ends it without a goodbye. */
     AutoCloseable subscribe(Consumer<byte[]> listener) throws Exception;
 

@@ -25,6 +25,10 @@ final class RedisPubSub implements PubSub {
 
     @Override
     public AutoCloseable subscribe(Consumer<byte[]> listener) throws IOException {
+        return listen(listener);
+    }
+
+    static AutoCloseable listen(Consumer<byte[]> listener) throws IOException {
         BrokerConnection connection = new BrokerConnection(PORT);
         connection.write("SUBSCRIBE bench");
         connection.flush();
