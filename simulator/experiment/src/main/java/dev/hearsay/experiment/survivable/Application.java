@@ -3,7 +3,9 @@ package dev.hearsay.experiment.survivable;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
@@ -19,12 +21,13 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** The program of one process, as the manual teaches it. Apart from the partitions and bootstrap, all settings are the defaults. */
@@ -53,13 +56,13 @@ final class Application {
     private final State.SharedMap<String> map;
     private final ConfirmedWrites confirmed;
     private final LockedIncrements locked;
-    private final Set<Integer> received = new LinkedHashSet<>();
+    private final Collection<Application> running;
+    private final TopicLedger.Account account;
     private CompletableFuture<?> openCalls = CompletableFuture.completedFuture(null);
     private @Nullable Partitions partitions;
     private @Nullable ClusterCache<Integer, String> cache;
     private int subscribedAt = Integer.MAX_VALUE;
     private int servingSince = Integer.MAX_VALUE;
-    private boolean heardOfGap;
     private boolean replica;
     private boolean cacheHasHit;
     private boolean stopping;
@@ -73,6 +76,8 @@ final class Application {
         this.ledger = ledger;
         this.dice = new Dice(script.seed() + ledger.nextId());
         this.cluster = clusters.cluster(machine);
+        this.running = running;
+        this.account = ledger.topic().open(machine, cluster.self().name());
         this.map = cluster.state().map(NAME, Codec.TEXT);
         this.confirmed = new ConfirmedWrites(this, cluster.state(), script, ledger, running);
         this.locked = new LockedIncrements(this, cluster, script, ledger, running);
@@ -147,13 +152,13 @@ final class Application {
         cluster.topic(NAME, numbers(0)).subscribe(new TopicListener<>() {
             @Override
             public void onMessage(TopicMessage<Long> message) {
-                received.add(message.payload().intValue());
+                account.onMessage(message);
                 waitForDatabase(script.pace().listener());
             }
 
             @Override
             public void onGap(Gap gap) {
-                heardOfGap = true;
+                account.onGap(gap);
                 ledger.onDisruption(machine, "a topic has a gap: " + gap.count() + " messages of " + gap.publisher());
             }
         });
@@ -267,11 +272,30 @@ final class Application {
 
     private void publish() {
         int message = ledger.nextId();
-        track(
-                "a publish",
-                cluster.topic(NAME, numbers(nextSize()))
-                        .publish((long) message)
-                        .thenRun(() -> ledger.onPublished(machine, message)));
+        account.onPublish(message);
+        CompletableFuture<Void> published =
+                cluster.topic(NAME, numbers(nextSize())).publish((long) message);
+        track("a publish", published.whenComplete((done, failure) -> {
+            if (failure == null || failure instanceof TimeoutException) {
+                account.onAccepted(message);
+            }
+            if (failure == null) {
+                onPublished(message);
+            }
+        }));
+    }
+
+    private void onPublished(int message) {
+        ledger.onPublished(message);
+        List<Application> others =
+                running.stream().filter(other -> other != this && other.replica).toList();
+        boolean oneIsAlive = others.stream().anyMatch(other -> other.servingSince < message && lists(other));
+        // A member can have a message that its listener never shows: as history, or during its shutdown.
+        boolean allWouldShow = others.stream().allMatch(other -> other.subscribedAt < message && !other.stopping);
+        if (oneIsAlive && allWouldShow) {
+            account.onConfirmed(
+                    message, others.stream().map(other -> other.account).toList());
+        }
     }
 
     private void use(ClusterCache<Integer, String> rows) {
@@ -357,6 +381,12 @@ final class Application {
         clusters.scheduler(machine).schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 
+    void onEnded() {
+        if (GracefulLeave.of(cluster).report().filter(ShutdownReport::lostData).isPresent()) {
+            account.onLossReported();
+        }
+    }
+
     boolean isStopping() {
         return stopping;
     }
@@ -378,10 +408,8 @@ final class Application {
     /** Compares with the ledger once all is calm. After a fault, the final round starts afresh with topic and cache. */
     void verify() {
         ledger.verifyWrites(machine, keys());
-        ledger.verifyMessages(machine, subscribedAt, received);
-        if (!heardOfGap) {
-            ledger.verifyNoSilentLoss(machine, Math.max(subscribedAt, servingSince), received);
-        }
+        ledger.verifyMessages(machine, subscribedAt, account.received());
+        account.verifyNoSilentLoss(Math.max(subscribedAt, servingSince));
         subscribedAt = Math.max(subscribedAt, ledger.nextId());
         cacheHasHit &= script.isFaultless();
     }

@@ -33,10 +33,11 @@ final class Ledger {
     /** By process, the keys that another member has confirmed to it. */
     private final Map<Integer, Set<String>> confirmed = new TreeMap<>();
 
-    /** The publisher of each acknowledged message. */
-    private final Map<Integer, Integer> published = new TreeMap<>();
+    /** The acknowledged messages. */
+    private final Set<Integer> published = new LinkedHashSet<>();
 
-    private int killed = NOBODY;
+    private final TopicLedger topic = new TopicLedger(this::fail);
+
     private int lastId;
     private int lostAtKill;
     private int incrementedTo;
@@ -115,8 +116,12 @@ final class Ledger {
         }
     }
 
-    void onPublished(int process, int message) {
-        published.put(message, process);
+    TopicLedger topic() {
+        return topic;
+    }
+
+    void onPublished(int message) {
+        published.add(message);
     }
 
     /** Counts as an update, so that the loss of any state shows. */
@@ -172,7 +177,7 @@ final class Ledger {
      * have been on their way to or from it.
      */
     void onKilled(int process, Set<String> soleCopies) {
-        killed = process;
+        topic.onKilled(process);
         writtenOff.addAll(soleCopies);
         writtenOff.removeAll(confirmed.getOrDefault(process, Collections.emptySet()));
         for (Partition partition : partitions) {
@@ -234,21 +239,10 @@ final class Ledger {
 
     /** Demands each acknowledged message that was published after the one with that number. */
     void verifyMessages(int process, int since, Set<Integer> received) {
-        for (int message : published.keySet()) {
+        for (int message : published) {
             if (message > since && !received.contains(message)) {
                 onDisruption(process, "a topic has a gap: message " + message + " is missing without notice");
             }
-        }
-    }
-
-    /** Judges a subscriber that has heard of no gap. Even under a fault, only a killed publisher's messages may be missing. */
-    void verifyNoSilentLoss(int process, int since, Set<Integer> received) {
-        if (!script.waives(Exclusion.SILENT_TOPIC_LOSS)) {
-            published.forEach((message, publisher) -> {
-                if (message > since && publisher != killed && !received.contains(message)) {
-                    fail(process, "message " + message + " of n" + publisher + " is lost without a gap");
-                }
-            });
         }
     }
 

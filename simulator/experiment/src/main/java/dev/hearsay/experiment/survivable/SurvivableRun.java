@@ -135,6 +135,7 @@ public final class SurvivableRun {
         clusters.run((script.isFaultless() ? CALLS_END : REST).plusMillis(script.allLoads()));
         ledger.verifyHolders();
         running.values().forEach(Application::verify);
+        ledger.topic().verifyConfirmations();
         ledger.beginFinalRound();
         // One request to each instance of the service.
         for (int round = 0; round <= running.size(); round++) {
@@ -242,6 +243,7 @@ public final class SurvivableRun {
                 .thenAccept(inTime -> {
                     if (running.remove(machine, application)) {
                         note(machine, "has ended");
+                        application.onEnded();
                         ledger.onStopped(machine, inTime);
                     }
                 });
