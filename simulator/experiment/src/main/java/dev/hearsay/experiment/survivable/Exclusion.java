@@ -16,14 +16,6 @@ import java.util.stream.IntStream;
  */
 @SuppressWarnings("ImmutableEnumChecker") // The grounds are records, and the conditions are pure functions.
 enum Exclusion {
-    // ---- known faults
-
-    /** Under a fault, a message can vanish without a gap. Waives that check until the final round, and lets jobs write instead. */
-    SILENT_TOPIC_LOSS(
-            new Issue(111, "is lost without a gap"),
-            Effect.WAIVES_CHECK,
-            script -> script.has(Trait.TOPIC) && !script.isFaultless()),
-
     // ---- limits
 
     /** A starting member must be able to reach a seed. */
@@ -71,7 +63,7 @@ enum Exclusion {
 
     /** On a slow link, a topic's backlog can outlast a shutdown. */
     SLOW_LINK(
-            new Limit("docs/reference/known-issues.md#requests-and-pubsub"),
+            new Limit("docs/build/topics.md#slow-links"),
             script -> script.setup().megabits() > 0 && script.setup().megabits() < Exclusion.LEAST_MEGABITS),
 
     /** A plain {@code close()} acts like a crash, so it may clear the caches in a run without a fault. */

@@ -148,9 +148,9 @@ record Script(
         return traits.contains(trait);
     }
 
-    /** Returns whether jobs publish instead of writing. They write where a missing message would not count. */
+    /** Returns whether jobs publish instead of writing. */
     boolean jobsPublish() {
-        return !waives(Exclusion.SILENT_TOPIC_LOSS) && has(Trait.TOPIC) && has(Trait.JOBS_PUBLISH);
+        return has(Trait.TOPIC) && has(Trait.JOBS_PUBLISH);
     }
 
     /** Returns whether a new replica may stay unready, which stops the rollout. */

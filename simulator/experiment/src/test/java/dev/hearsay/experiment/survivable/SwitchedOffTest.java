@@ -6,18 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.experiment.fuzz.Fuzzer;
 import dev.hearsay.experiment.survivable.Exclusion.Issue;
 import dev.hearsay.experiment.survivable.Exclusion.Limit;
-import dev.hearsay.experiment.survivable.Script.Action;
-import dev.hearsay.experiment.survivable.Script.Fault;
-import dev.hearsay.experiment.survivable.Script.Pace;
-import dev.hearsay.experiment.survivable.Script.Seeding;
-import dev.hearsay.experiment.survivable.Script.Step;
-import dev.hearsay.experiment.survivable.Script.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -45,7 +38,7 @@ class SwitchedOffTest {
 
     private static void assertStillFails(Exclusion excluded, Issue issue) {
         SwitchedOff others = LISTED.except(List.of(excluded.key()));
-        boolean fails = candidates(excluded, others)
+        boolean fails = scripts(others)
                 .filter(script ->
                         others.matching(script, Exclusion.Effect.NOT_DRAWN).isEmpty())
                 .filter(excluded::appliesTo)
@@ -54,35 +47,6 @@ class SwitchedOffTest {
                         SurvivableRun.run(script).violation().orElse("").lines().limit(1))
                 .anyMatch(Pattern.compile(issue.symptom()).asPredicate());
         assertTrue(fails, excluded + " of issue " + issue.number() + " no longer fails: delete it from Exclusion");
-    }
-
-    /** Aims at the cases for which drawn scripts would take minutes. */
-    private static Stream<Script> candidates(Exclusion excluded, SwitchedOff others) {
-        return switch (excluded) {
-            case SILENT_TOPIC_LOSS ->
-                faultBefore(
-                        new Step(5_000, Action.STOP, List.of(1, 2)), Fault.Kind.DROP_CONNECTIONS, Seeding.ALL_REPLICAS);
-            default -> scripts(others);
-        };
-    }
-
-    /** Returns scripts in which the first of three replicas has the fault just before the step. */
-    private static Stream<Script> faultBefore(Step step, Fault.Kind kind, Seeding seeding) {
-        List<Step> steps = List.of(new Step(0, Action.START, List.of(0, 1, 2)), step);
-        Fault fault = new Fault(kind, 0, -1, 1, -100, Exclusion.OUTAGE);
-        return LongStream.range(0, MAX_RUNS)
-                .mapToObj(seed -> new Script(
-                        seed,
-                        seeding,
-                        Set.of(Trait.TOPIC),
-                        0,
-                        1,
-                        1,
-                        Pace.INSTANT,
-                        steps,
-                        fault,
-                        Setup.PLAIN,
-                        List.of()));
     }
 
     private static void assertExists(String passage) throws IOException {
