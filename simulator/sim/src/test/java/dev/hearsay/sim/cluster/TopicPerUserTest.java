@@ -8,13 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.topic.Topic;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A back end publishes to each user's topic, and a gateway subscribes for every fifth user. */
 @Tag("slow")
@@ -60,6 +64,25 @@ class TopicPerUserTest {
         assertInstanceOf(OverloadedException.class, cause);
         assertTrue(cause.getMessage().contains("at most 65536 topics that have subscribers"), cause::getMessage);
         assertEquals(MAX_TOPICS, received);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void subscriptionsThatWereUsedOnceLeaveNoEntries(int members) {
+        clusters = SimulatedClusters.of(members).together().start();
+        var orders = clusters.cluster(0).state().map("orders", Codec.BYTES);
+        clusters.await(orders.put("old", new byte[1]).thenCompose(done -> orders.remove("old")), ofSeconds(1));
+        topic(0, 0).subscribe(message -> received++);
+        for (int user = 1; user <= 3_000; user++) {
+            var subscription = topic(0, user).subscribe(message -> {});
+            clusters.run(ofMillis(20));
+            subscription.close();
+        }
+        clusters.run(Duration.ofMinutes(90));
+        // The entry that names the process, the open subscription and the order's tombstone.
+        clusters.clusters().forEach(each -> assertEquals("3", each.stats().get("hearsay.state_entries")));
+        topic(members - 1, 0).publish(new byte[0]);
+        clusters.await(() -> received == 1, ofSeconds(1));
     }
 
     private long allocationPerMessage(int users) {

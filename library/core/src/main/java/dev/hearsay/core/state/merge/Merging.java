@@ -58,6 +58,8 @@ public final class Merging {
     /** Up to this stamp an earlier process with this node's store may have dropped tombstones. */
     private long earlierHorizon;
 
+    private long subscriptionHorizon;
+
     private int refusals;
 
     private long earliestRefusedEnd = Long.MAX_VALUE;
@@ -123,6 +125,27 @@ public final class Merging {
         out.emit(drop(first));
     }
 
+    /** Sets a second horizon, only for the tombstones of subscriptions; 0 for none. */
+    public void purgeSubscriptionsUpTo(long stamp) {
+        subscriptionHorizon = stamp;
+    }
+
+    /** Drops the entry if it is behind that second horizon. */
+    public void dropIfPurged(EntryId id, Outbox out) {
+        Entry entry = table.find(id);
+        if (entry != null && isSubscriptionDeletedBy(entry, subscriptionHorizon)) {
+            out.emit(drop(entry));
+        }
+    }
+
+    /** Returns whether the entry is the tombstone of a subscription to a topic, from that stamp or earlier. */
+    public static boolean isSubscriptionDeletedBy(Entry entry, long stamp) {
+        return entry.deleted()
+                && entry.endStamp() <= stamp
+                && entry.id().kind() == StateKind.FACT
+                && OwnFacts.isSubscription(entry.id().key());
+    }
+
     /** Resets the horizon, because it came from a wrong clock. */
     public void forgetHorizon() {
         horizon = 0;
@@ -171,7 +194,7 @@ public final class Merging {
         if (LegacyOrder.isDropNotice(entry) || (known != null && !legacy.supersedes(entry, known, now))) {
             return Outcome.KNOWN;
         }
-        if (known == null && entry.endStamp() <= horizon) {
+        if (known == null && (entry.endStamp() <= horizon || isSubscriptionDeletedBy(entry, subscriptionHorizon))) {
             return Outcome.OVER;
         }
         if (limited && full(entry, known, false)) {

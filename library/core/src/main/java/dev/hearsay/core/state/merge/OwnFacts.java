@@ -87,7 +87,7 @@ public final class OwnFacts {
         subscriptions += isSubscription(write.key()) ? facts.size() - before : 0;
     }
 
-    private static boolean isSubscription(Bytes key) {
+    static boolean isSubscription(Bytes key) {
         return key.text().startsWith(SUBSCRIPTION);
     }
 

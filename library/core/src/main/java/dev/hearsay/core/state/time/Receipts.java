@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A member that has caught up with every other member since 10:00 has every deletion from before 10:00, and tells
  * all members so in a receipt. The earliest of all receipts is the answer. Receipts are sent only while some member's
- * state is nearly full.
+ * state is nearly full, or has many {@link EndedSubscriptions}.
  *
  * <p>An absent member may hold deleted values. Nobody catches up with that member, so all receipts stand still until
  * it returns, or has been away for the least age of a tombstone. A member that has left without a store holds nothing.

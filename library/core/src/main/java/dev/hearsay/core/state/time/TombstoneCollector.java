@@ -59,6 +59,7 @@ public final class TombstoneCollector {
     private final PoolTime time;
     private final Receipts receipts;
     private final Sweep sweep;
+    private final EndedSubscriptions subscriptions;
 
     /** How far two accepted clocks can differ. What has ended so long ago has ended for every member. */
     private final long marginMillis;
@@ -96,6 +97,7 @@ public final class TombstoneCollector {
         this.merging = merging;
         this.time = time;
         this.sweep = new Sweep(config);
+        this.subscriptions = new EndedSubscriptions(table, merging);
         this.receipts = receipts;
         this.minAgeMillis = minAgeMillis(config);
         this.marginMillis = Math.min(minAgeMillis, 2 * clock.skewMillis());
@@ -164,7 +166,8 @@ public final class TombstoneCollector {
     /** Begins to drop what is old enough. Called each interval. */
     public void onTick(long now, Outbox out) {
         future = table.tombstonesAfter(HybridClock.at(clock.wallMillis(now) + clock.skewMillis()));
-        receipts.onTick(hasLessFreeThan(RECEIPTS_DIVISOR), merging.horizon(), now, out);
+        boolean purging = subscriptions.onTick(clock.wallMillis(now));
+        receipts.onTick(purging || hasLessFreeThan(RECEIPTS_DIVISOR), merging.horizon(), now, out);
         if (!behind) {
             collect(now, out);
         }
@@ -232,7 +235,7 @@ public final class TombstoneCollector {
         // Burying frees room, which may let tombstones stay longer.
         boolean done = target == 0 && buryExpired(left, now, out) && dropByAge(left, now, out);
         reportIfEarly(horizon, now, out);
-        return done;
+        return done && subscriptions.purge(BATCH, confirmedUpTo(), out);
     }
 
     /** Returns the stamp up to which all members have all deletions, whichever clock has dated them. */
