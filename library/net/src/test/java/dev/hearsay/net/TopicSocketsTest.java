@@ -3,6 +3,7 @@ package dev.hearsay.net;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
@@ -11,6 +12,7 @@ import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -33,6 +35,22 @@ class TopicSocketsTest {
                 .encrypt("AAAAAAAAAAAAAAAAAAAAAA==")
                 .messages(MessageConfig.DEFAULTS.withMaxBufferedBytes(16 << 20))
                 .start();
+    }
+
+    @Test
+    void futuresOfOneBatchAreIndependent() throws Exception {
+        Topic<byte[]> topic;
+        try (Cluster a = start("a")) {
+            topic = a.topic("prices");
+            List<CompletableFuture<Void>> kept = new ArrayList<>();
+            for (int i = 0; i < 3_000; i++) {
+                topic.publish(new byte[1]).cancel(false);
+                kept.add(topic.publish(new byte[1]));
+                kept.add(topic.publish(new byte[1]).thenRun(() -> {}));
+            }
+            CompletableFuture.allOf(kept.toArray(CompletableFuture<?>[]::new)).get();
+        }
+        assertTrue(topic.publish(new byte[1]).isCompletedExceptionally());
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.hearsay.experiment.survivable;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
@@ -382,7 +381,7 @@ final class Application {
     }
 
     void onEnded() {
-        if (GracefulLeave.of(cluster).report().filter(ShutdownReport::lostData).isPresent()) {
+        if (cluster.gracefulLeave().report().filter(ShutdownReport::lostData).isPresent()) {
             account.onLossReported();
         }
     }

@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.survivable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicMessage;
@@ -12,7 +13,6 @@ import dev.hearsay.experiment.survivable.Script.Step;
 import dev.hearsay.experiment.survivable.Script.Trait;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class TopicContractTest {
         for (long seed = 0; seed < 10; seed++) {
             SurvivableRun.Result result = SurvivableRun.run(
                     new Script(seed, seeding, traits, 0, 1, 1, Pace.INSTANT, steps, fault, Setup.PLAIN, List.of()));
-            assertEquals(Optional.empty(), result.violation(), result.history());
+            result.violation().ifPresent(what -> fail(what + "\n" + result.history()));
         }
     }
 
