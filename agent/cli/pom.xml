@@ -132,11 +132,6 @@
             <configuration>
               <outputFile>${project.build.directory}/hearsay.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <excludes>
-                  <exclude>com.h2database:h2-mvstore</exclude>
-                </excludes>
-              </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>

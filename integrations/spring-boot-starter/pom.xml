@@ -113,12 +113,6 @@
       <artifactId>hearsay-cache</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For builds that stop before the library's jar, which has its own copy. -->
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2-mvstore</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>

@@ -21,8 +21,6 @@
     <second.jdk.tests>RedeployTest,LifecycleTest,CloseTest,JoinTest,WaitingCallbacksTest,EntryStoreTest,SnapshotFileTest,MembershipOverSocketsTest,GuardStreamsOverSocketsTest,SharedStateOverSocketsTest</second.jdk.tests>
     <!-- The tests mostly wait, on ports that the system chooses. -->
     <forkCount>2</forkCount>
-    <!-- What Spring Boot 3 manages. Its MVStore cannot write our store. -->
-    <h2.of.boot.version>2.3.232</h2.of.boot.version>
     <!-- Many frameworks bring this line: the library runs on it, too, and net's tests hold it. -->
     <netty.older.version>4.1.141.Final</netty.older.version>
   </properties>
@@ -80,12 +78,6 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <!-- The jar has a copy under another package name: an application's H2 has the same classes, in its own version. -->
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2-mvstore</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -171,7 +163,6 @@
             <phase>pre-integration-test</phase>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>h2-mvstore</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
@@ -186,24 +177,6 @@
               <outputDirectory>${project.build.directory}/optional</outputDirectory>
             </configuration>
           </execution>
-          <execution>
-            <id>an-application-s-database</id>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <phase>pre-integration-test</phase>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.h2database</groupId>
-                  <artifactId>h2</artifactId>
-                  <version>${h2.of.boot.version}</version>
-                </artifactItem>
-              </artifactItems>
-              <stripVersion>true</stripVersion>
-              <outputDirectory>${project.build.directory}/database</outputDirectory>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -213,8 +186,6 @@
           <systemPropertyVariables>
             <libraries>${project.build.directory}/${project.build.finalName}.jar${path.separator}${project.build.directory}/lib</libraries>
             <optional>${project.build.directory}/optional</optional>
-            <database>${project.build.directory}/database/h2.jar</database>
-            <database.version>${h2.of.boot.version}</database.version>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -231,8 +202,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- The jar of an earlier build has MVStore in it already. -->
-          <forceCreation>true</forceCreation>
           <archive>
             <manifestEntries>
               <Public-Packages>dev.hearsay,dev.hearsay.net</Public-Packages>
@@ -245,54 +214,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>own-copy-of-mvstore</id>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <includes>
-                  <include>com.h2database:h2-mvstore</include>
-                </includes>
-              </artifactSet>
-              <relocations>
-                <relocation>
-                  <pattern>org.h2</pattern>
-                  <shadedPattern>dev.hearsay.net.shaded.h2</shadedPattern>
-                </relocation>
-              </relocations>
-              <filters>
-                <filter>
-                  <artifact>com.h2database:h2-mvstore</artifact>
-                  <excludes>
-                    <exclude>META-INF/**</exclude>
-                  </excludes>
-                </filter>
-                <!-- The plugin would drop it with a warning. The transformer puts it back, without the jar's outdated list of packages. -->
-                <filter>
-                  <artifact>dev.hearsay:hearsay</artifact>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>module-info.class</resource>
-                  <file>${project.build.outputDirectory}/module-info.class</file>
-                </transformer>
-              </transformers>
-            </configuration>
           </execution>
         </executions>
       </plugin>

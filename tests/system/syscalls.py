@@ -10,7 +10,7 @@ STRACE = [
     "--follow-forks",
     "--seccomp-bpf",
     "--decode-fds=path",
-    "--string-limit=32768",
+    "--string-limit=262144",  # More than the store writes in one call.
     "--trace=read,recvfrom,write,writev,sendto,sendmsg,pwrite64,fsync,fdatasync",
     "--inject=fsync,fdatasync:delay_enter=50ms",  # An answer that does not wait for fsync then overtakes it.
 ]
@@ -41,11 +41,6 @@ def calls(trace: str) -> Iterator[Call]:
             yield Call(call[1], call[2], head + text, began, number)
 
 
-def mentions(call: Call, key: str) -> bool:
-    """The store compresses its pages, which leaves only pieces of a random key intact."""
-    return any(key[i : i + 8] in call.text for i in range(len(key) - 7))
-
-
 def acknowledgements(trace: str) -> list[bool]:
     """For each answer to a write: whether the store got its key after the request, and then finished a whole fsync."""
     requests: dict[str, tuple[str, int]] = {}
@@ -61,7 +56,7 @@ def acknowledgements(trace: str) -> list[bool]:
         elif '"HTTP/1.1 200' in call.text and call.file in requests:
             key, asked = requests.pop(call.file)
             between = [each for each in store if asked < each.began and each.ended < call.began]
-            writes = [each for each in between if "write" in each.name and mentions(each, key)]
+            writes = [each for each in between if "write" in each.name and key in each.text]
             syncs = [each for each in between if "sync" in each.name]
             verdicts.append(any(w.file == s.file and w.ended < s.began for w in writes for s in syncs))
     return verdicts

@@ -21,7 +21,7 @@ module dev.hearsay {
     requires java.management;
     requires org.pcollections;
     requires org.slf4j;
-    // For JdbcSeeds, and the exceptions of the jar's copy of MVStore.
+    // For JdbcSeeds.
     requires transitive java.sql;
     // For gRPC checks, if the application requires it.
     requires static jdk.net;

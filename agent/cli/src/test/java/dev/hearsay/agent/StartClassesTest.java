@@ -53,7 +53,7 @@ class StartClassesTest {
 
     @Test
     void theArchiveSparesAnAgentsMemoryTheLargeLibraries() {
-        assertEquals(List.of(), matching(archived, ".*\\.ObjectMapper$|io.prometheus.metrics.core|org.h2"));
+        assertEquals(List.of(), matching(archived, ".*\\.ObjectMapper$|io.prometheus.metrics.core"));
     }
 
     @Test

@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a full disk take deletions, which need space before they free any. A file beside the store reserves that space.
+ * Lets a full disk take deletions and the compaction after them, which need space before they free any.
+ * A file beside the store reserves that space.
  * While the reserve is in use, only deletions are written. It is restored as soon as the disk has room.
  */
 final class DeletionReserve implements EntryStore {
@@ -25,7 +26,7 @@ final class DeletionReserve implements EntryStore {
     /** A guess at the room that a few batches of deletions need. */
     static final int BYTES = 1 << 20;
 
-    /** Few enough to fit, even if each stands in another page. */
+    /** Deletions are written in small batches, so that as many as possible fit. */
     private static final int AT_ONCE = 32;
 
     private static final Logger log = LoggerFactory.getLogger(DeletionReserve.class);
@@ -45,7 +46,7 @@ final class DeletionReserve implements EntryStore {
                     "state store {}: there is no room for a reserve of {} kB, without which a full disk may refuse deletions: {}",
                     path,
                     BYTES >> 10,
-                    DiskFault.describe(e));
+                    StoreErrors.reason(e));
         }
     }
 
@@ -68,11 +69,6 @@ final class DeletionReserve implements EntryStore {
     /** Returns the file that reserves space for a store. */
     static Path beside(Path store) {
         return store.resolveSibling(store.getFileName() + ".reserve");
-    }
-
-    @Override
-    public Kept read() {
-        return store.read();
     }
 
     /** @throws PartlyKept if only deletions were kept */
@@ -99,34 +95,40 @@ final class DeletionReserve implements EntryStore {
         }
         lent |= Files.deleteIfExists(file);
         Set<EntryId> kept = new HashSet<>();
-        for (int i = 0; i < deletions.size(); i += AT_ONCE) {
-            writeSome(deletions.subList(i, Math.min(i + AT_ONCE, deletions.size())), changes, marks, kept);
+        try {
+            for (int i = 0; i < deletions.size(); i += AT_ONCE) {
+                Map<EntryId, Optional<Entry>> some = new LinkedHashMap<>();
+                for (EntryId id : deletions.subList(i, Math.min(i + AT_ONCE, deletions.size()))) {
+                    some.put(id, changes.getOrDefault(id, Optional.empty()));
+                }
+                store.write(some, marks);
+                kept.addAll(some.keySet());
+            }
+        } catch (IOException e) {
+            refused = e;
         }
         if (kept.size() < changes.size()) {
             throw kept.isEmpty() ? refused : new PartlyKept(refused, kept);
         }
     }
 
-    /** Writes as many deletions as the disk takes. Each may need the space of a whole page. */
-    private void writeSome(
-            List<EntryId> deletions, Map<EntryId, Optional<Entry>> changes, Marks marks, Set<EntryId> kept) {
-        Map<EntryId, Optional<Entry>> some = new LinkedHashMap<>();
-        deletions.forEach(id -> some.put(id, changes.getOrDefault(id, Optional.empty())));
-        try {
-            store.write(some, marks);
-            kept.addAll(deletions);
-        } catch (IOException e) {
-            int half = deletions.size() / 2;
-            if (half > 0) {
-                writeSome(deletions.subList(0, half), changes, marks, kept);
-                writeSome(deletions.subList(half, deletions.size()), changes, marks, kept);
-            }
-        }
+    @Override
+    public boolean compact() {
+        return store.compact();
     }
 
     @Override
     public boolean tidy() {
-        return store.tidy();
+        boolean more = store.tidy();
+        long missing = store.missingBytes();
+        if (missing > 0 && missing <= BYTES && file.toFile().delete()) {
+            lent = true;
+            // The next write would take the space back.
+            for (boolean compacting = true; compacting; ) {
+                compacting = store.compact();
+            }
+        }
+        return more;
     }
 
     @Override

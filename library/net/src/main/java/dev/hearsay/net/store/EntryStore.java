@@ -16,7 +16,7 @@ interface EntryStore {
      *
      * @param entries the intact ones
      * @param marks what is stored beside them
-     * @param damaged how many records are unreadable or altered
+     * @param damaged how many places of the file are unreadable or altered
      */
     record Kept(List<Entry> entries, Marks marks, long damaged) {
         /** Returns a copy with further entries. Of two with one id, the later stays. */
@@ -46,26 +46,31 @@ interface EntryStore {
     }
 
     /**
-     * Reads everything.
-     *
-     * @throws RuntimeException if it is damaged beyond use
-     */
-    Kept read();
-
-    /**
      * Writes all changes or none. When this returns, they survive the end of the process.
      *
      * @param changes by id; empty for an entry to drop
-     * @throws IOException if nothing was written, or only what {@link PartlyKept} names. The next call tries again
+     * @throws IOException if no change is sure to survive, or only what {@link PartlyKept} names. The next call tries again
      */
     void write(Map<EntryId, Optional<Entry>> changes, Marks marks) throws IOException;
 
     /**
-     * Syncs the file, and does a short step of shrinking it. Called between writes.
+     * Does a short slice of compaction, if any is due. Called after each write and each tidying.
      *
-     * @return whether there is more to do
+     * @return whether to call again at once
+     */
+    boolean compact();
+
+    /**
+     * Syncs the file, and lets a failed compaction resume. Called a few seconds after a write.
+     *
+     * @return whether to call again later, even without a write
      */
     boolean tidy();
+
+    /** Returns how many more free bytes the disk needs for a compaction that is due; otherwise 0. */
+    default long missingBytes() {
+        return 0;
+    }
 
     /** Returns the file's length in bytes. */
     long bytes();

@@ -51,7 +51,7 @@ public final class StoreMerge {
             }
         } catch (IOException e) {
             throw new HearsayException(
-                    "cannot merge the state store " + source + " into " + target + ": " + DiskFault.describe(e), e);
+                    "cannot merge the state store " + source + " into " + target + ": " + StoreErrors.reason(e), e);
         }
     }
 

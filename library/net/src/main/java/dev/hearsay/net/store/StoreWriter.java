@@ -50,7 +50,7 @@ public final class StoreWriter implements StateStore {
     /** How long the mark of what others have may be out of date while nothing else is written. */
     private static final long MARK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** How soon after a write the file is synced, and compacted if it has grown too long. */
+    /** How soon after a write the file is synced. */
     static final long TIDY_MILLIS = 5_000;
 
     private static final long FOR_EVER = Long.MAX_VALUE;
@@ -93,6 +93,7 @@ public final class StoreWriter implements StateStore {
     /** On the writing thread. */
     private String lastFailure = "the thread that writes it has ended early";
 
+    private boolean compacting = true;
     private boolean untidy;
     private long tidiedAt;
 
@@ -113,7 +114,7 @@ public final class StoreWriter implements StateStore {
     }
 
     /**
-     * Opens and reads a file, and starts its writer. A file that is damaged as a whole is moved aside.
+     * Opens and reads a file, and starts its writer. A damaged file is repaired, and one of an earlier format is converted.
      *
      * @param sync whether each batch waits for the disk
      * @param threads makes the thread that writes
@@ -360,7 +361,7 @@ public final class StoreWriter implements StateStore {
 
     /** Returns the nanoseconds until there is something to do. */
     private long left(long since) {
-        if (closing || !waiting.isEmpty()) {
+        if (closing || compacting || !waiting.isEmpty()) {
             return 0;
         }
         long waited = System.nanoTime() - since;
@@ -420,8 +421,10 @@ public final class StoreWriter implements StateStore {
         if (untidy && System.nanoTime() - tidiedAt >= TimeUnit.MILLISECONDS.toNanos(TIDY_MILLIS)) {
             untidy = store.tidy();
             tidiedAt = System.nanoTime();
-            bytes = store.bytes();
         }
+        compacting = store.compact();
+        untidy |= compacting;
+        bytes = store.bytes();
     }
 
     /** Queues a failed batch again, except for the entries that have changed since. */
@@ -438,7 +441,14 @@ public final class StoreWriter implements StateStore {
             refused.removeAll(pending.keySet());
             all.putAll(pending);
             pending = all;
-            long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
+        }
+        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
+        // Compaction may be what makes room.
+        untidy = true;
+        do {
+            tidy();
+        } while (compacting && System.nanoTime() - until < 0);
+        synchronized (lock) {
             for (long left = until - System.nanoTime(); left > 0 && !closing; left = until - System.nanoTime()) {
                 TimeUnit.NANOSECONDS.timedWait(lock, left);
             }

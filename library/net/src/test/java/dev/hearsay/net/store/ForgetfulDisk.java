@@ -1,203 +1,149 @@
 package dev.hearsay.net.store;
 
+import dev.hearsay.net.store.EntryStore.Kept;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import org.h2.store.fs.FileBase;
-import org.h2.store.fs.FilePath;
-import org.h2.store.fs.FilePathWrapper;
-import org.h2.store.fs.disk.FilePathDisk;
 
-/**
- * A disk that after a power cut has what it was asked to keep, and of everything later any part. The library finds it by the name of the file,
- * which begins with "cut:". One test at a time.
- */
-public final class ForgetfulDisk extends FilePathWrapper {
+/** A file in memory. After a power cut, it has what was synced, and any part of the later changes. */
+final class ForgetfulDisk implements RawFile {
     private static final int BLOCK = 4096;
     private static final int SECTOR = 512;
 
-    private static final AtomicReference<String> SCHEME = new AtomicReference<>("");
-    private static final AtomicReference<byte[]> KEPT = new AtomicReference<>(new byte[0]);
-    private static final List<Change> later = new ArrayList<>();
-    private static final AtomicReference<Runnable> CHECK = new AtomicReference<>();
-    private static final AtomicReference<Throwable> FAILURE = new AtomicReference<>();
-
     /** Bytes that were written to a place, or a new length if there are none. */
-    private record Change(long at, ByteBuffer bytes) {}
+    private record Change(int at, ByteBuffer bytes) {}
 
-    /** The library makes them. */
-    public ForgetfulDisk() {}
+    private final List<Change> later = new ArrayList<>();
+    private byte[] synced;
+    private byte[] cache;
 
-    /** From now on the files "cut:..." of that folder are on such a disk. */
-    static Path file(Path folder, String name) {
-        SCHEME.set(folder + "/cut");
-        KEPT.set(new byte[0]);
-        later.clear();
-        CHECK.set(() -> {});
-        FAILURE.set(null);
-        FilePath.register(new ForgetfulDisk());
-        return folder.resolve("cut:" + name);
+    Runnable afterEachChange = () -> {};
+
+    /** Decides whether a write or sync fails. Such a write leaves a part, and such a sync discards changes, as on Linux. */
+    BooleanSupplier fails = () -> false;
+
+    BooleanSupplier skipsSync = () -> false;
+    long capacity = Long.MAX_VALUE;
+    long bytesWritten;
+
+    ForgetfulDisk(byte[] content) {
+        synced = content;
+        cache = content.clone();
     }
 
-    /** Whether the disk has everything. */
-    static boolean hasAll() {
-        return later.isEmpty();
-    }
-
-    static void afterEachChange(Runnable check) {
-        CHECK.set(check);
-    }
-
-    /** Fails if a check has failed. Thrown during the write, the failure would pass for a fault of the disk. */
-    static void rethrowFailedCheck() {
-        if (FAILURE.get() != null) {
-            throw new AssertionError("between two writes to the file: " + FAILURE.get(), FAILURE.get());
-        }
-    }
-
-    private static void changed(Change change) {
-        later.add(change);
+    /** Opens the store in this file, whose folder takes no copies. */
+    StoreFiles.Opened open(boolean sync, int step) {
         try {
-            CHECK.get().run();
-        } catch (RuntimeException | AssertionError e) {
-            FAILURE.compareAndSet(null, e);
+            return StoreFiles.open(this, Path.of("no-such-folder", "store"), sync, step);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns what a start finds in a file with that content. */
+    static Kept recover(byte[] content) {
+        return new ForgetfulDisk(content).open(false, LogStore.STEP_BYTES).kept();
     }
 
     /** Returns what is in the file if the process is killed at this moment. */
-    static byte[] afterKill() {
-        return content(Integer.MAX_VALUE, () -> true);
+    byte[] afterKill() {
+        return cache.clone();
     }
 
-    /** What is on the disk if the power fails at this moment. */
-    static byte[] afterPowerCut(Random random) {
+    /** Returns what is on the disk if the power fails at this moment. */
+    byte[] afterPowerCut(Random random) {
         int percent = random.nextBoolean() ? random.nextInt(101) : 90 + random.nextInt(10);
         return content(random.nextBoolean() ? BLOCK : SECTOR, () -> random.nextInt(100) < percent);
     }
 
-    private static byte[] content(int pieceBytes, BooleanSupplier arrives) {
-        int size = KEPT.get().length;
-        int room = later.stream()
-                .mapToInt(change -> (int) change.at + change.bytes.remaining())
-                .reduce(size, Math::max);
-        byte[] content = Arrays.copyOf(KEPT.get(), room);
+    private byte[] content(int pieceBytes, BooleanSupplier arrives) {
+        int size = synced.length;
+        int room = later.stream().mapToInt(change -> change.at + change.bytes.limit()).reduce(size, Math::max);
+        byte[] content = Arrays.copyOf(synced, room);
         for (Change change : later) {
-            int length = change.bytes.remaining();
-            if (length == 0 && arrives.getAsBoolean()) {
-                size = (int) change.at;
+            int end = change.at + change.bytes.limit();
+            if (end == change.at && arrives.getAsBoolean()) {
+                size = change.at;
                 Arrays.fill(content, size, room, (byte) 0);
             }
-            for (int from = 0; from < length; from += pieceBytes) {
+            for (int at = change.at, piece; at < end; at += piece) {
+                piece = Math.min(pieceBytes - at % pieceBytes, end - at);
                 if (arrives.getAsBoolean()) {
-                    int at = (int) change.at + from;
-                    int piece = Math.min(pieceBytes, length - from);
-                    change.bytes.get(from, content, at, piece);
+                    change.bytes.get(at - change.at, content, at, piece);
                     size = Math.max(size, at + piece);
                 }
             }
         }
-        return Arrays.copyOf(content, size);
+        return size == room ? content : Arrays.copyOf(content, size);
     }
 
     @Override
-    public String getScheme() {
-        return SCHEME.get();
+    public ByteBuffer read(ByteBuffer into, long offset) {
+        return (into.hasRemaining() ? into.put(cache, (int) offset, into.remaining()) : into).flip();
     }
 
+    /** Linux can end a write at any page, so a write of several pages has a kill point in its middle. */
     @Override
-    protected FilePath unwrap(String path) {
-        return new FilePathDisk().getPath(path);
-    }
-
-    @Override
-    public FileChannel open(String mode) throws IOException {
-        return new Channel(getBase().open(mode));
-    }
-
-    private static final class Channel extends FileBase {
-        private final FileChannel file;
-
-        Channel(FileChannel file) {
-            this.file = file;
+    public void write(ByteBuffer bytes, long offset) throws IOException {
+        int firstPart = (int) Math.max(0, (offset + bytes.limit() - 1) / BLOCK * BLOCK - offset);
+        put(bytes, firstPart, (int) offset);
+        if (fails.getAsBoolean()) {
+            throw new IOException("Input/output error");
         }
+        put(bytes, bytes.remaining(), (int) offset + firstPart);
+    }
 
-        @Override
-        public synchronized int write(ByteBuffer from, long position) throws IOException {
-            byte[] bytes = new byte[from.remaining()];
-            from.duplicate().get(bytes);
-            changed(new Change(position, ByteBuffer.wrap(bytes)));
-            int written = 0;
-            while (from.hasRemaining()) {
-                written += file.write(from, position + written);
-            }
-            return written;
+    private void put(ByteBuffer from, int length, int at) throws IOException {
+        if (length == 0) {
+            return;
         }
-
-        @Override
-        public void force(boolean metadata) throws IOException {
-            ByteBuffer all = ByteBuffer.allocate((int) file.size());
-            int read = 0;
-            while (all.hasRemaining() && read >= 0) {
-                read = file.read(all, all.position());
+        if (at + length > cache.length) {
+            if (at + length > capacity) {
+                throw new IOException("No space left on device");
             }
-            KEPT.set(all.array());
+            cache = Arrays.copyOf(cache, at + length);
+        }
+        from.get(cache, at, length);
+        bytesWritten += length;
+        later.add(new Change(at, ByteBuffer.wrap(Arrays.copyOfRange(cache, at, at + length))));
+        afterEachChange.run();
+    }
+
+    @Override
+    public void sync() throws IOException {
+        if (fails.getAsBoolean()) {
+            later.subList(0, (later.size() + 1) / 2).removeIf(change -> change.bytes.hasRemaining());
+            throw new IOException("Input/output error");
+        }
+        if (!later.isEmpty() && !skipsSync.getAsBoolean()) {
+            synced = content(Integer.MAX_VALUE, () -> true);
             later.clear();
         }
-
-        @Override
-        public FileChannel truncate(long size) throws IOException {
-            changed(new Change(size, ByteBuffer.allocate(0)));
-            file.truncate(size);
-            return this;
-        }
-
-        @Override
-        public synchronized int read(ByteBuffer to, long position) throws IOException {
-            return file.read(to, position);
-        }
-
-        @Override
-        public int read(ByteBuffer to) throws IOException {
-            return file.read(to);
-        }
-
-        @Override
-        public int write(ByteBuffer from) throws IOException {
-            return write(from, file.position());
-        }
-
-        @Override
-        public long position() throws IOException {
-            return file.position();
-        }
-
-        @Override
-        public FileChannel position(long position) throws IOException {
-            file.position(position);
-            return this;
-        }
-
-        @Override
-        public long size() throws IOException {
-            return file.size();
-        }
-
-        @Override
-        public FileLock tryLock(long position, long size, boolean shared) throws IOException {
-            return file.tryLock(position, size, shared);
-        }
-
-        @Override
-        protected void implCloseChannel() throws IOException {
-            file.close();
-        }
     }
+
+    @Override
+    public void truncate(long length) {
+        cache = Arrays.copyOf(cache, (int) Math.min(length, cache.length));
+        later.add(new Change(cache.length, ByteBuffer.allocate(0)));
+        afterEachChange.run();
+    }
+
+    @Override
+    public long length() {
+        return cache.length;
+    }
+
+    @Override
+    public long freeBytes() {
+        return Math.max(0, capacity - cache.length);
+    }
+
+    @Override
+    public void close() {}
 }

@@ -102,7 +102,11 @@ class FullDiskTest {
         private final StoreWriter writer;
 
         Filler(Path file) {
-            writer = StoreWriter.open(file, false, Thread::new);
+            writer = StoreWriter.open(file, false, task -> {
+Thread thread = new Thread(task);
+thread.setDaemon(true);
+return thread;
+});
         }
 
         CompletableFuture<@Nullable IOException> write(Entry entry) {

@@ -4,22 +4,33 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.net.store.EntryStore.Kept;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import dev.hearsay.net.store.StoreWorkload.Content;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the file that {@code kill -9} would leave, at every point of a workload. */
+@Tag("slow")
+@Tag("landing")
 class KillPointsTest {
     @ParameterizedTest
     @MethodSource("dev.hearsay.net.store.StoreWorkload#all")
-    void acknowledgedWritesSurviveAKillAtAnyPoint(StoreWorkload workload, @TempDir Path folder, @TempDir Path copies)
-            throws IOException {
-        workload.run(ForgetfulDisk.file(folder, "store"), () -> {
-            Kept kept = StoreWorkload.recover(copies, ForgetfulDisk.afterKill());
-            assertTrue(workload.sinceAcknowledged().contains(StoreWorkload.byId(kept)), workload::toString);
+    void acknowledgedWritesSurviveAKillAtAnyPoint(StoreWorkload workload) {
+        workload.run(false, disk -> {
+            Kept kept = ForgetfulDisk.recover(disk.afterKill());
+            assertTrue(workload.sinceAcknowledged().contains(Content.of(kept)), workload::toString);
             assertEquals(0, kept.damaged(), workload::toString);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    void theWorkloadCompacts(int seed) {
+        Set<Boolean> compacted = new HashSet<>();
+        new StoreWorkload(seed).run(false, disk -> compacted.add(StoreWorkload.isCompacted(disk)));
+        assertTrue(compacted.contains(true));
     }
 }

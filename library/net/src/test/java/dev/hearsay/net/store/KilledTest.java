@@ -1,5 +1,6 @@
 package dev.hearsay.net.store;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,9 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Kills a lone member while it writes and compacts. {@code -Dhearsay.kills=200} kills it more often. */
 @Tag("slow")
 class KilledTest {
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = Integer.getInteger("hearsay.kills", 4);
     private static final int KEPT_PER_ROUND = 400;
 
     @TempDir
@@ -41,7 +43,7 @@ class KilledTest {
                     if (line.startsWith("kept ")) {
                         kept.add(Integer.parseInt(line.substring("kept ".length())));
                     }
-                    if (kept.size() == before + KEPT_PER_ROUND * (round + 1)) {
+                    if (kept.size() == before + KEPT_PER_ROUND * (round % 4 + 1)) {
                         // What it has said until then can still be read.
                         child.toHandle().destroyForcibly();
                     }
@@ -51,9 +53,10 @@ class KilledTest {
             }
             assertTrue(child.waitFor(30, TimeUnit.SECONDS));
             assertTrue(kept.size() >= before + KEPT_PER_ROUND, "the child has written: " + Files.readString(errors()));
-            Map<String, String> found = found(file);
-            for (int number : kept) {
-                assertEquals("value" + number, found.get("key" + number), "round " + round);
+            Map<String, String> found = found(Files.copy(file, directory.resolve("copy"), REPLACE_EXISTING));
+            for (int number : kept.tailSet(kept.last() - StoreChild.KEYS)) {
+                String value = found.getOrDefault("key" + number % StoreChild.KEYS, "-1");
+                assertTrue(Integer.parseInt(value.strip()) >= number, "round " + round + " has lost write " + number);
             }
         }
     }
@@ -69,6 +72,7 @@ class KilledTest {
                         "-cp",
                         path,
                         "-Xmx128m",
+"-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         StoreChild.class.getName(),
                         file.toString(),
@@ -86,6 +90,7 @@ class KilledTest {
         try {
             // The loop has begun when it has done something.
             node.state().counter("c").add(0).get(30, TimeUnit.SECONDS);
+            assertEquals("0", node.state().stats().get("store_damaged"));
             return node.state().map("m", Codec.TEXT).all();
         } finally {
             node.close();

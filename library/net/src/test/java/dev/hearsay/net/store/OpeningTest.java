@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.h2.mvstore.MVStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,11 +102,8 @@ class OpeningTest {
     }
 
     @Test
-    void another_programs_database_of_the_same_library_is_refused_and_left_as_it_is() throws IOException {
-        Path file = directory.resolve("other.db");
-        try (MVStore other = MVStore.open(file.toString())) {
-            other.openMap("customers").put("a", "b");
-        }
+    void another_programs_database_in_the_layout_of_format_1_is_refused_and_left_as_it_is() throws IOException {
+        Path file = Files.write(directory.resolve("other.db"), StoreWorkload.fixture("foreign.db"));
         byte[] before = Files.readAllBytes(file);
         HearsayException refused = assertThrows(HearsayException.class, () -> StoreFiles.open(file, false));
         assertTrue(refused.getMessage().contains(file + " is not a state store"), refused::toString);
@@ -134,6 +130,14 @@ class OpeningTest {
         assertTrue(Files.isSymbolicLink(link));
         assertEquals(ENTRIES, entries(directory.resolve("volume/state")));
         assertEquals(Set.of("state", "volume"), Set.of(directory.toFile().list()));
+    }
+
+    @Test
+    void a_damaged_file_that_is_mounted_by_itself_is_repaired() throws Exception {
+        Path volume = Files.write(directory.resolve("volume"), new byte[100_000]);
+        Path mounted = Files.createFile(directory.resolve("mounted"));
+        String said = Child.runWithMounts("mount --bind '" + volume + "' '" + mounted + "'", Writing.class, mounted.toString());
+        assertEquals(ENTRIES, entries(volume), said);
     }
 
     @Test
@@ -174,6 +178,14 @@ class OpeningTest {
         return opened.kept().entries().size();
     }
 
+    static final class Writing {
+        private Writing() {}
+
+        public static void main(String[] arguments) throws IOException {
+            written(Path.of(arguments[0]));
+        }
+    }
+
     /** Opens files until there are no more descriptors, and then a store. */
     static final class WithoutDescriptors {
         private WithoutDescriptors() {}
@@ -182,8 +194,8 @@ class OpeningTest {
             Path file = Path.of(arguments[0]);
             // Loads the classes, which takes descriptors, too.
             StoreFiles.open(file, false).store().close();
-            DiskFault.describe(refused(file.getParent()));
-            DiskFault.describe(new FileSystemException("any"));
+            refused(file.getParent());
+            StoreErrors.reason(new FileSystemException("any"));
             List<InputStream> open = new ArrayList<>();
             // A thread of the JVM may hold a descriptor for a moment, which is then free for the store.
             for (int round = 0; round < 10; round++) {

@@ -8,6 +8,10 @@ import java.util.concurrent.Semaphore;
 
 /** A process that writes and says which writes are kept, until it is killed. */
 final class StoreChild {
+    /** Overwriting so few keys with long values keeps compaction busy. */
+    static final int KEYS = 1000;
+
+    private static final String PADDING = " ".repeat(3000);
     private static final int UNDER_WAY = 64;
 
     private StoreChild() {}
@@ -25,7 +29,7 @@ final class StoreChild {
             free.acquire();
             var unused = node.state()
                     .map("m", Codec.TEXT)
-                    .put("key" + number, "value" + number)
+                    .put("key" + number % KEYS, number + PADDING)
                     .thenRun(() -> {
                         synchronized (System.out) {
                             System.out.println("kept " + number);

@@ -36,8 +36,8 @@ class StoreWriterTest {
         volatile boolean closed;
 
         @Override
-        public Kept read() {
-            return new Kept(List.of(), Marks.NONE, 0);
+        public boolean compact() {
+            return false;
         }
 
         @Override
@@ -71,7 +71,7 @@ class StoreWriterTest {
     }
 
     private final SlowDisk disk = new SlowDisk();
-    private final StoreWriter writer = new StoreWriter("test", disk, disk.read());
+    private final StoreWriter writer = new StoreWriter("test", disk, new Kept(List.of(), Marks.NONE, 0));
 
     private static Entry entry(long stamp) {
         return Entry.of(ID, stamp, 1, 0, Bytes.EMPTY);
