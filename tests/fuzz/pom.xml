@@ -65,6 +65,12 @@
           <include>vectors/**</include>
         </includes>
       </testResource>
+      <testResource>
+        <directory>${project.basedir}/../../library/net/src/test/resources</directory>
+        <includes>
+          <include>stored/*.db</include>
+        </includes>
+      </testResource>
     </testResources>
     <plugins>
       <plugin>

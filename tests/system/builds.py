@@ -75,6 +75,7 @@ class Build:
         # Releases before 0.5 promise less about a member that joins or leaves.
         self.legacy = bool(re.match(r"hearsay-0\.[0-4]\.", self.tarball.name))
         self.before_0_6 = bool(re.match(r"hearsay-0\.[0-5]\.", self.tarball.name))
+        self.state_format = 1 if re.match(r"hearsay-0\.[0-6]\.", self.tarball.name) else 2
         variant = "before-0.6" if self.before_0_6 else "current"
         self.applications = sorted([*HERE.glob("applications/*.java"), *HERE.glob(f"applications/{variant}/*.java")])
         inputs = [self.tarball, *self.archives, *self.applications, Path(__file__), JDK / "release"]

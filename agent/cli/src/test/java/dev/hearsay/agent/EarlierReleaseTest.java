@@ -1,6 +1,7 @@
 package dev.hearsay.agent;
 
 import static dev.hearsay.agent.StorePool.THIS_BUILD;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,43 @@ class EarlierReleaseTest {
         pool.put(2, "before");
         pool.awaitComparisons();
         pool.start(1, THIS_BUILD, 0);
+    }
+
+    /** Follows docs/migrate/upgrading.md, like the next test. */
+    @Test
+    void aClusterRollsBackOneMemberAtATime(@TempDir Path folder) throws Exception {
+        try (StorePool pool = new StorePool(folder, "127.0.89.")) {
+            pool.start(1, THIS_BUILD, 0);
+            pool.start(2, THIS_BUILD, 0);
+            for (int member = 1; member <= 2; member++) {
+                pool.put(member, "from-" + member);
+                pool.awaitAllKeys("before the rollback of n" + member);
+                pool.stop(member);
+                pool.emptyDisk(member);
+                pool.start(member, EARLIER, 0);
+                pool.awaitAllKeys("after the rollback of n" + member);
+            }
+        }
+    }
+
+    @Test
+    void aLoneMemberRollsBackThroughABackup(@TempDir Path folder) throws Exception {
+        try (StorePool pool = new StorePool(folder, "127.0.89.")) {
+            pool.start(1, EARLIER, 0);
+            pool.put(1, "before-the-upgrade");
+            pool.killAll();
+            pool.start(1, THIS_BUILD, 0);
+            pool.put(1, "after-the-upgrade");
+
+            String backup = folder.resolve("state.backup").toString();
+            String exported = pool.agent(1).type("state", "export", backup);
+            pool.stop(1);
+            pool.emptyDisk(1);
+            pool.start(1, EARLIER, 0);
+            String imported = pool.agent(1).type("state", "import", backup);
+            assertFalse(imported.contains("[exit"), exported + imported);
+            pool.awaitAllKeys("after the import");
+        }
     }
 
     @Test

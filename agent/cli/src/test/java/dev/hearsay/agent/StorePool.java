@@ -1,6 +1,7 @@
 package dev.hearsay.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.hearsay.agent.rpc.RpcClient;
@@ -149,6 +150,18 @@ final class StorePool implements AutoCloseable {
                 }
                 return true;
             });
+        }
+    }
+
+    AgentProcess agent(int member) {
+        return running.get(member);
+    }
+
+    /** Shuts a member down gracefully. */
+    void stop(int member) throws Exception {
+        try (AgentProcess agent = running.remove(member)) {
+            agent.leave();
+            assertEquals(0, agent.exitCode());
         }
     }
 

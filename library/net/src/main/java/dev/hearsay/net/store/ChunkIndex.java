@@ -35,10 +35,9 @@ final class ChunkIndex {
 
     /**
      * @param offset in the file
-     * @param firstPage the offset of the first page in the chunk
      * @param layout a reference to the table of contents; 0 if that is unknown
      */
-    record Chunk(long id, long version, long time, long offset, int firstPage, long layout, ChunkSeal seal) {}
+    record Chunk(long id, long version, long time, long offset, long layout, ChunkSeal seal) {}
 
     private final RawFile file;
     private final List<Chunk> chunks = new ArrayList<>();
@@ -96,7 +95,7 @@ final class ChunkIndex {
                 if (footer.startsWith("chunk:") && field(footer, "chunk") == id && field(footer, "version") == version) {
                     ChunkSeal seal = ChunkSeal.read(file, offset, footerAt, footer);
                     synced = Math.max(synced, seal.syncedVersion());
-                    chunks.add(new Chunk(id, version, field(head, "time"), offset, head.length() + 1, field(head, "root"), seal));
+                    chunks.add(new Chunk(id, version, field(head, "time"), offset, field(head, "root"), seal));
                 }
             }
         }
@@ -105,9 +104,9 @@ final class ChunkIndex {
     /** The header of a closed file leads to the last chunk, even if the chunk's first or last line is damaged. */
     private void addIfMissed(String header) throws IOException {
         long offset = field(header, "block") * BLOCK_BYTES;
-        if (offset > 0 && chunks.stream().noneMatch(chunk -> chunk.version == lastWritten)) {
+        if (offset > 0 && offset < file.length() && chunks.stream().noneMatch(chunk -> chunk.version == lastWritten)) {
             String head = line(offset);
-            chunks.add(new Chunk(field(header, "chunk"), lastWritten, 0, offset, head.length() + 1, field(head, "root"), ChunkSeal.BROKEN));
+            chunks.add(new Chunk(field(header, "chunk"), lastWritten, 0, offset, field(head, "root"), ChunkSeal.BROKEN));
         }
     }
 

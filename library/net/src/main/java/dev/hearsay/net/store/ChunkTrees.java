@@ -22,6 +22,9 @@ final class ChunkTrees {
     private static final int CHUNK_SHIFT = 38;
     private static final int OFFSET_SHIFT = 6;
 
+    /** Enough to pass over a damaged block or an ordinary page. */
+    private static final int SEARCH_BYTES = 16 << 10;
+
     /** Protects the stack. Trees with large values have few keys in a page, and can be deep. */
     private static final int MAX_DEPTH = 256;
 
@@ -41,6 +44,7 @@ final class ChunkTrees {
         this.fileLength = file.length();
         this.index = index;
         this.commit = commit;
+        this.chunkDamaged = !commit.seal().intact();
         walk(commit.layout(), 0, into(layout));
         walk(root(layout.get("meta.id")), 0, into(names));
         layout.forEach((key, row) -> {
@@ -67,10 +71,21 @@ final class ChunkTrees {
                 walk(root(key.substring(ROOT.length())), 0, reader);
             }
         }
-        int offset = commit.firstPage();
-        for (int length; (length = pageLength(commit.id(), commit.offset(), offset)) > 0; offset += length) {
+        for (int offset = nextPage(0); offset > 0; ) {
             walk((commit.id() << CHUNK_SHIFT) | ((long) offset << OFFSET_SHIFT), 0, reader);
+            offset = nextPage(offset + pageLength(commit.id(), commit.offset(), offset));
         }
+    }
+
+    /** Returns the offset of the next page in the commit's chunk, or 0 if none begins nearby. */
+    private int nextPage(int from) throws IOException {
+        ByteBuffer nearby = file.readPadded(commit.offset() + Integer.toUnsignedLong(from), SEARCH_BYTES);
+        for (int i = 0; i + TreePage.PREFIX_BYTES <= SEARCH_BYTES; i++) {
+            if (TreePage.length(nearby.position(i), commit.id(), from + i) > 0 && pageLength(commit.id(), commit.offset(), from + i) > 0) {
+                return from + i;
+            }
+        }
+        return 0;
     }
 
     /** Returns the reference to a tree's root, which is 0 for an empty tree. */

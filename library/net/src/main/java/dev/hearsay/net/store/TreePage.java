@@ -22,9 +22,9 @@ record TreePage(List<Long> children, List<ByteBuffer> keys, List<ByteBuffer> val
 
     /** Returns the length that a prefix states, or 0 if no page begins at that offset of that chunk. */
     static int length(ByteBuffer prefix, long chunk, int offset) {
-        int length = prefix.getInt(0);
+        int length = prefix.getInt();
         int check = (int) chunk ^ offset ^ length;
-        return length > PREFIX_BYTES && prefix.getShort(Integer.BYTES) == (short) ((check >> 16) ^ check) ? length : 0;
+        return length > PREFIX_BYTES && prefix.getShort() == (short) ((check >> 16) ^ check) ? length : 0;
     }
 
     /** Returns the page in the buffer, or null if it is malformed. */
