@@ -70,7 +70,8 @@ class FirstMemberTest {
     void noLibraryIsLoadedForAStoreForTlsForDnsOrForChecks() {
         assertEquals(
                 List.of(),
-                matching("dev.hearsay.net.store.Log|sun.security.ssl.SSLContext|io.netty.(handler|resolver.dns)|dev.hearsay.net.check"));
+                matching(
+                        "dev.hearsay.net.store.Log|sun.security.ssl.SSLContext|io.netty.(handler|resolver.dns)|dev.hearsay.net.check"));
     }
 
     @Test

@@ -67,7 +67,10 @@ final class ChunkIndex {
         chunks.forEach(chunk -> lastWritten = Math.max(lastWritten, chunk.seal.intact() ? 0 : chunk.version));
         chunks.removeIf(chunk -> !chunk.seal.intact() && chunk.version > synced);
         // Compaction copied synced chunks, and a power cut can have torn the copy.
-        chunks.sort(Comparator.comparingLong(Chunk::version).thenComparing(chunk -> chunk.seal.intact()).thenComparingLong(Chunk::time).reversed());
+        chunks.sort(Comparator.comparingLong(Chunk::version)
+                .thenComparing(chunk -> chunk.seal.intact())
+                .thenComparingLong(Chunk::time)
+                .reversed());
         for (Chunk chunk : chunks) {
             byId.putIfAbsent(chunk.id, chunk);
             byOffset.put(chunk.offset, chunk);
@@ -79,7 +82,9 @@ final class ChunkIndex {
         if (!first.startsWith("H:") && !second.startsWith("H:")) {
             return !file.readPadded(0, 2 * BLOCK_BYTES).equals(ByteBuffer.allocate(2 * BLOCK_BYTES));
         }
-        return first.equals(second) && field(first, "format") != MVSTORE_FORMAT && !LogHeader.FIRST_LINE.startsWith(first);
+        return first.equals(second)
+                && field(first, "format") != MVSTORE_FORMAT
+                && !LogHeader.FIRST_LINE.startsWith(first);
     }
 
     private void scan() throws IOException {
@@ -92,7 +97,9 @@ final class ChunkIndex {
                 String footer = line(footerAt);
                 long id = field(head, "chunk");
                 long version = field(head, "version");
-                if (footer.startsWith("chunk:") && field(footer, "chunk") == id && field(footer, "version") == version) {
+                if (footer.startsWith("chunk:")
+                        && field(footer, "chunk") == id
+                        && field(footer, "version") == version) {
                     ChunkSeal seal = ChunkSeal.read(file, offset, footerAt, footer);
                     synced = Math.max(synced, seal.syncedVersion());
                     chunks.add(new Chunk(id, version, field(head, "time"), offset, field(head, "root"), seal));
@@ -106,7 +113,8 @@ final class ChunkIndex {
         long offset = field(header, "block") * BLOCK_BYTES;
         if (offset > 0 && offset < file.length() && chunks.stream().noneMatch(chunk -> chunk.version == lastWritten)) {
             String head = line(offset);
-            chunks.add(new Chunk(field(header, "chunk"), lastWritten, 0, offset, field(head, "root"), ChunkSeal.BROKEN));
+            chunks.add(
+                    new Chunk(field(header, "chunk"), lastWritten, 0, offset, field(head, "root"), ChunkSeal.BROKEN));
         }
     }
 
@@ -116,7 +124,8 @@ final class ChunkIndex {
                 .max(Comparator.comparingLong(Chunk::time).thenComparingLong(Chunk::version))
                 .ifPresent(last -> {
                     lastWritten = last.version;
-                    chunks.removeIf(chunk -> chunk.seal.intact() && chunk.version >= last.version && chunk.time < last.time);
+                    chunks.removeIf(
+                            chunk -> chunk.seal.intact() && chunk.version >= last.version && chunk.time < last.time);
                 });
     }
 

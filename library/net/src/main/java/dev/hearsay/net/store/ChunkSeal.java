@@ -30,6 +30,8 @@ record ChunkSeal(boolean intact, long syncedVersion) {
         for (long at = offset; at < end; at += PIECE_BYTES) {
             crc.update(file.readPadded(at, (int) Math.min(PIECE_BYTES, end - at)));
         }
-        return ChunkIndex.hex(seal.group(2)) == crc.getValue() ? new ChunkSeal(true, ChunkIndex.hex(seal.group(1))) : BROKEN;
+        return ChunkIndex.hex(seal.group(2)) == crc.getValue()
+                ? new ChunkSeal(true, ChunkIndex.hex(seal.group(1)))
+                : BROKEN;
     }
 }

@@ -56,7 +56,8 @@ final class ChunkTrees {
 
     /** Returns a reader that collects a tree of ASCII texts. */
     static BiConsumer<ByteBuffer, ByteBuffer> into(Map<String, String> texts) {
-        return (key, value) -> texts.put(ISO_8859_1.decode(key).toString(), ISO_8859_1.decode(value).toString());
+        return (key, value) -> texts.put(
+                ISO_8859_1.decode(key).toString(), ISO_8859_1.decode(value).toString());
     }
 
     /** Passes on the keys and values of the tree with that name. */
@@ -81,7 +82,8 @@ final class ChunkTrees {
     private int nextPage(int from) throws IOException {
         ByteBuffer nearby = file.readPadded(commit.offset() + Integer.toUnsignedLong(from), SEARCH_BYTES);
         for (int i = 0; i + TreePage.PREFIX_BYTES <= SEARCH_BYTES; i++) {
-            if (TreePage.length(nearby.position(i), commit.id(), from + i) > 0 && pageLength(commit.id(), commit.offset(), from + i) > 0) {
+            if (TreePage.length(nearby.position(i), commit.id(), from + i) > 0
+                    && pageLength(commit.id(), commit.offset(), from + i) > 0) {
                 return from + i;
             }
         }
@@ -103,29 +105,30 @@ final class ChunkTrees {
         if (reference == 0 && depth == 0) {
             return;
         }
-        TreePage page = depth <= MAX_DEPTH && visited.add(reference >>> OFFSET_SHIFT) ? page(reference) : null;
-        if (page == null) {
-            lostPages++;
-            return;
-        }
+        TreePage page =
+                depth <= MAX_DEPTH && visited.add(reference >>> OFFSET_SHIFT) ? page(reference) : TreePage.MISSING;
+        lostPages += page.whole() ? 0 : 1;
         for (long child : page.children()) {
             walk(child, depth + 1, reader);
         }
-        for (int i = 0; i < page.keys().size(); i++) {
+        for (int i = 0; i < page.values().size(); i++) {
             reader.accept(page.keys().get(i), page.values().get(i));
         }
     }
 
-    private @Nullable TreePage page(long reference) throws IOException {
+    private TreePage page(long reference) throws IOException {
         long id = reference >>> CHUNK_SHIFT;
-        long listedAt = ChunkIndex.field(layout.getOrDefault("chunk." + Long.toHexString(id), ""), "block") * ChunkIndex.BLOCK_BYTES;
+        long listedAt = ChunkIndex.field(layout.getOrDefault("chunk." + Long.toHexString(id), ""), "block")
+                * ChunkIndex.BLOCK_BYTES;
         Chunk chunk = id == commit.id() ? commit : index.find(id, listedAt);
         chunkMissing |= chunk == null;
         chunkDamaged |= chunk == null || !chunk.seal().intact();
         long chunkAt = chunk == null ? listedAt : chunk.offset();
         int offset = (int) (reference >>> OFFSET_SHIFT);
         int length = pageLength(id, chunkAt, offset);
-        return length == 0 ? null : TreePage.parse(file.read(ByteBuffer.allocate(length), chunkAt + offset));
+        return length == 0
+                ? TreePage.MISSING
+                : TreePage.parse(file.read(ByteBuffer.allocate(length), chunkAt + offset));
     }
 
     private int pageLength(long id, long chunkAt, int offset) throws IOException {

@@ -28,7 +28,10 @@ final class EntryRecord {
     }
 
     static int bytes(Entry entry) {
-        return bytes(entry.id()) + VERSION_BYTES + entry.value().length() + entry.extra().length();
+        return bytes(entry.id())
+                + VERSION_BYTES
+                + entry.value().length()
+                + entry.extra().length();
     }
 
     static void write(EntryId id, ByteBuffer out) {

@@ -147,7 +147,9 @@ final class FormatOneReader {
     private List<Long> numbers(String mark) {
         String text = marks.getOrDefault(mark, "");
         try {
-            return text.isEmpty() ? List.of() : Stream.of(text.split(",")).map(ChunkIndex::hex).toList();
+            return text.isEmpty()
+                    ? List.of()
+                    : Stream.of(text.split(",")).map(ChunkIndex::hex).toList();
         } catch (NumberFormatException e) {
             damaged++;
             return List.of();

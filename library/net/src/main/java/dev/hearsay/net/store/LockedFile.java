@@ -73,7 +73,9 @@ final class LockedFile implements RawFile {
     @Override
     public long freeBytes() {
         // Some file systems report no sizes.
-        return path.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : path.toFile().getUsableSpace();
+        return path.toFile().getTotalSpace() == 0
+                ? Long.MAX_VALUE
+                : path.toFile().getUsableSpace();
     }
 
     @Override

@@ -139,13 +139,16 @@ final class LogFile {
             }
         }
         int index = buffer.position();
-        buffer.putInt(length).putInt(LogRecords.tag(salt, bufferAt + index, length)).putInt(0);
+        buffer.putInt(length)
+                .putInt(LogRecords.tag(salt, bufferAt + index, length))
+                .putInt(0);
         buffer.put((byte) (commits ? type | LogRecords.COMMIT : type));
         return index;
     }
 
     private void seal(int index) {
-        buffer.putInt(index + LogRecords.CHECKSUM_AT, LogRecords.checksum(buffer, index + FRAME_BYTES, buffer.getInt(index)));
+        buffer.putInt(
+                index + LogRecords.CHECKSUM_AT, LogRecords.checksum(buffer, index + FRAME_BYTES, buffer.getInt(index)));
     }
 
     private void flush() throws IOException {

@@ -70,8 +70,11 @@ record LogHeader(long salt, long shift, long start, long synced, long limit) {
     }
 
     ByteBuffer encode() {
-        ByteBuffer out = ByteBuffer.allocate(SECOND_COPY).put(FIRST_LINE.getBytes(ISO_8859_1)).putInt(FORMAT);
+        ByteBuffer out = ByteBuffer.allocate(SECOND_COPY)
+                .put(FIRST_LINE.getBytes(ISO_8859_1))
+                .putInt(FORMAT);
         out.putLong(salt).putLong(shift).putLong(start).putLong(synced).putLong(limit);
-        return out.putInt(CHECKED_BYTES, LogRecords.checksum(out, 0, CHECKED_BYTES)).clear();
+        return out.putInt(CHECKED_BYTES, LogRecords.checksum(out, 0, CHECKED_BYTES))
+                .clear();
     }
 }

@@ -52,7 +52,8 @@ final class LogReader {
     static Replay read(RawFile file, LogHeader header) throws IOException {
         LogReader reader = new LogReader(file, header);
         Replay replay = reader.replay(header.synced());
-        // A hole that looked like a torn write can turn out to lie among synced records. Applying a record twice is harmless.
+        // A hole that looked like a torn write can turn out to lie among synced records. Applying a record twice is
+        // harmless.
         return replay.end() < reader.syncedByEndRecord ? reader.replay(reader.syncedByEndRecord) : replay;
     }
 
@@ -125,7 +126,9 @@ final class LogReader {
         }
         index = load(at, FRAME_BYTES + length);
         int checksum = LogRecords.checksum(window, index + FRAME_BYTES, length);
-        return window.getInt(index + LogRecords.CHECKSUM_AT) == checksum ? window.slice(index + FRAME_BYTES, length) : null;
+        return window.getInt(index + LogRecords.CHECKSUM_AT) == checksum
+                ? window.slice(index + FRAME_BYTES, length)
+                : null;
     }
 
     /** Moves the window over a range, and returns the range's index in the window. */

@@ -209,7 +209,10 @@ final class LogStore implements EntryStore {
         } catch (IOException e) {
             needsRecovery = true;
             paused = true;
-            log.warn("state store {}: could not be synced, and the member keeps trying: {}", file, StoreErrors.reason(e));
+            log.warn(
+                    "state store {}: could not be synced, and the member keeps trying: {}",
+                    file,
+                    StoreErrors.reason(e));
         }
         return needsRecovery || wasBusy || records.endOffset() > allowedBytes(DUE_FACTOR);
     }

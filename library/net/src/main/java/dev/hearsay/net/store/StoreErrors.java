@@ -11,7 +11,9 @@ final class StoreErrors {
 
     /** Returns the system's message, without the path. */
     static String reason(IOException e) {
-        return e.getCause() instanceof IOException cause ? reason(cause) : FileErrors.reason(e, "there is no such file");
+        return e.getCause() instanceof IOException cause
+                ? reason(cause)
+                : FileErrors.reason(e, "there is no such file");
     }
 
     static HearsayException cannotOpen(Path file, IOException e) {

@@ -108,11 +108,17 @@ final class StoreFiles {
         if (kept.damaged() == 0) {
             log.info("state store {}: is converted to a format that releases up to 0.6 refuse. {}", path, copy);
         } else if (kept.entries().isEmpty()) {
-            log.error("state store {}: nothing in it can be read, so this member starts empty and fetches the state from others. {}", path, copy);
+            log.error(
+                    "state store {}: nothing in it can be read, so this member starts empty and fetches the state from others. {}",
+                    path,
+                    copy);
         } else {
             log.warn(
                     "state store {}: is damaged in {} places, and is rewritten with its {} intact entries; others may still have the rest. {}",
-                    path, kept.damaged(), kept.entries().size(), copy);
+                    path,
+                    kept.damaged(),
+                    kept.entries().size(),
+                    copy);
         }
         return draft;
     }
@@ -123,7 +129,8 @@ final class StoreFiles {
         try {
             AtomicFile.save(copy, out -> {
                 for (long at = 0; at < length; at += COPY_BYTES) {
-                    out.write(file.readPadded(at, (int) Math.min(COPY_BYTES, length - at)).array());
+                    out.write(file.readPadded(at, (int) Math.min(COPY_BYTES, length - at))
+                            .array());
                 }
                 return length;
             });

@@ -4,13 +4,16 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A page of a tree in {@linkplain FormatOneReader format 1}. An inner page has references to its children, and a leaf
  * has keys and values.
+ *
+ * @param whole false for a malformed page, which has the values before the damage
  */
-record TreePage(List<Long> children, List<ByteBuffer> keys, List<ByteBuffer> values) {
+record TreePage(List<Long> children, List<ByteBuffer> keys, List<ByteBuffer> values, boolean whole) {
+    static final TreePage MISSING = new TreePage(List.of(), List.of(), List.of(), false);
+
     /** The page's length and a check of its place. */
     static final int PREFIX_BYTES = Integer.BYTES + Short.BYTES;
 
@@ -27,8 +30,9 @@ record TreePage(List<Long> children, List<ByteBuffer> keys, List<ByteBuffer> val
         return length > PREFIX_BYTES && prefix.getShort() == (short) ((check >> 16) ^ check) ? length : 0;
     }
 
-    /** Returns the page in the buffer, or null if it is malformed. */
-    static @Nullable TreePage parse(ByteBuffer in) {
+    static TreePage parse(ByteBuffer in) {
+        List<ByteBuffer> keys = new ArrayList<>();
+        List<ByteBuffer> values = new ArrayList<>();
         try {
             in.position(PREFIX_BYTES);
             varInt(in); // The page's number.
@@ -37,49 +41,54 @@ record TreePage(List<Long> children, List<ByteBuffer> keys, List<ByteBuffer> val
             int type = in.get();
             if ((type & INNER) == 0) {
                 ByteBuffer content = (type & COMPRESSED) == 0 ? in : expand(in);
-                TreePage leaf = new TreePage(List.of(), items(content, count), items(content, count));
-                return content.hasRemaining() ? null : leaf;
+                readItems(content, count, keys);
+                readItems(content, count, values);
+                return new TreePage(List.of(), keys, values, !content.hasRemaining());
             }
             List<Long> children = new ArrayList<>();
             do {
                 children.add(in.getLong());
             } while (children.size() <= count);
-            return new TreePage(children, List.of(), List.of());
+            return new TreePage(children, keys, values, true);
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
-            return null;
+            return new TreePage(List.of(), keys, values, false);
         }
     }
 
-    private static List<ByteBuffer> items(ByteBuffer in, int count) {
-        List<ByteBuffer> items = new ArrayList<>();
+    private static void readItems(ByteBuffer in, int count, List<ByteBuffer> items) {
         while (items.size() < count) {
             int length = varInt(in);
             items.add(in.slice(in.position(), length));
             in.position(in.position() + length);
         }
-        return items;
     }
 
     /** Decodes LZF: runs of literal bytes, and references to earlier output. */
     private static ByteBuffer expand(ByteBuffer in) {
         int saved = varInt(in);
-        ByteBuffer expanded = ByteBuffer.allocate((int) Math.min(saved, (long) MAX_EXPANSION * in.remaining()) + in.remaining());
+        ByteBuffer expanded =
+                ByteBuffer.allocate((int) Math.min(saved, (long) MAX_EXPANSION * in.remaining()) + in.remaining());
         byte[] out = expanded.array();
-        for (int at = 0; at < out.length; ) {
-            int control = Byte.toUnsignedInt(in.get());
-            int run = control >> 5;
-            if (run == 0) {
-                in.get(out, at, control + 1);
-                at += control + 1;
-            } else {
-                int end = at + 2 + run + (run == 7 ? Byte.toUnsignedInt(in.get()) : 0);
-                int back = 1 + ((control & 31) << 8) + Byte.toUnsignedInt(in.get());
-                for (; at < end; at++) {
-                    out[at] = out[at - back];
+        int at = 0;
+        try {
+            while (at < out.length) {
+                int control = Byte.toUnsignedInt(in.get());
+                int run = control >> 5;
+                if (run == 0) {
+                    in.get(out, at, control + 1);
+                    at += control + 1;
+                } else {
+                    int end = at + 2 + run + (run == 7 ? Byte.toUnsignedInt(in.get()) : 0);
+                    int back = 1 + ((control & 31) << 8) + Byte.toUnsignedInt(in.get());
+                    for (; at < end; at++) {
+                        out[at] = out[at - back];
+                    }
                 }
             }
+            return expanded;
+        } catch (BufferUnderflowException | IndexOutOfBoundsException damaged) {
+            return expanded.limit(at);
         }
-        return expanded;
     }
 
     private static int varInt(ByteBuffer in) {

@@ -64,7 +64,9 @@ final class ForgetfulDisk implements RawFile {
 
     private byte[] content(int pieceBytes, BooleanSupplier arrives) {
         int size = synced.length;
-        int room = later.stream().mapToInt(change -> change.at + change.bytes.limit()).reduce(size, Math::max);
+        int room = later.stream()
+                .mapToInt(change -> change.at + change.bytes.limit())
+                .reduce(size, Math::max);
         byte[] content = Arrays.copyOf(synced, room);
         for (Change change : later) {
             int end = change.at + change.bytes.limit();

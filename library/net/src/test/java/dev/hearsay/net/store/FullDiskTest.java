@@ -103,10 +103,10 @@ class FullDiskTest {
 
         Filler(Path file) {
             writer = StoreWriter.open(file, false, task -> {
-Thread thread = new Thread(task);
-thread.setDaemon(true);
-return thread;
-});
+                Thread thread = new Thread(task);
+                thread.setDaemon(true);
+                return thread;
+            });
         }
 
         CompletableFuture<@Nullable IOException> write(Entry entry) {

@@ -72,7 +72,7 @@ class KilledTest {
                         "-cp",
                         path,
                         "-Xmx128m",
-"-XX:TieredStopAtLevel=1",
+                        "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         StoreChild.class.getName(),
                         file.toString(),

@@ -20,10 +20,13 @@ import org.junit.jupiter.api.Test;
 
 /** The format of docs/internals/state-file-format.md. The fixture has each type of record, and never changes. */
 class LogFormatTest {
-    private static final Entry VALUE = Entry.of(new EntryId(StateKind.MAP, "größe", Bytes.of("a"), 0), 5, 7, 99, Bytes.of("on"));
-    private static final Entry DROPPED = Entry.of(new EntryId(StateKind.MAP, "m", Bytes.of("b"), 0), 6, 7, 0, Bytes.EMPTY);
-    private static final Entry TOMBSTONE =
-            Entry.of(new EntryId(StateKind.SET, "zones", Bytes.of("eu"), -7), 8, -7, 0, Bytes.EMPTY).deletedAt(9, 3);
+    private static final Entry VALUE =
+            Entry.of(new EntryId(StateKind.MAP, "größe", Bytes.of("a"), 0), 5, 7, 99, Bytes.of("on"));
+    private static final Entry DROPPED =
+            Entry.of(new EntryId(StateKind.MAP, "m", Bytes.of("b"), 0), 6, 7, 0, Bytes.EMPTY);
+    private static final Entry TOMBSTONE = Entry.of(
+                    new EntryId(StateKind.SET, "zones", Bytes.of("eu"), -7), 8, -7, 0, Bytes.EMPTY)
+            .deletedAt(9, 3);
     private static final Marks MARKS = new Marks(Set.of(-7L), 4, 6);
 
     static byte[] written() throws IOException {
@@ -52,7 +55,8 @@ class LogFormatTest {
     @Test
     void aLaterFormatIsRefusedUntouched() {
         ByteBuffer later = ByteBuffer.wrap(fixture()).putInt(98, 3);
-        ForgetfulDisk disk = new ForgetfulDisk(later.putInt(508, LogRecords.checksum(later, 0, 508)).array());
+        ForgetfulDisk disk = new ForgetfulDisk(
+                later.putInt(508, LogRecords.checksum(later, 0, 508)).array());
         HearsayException refused = assertThrows(HearsayException.class, () -> disk.open(false, 512));
         assertTrue(refused.getMessage().contains("has format 3"), refused::toString);
         assertArrayEquals(later.array(), disk.afterKill());
@@ -63,7 +67,8 @@ class LogFormatTest {
         for (int at = 0; at < LogHeader.BYTES; at++) {
             byte[] content = fixture();
             content[at] ^= 1;
-            assertEquals(List.of(VALUE, TOMBSTONE), ForgetfulDisk.recover(content).entries(), "at " + at);
+            assertEquals(
+                    List.of(VALUE, TOMBSTONE), ForgetfulDisk.recover(content).entries(), "at " + at);
         }
     }
 }

@@ -32,7 +32,12 @@ class LogStoreTest {
     private final Map<EntryId, Entry> written = new HashMap<>();
 
     private static Entry entry(int key, long stamp) {
-        return Entry.of(new EntryId(StateKind.MAP, "m", Bytes.of("key" + (10_000 + key)), 0), stamp, 7, 0, Bytes.of(new byte[100]));
+        return Entry.of(
+                new EntryId(StateKind.MAP, "m", Bytes.of("key" + (10_000 + key)), 0),
+                stamp,
+                7,
+                0,
+                Bytes.of(new byte[100]));
     }
 
     private void put(EntryStore store, Entry entry) throws IOException {

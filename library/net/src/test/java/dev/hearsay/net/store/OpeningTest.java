@@ -136,7 +136,8 @@ class OpeningTest {
     void a_damaged_file_that_is_mounted_by_itself_is_repaired() throws Exception {
         Path volume = Files.write(directory.resolve("volume"), new byte[100_000]);
         Path mounted = Files.createFile(directory.resolve("mounted"));
-        String said = Child.runWithMounts("mount --bind '" + volume + "' '" + mounted + "'", Writing.class, mounted.toString());
+        String said = Child.runWithMounts(
+                "mount --bind '" + volume + "' '" + mounted + "'", Writing.class, mounted.toString());
         assertEquals(ENTRIES, entries(volume), said);
     }
 

@@ -27,7 +27,8 @@ class PowerCutTest {
             for (int seed = 0; seed < 64; seed++) {
                 StoreWorkload workload = new StoreWorkload(seed);
                 workload.skipsSync = () -> StackWalker.getInstance()
-                        .walk(frames -> frames.limit(10).anyMatch(frame -> frame.getMethodName().equals(method)));
+                        .walk(frames -> frames.limit(10)
+                                .anyMatch(frame -> frame.getMethodName().equals(method)));
                 cutAtEachPoint(workload);
             }
         });

@@ -211,6 +211,7 @@ final class StoreWorkload {
 
     @Override
     public String toString() {
-        return "seed %d (sync %s, slow %s, large %s, failing %s) at write %d".formatted(seed, sync, slow, large, failing, stamp);
+        return "seed %d (sync %s, slow %s, large %s, failing %s) at write %d"
+                .formatted(seed, sync, slow, large, failing, stamp);
     }
 }

@@ -19,15 +19,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** State files: a reader returns what it can, or refuses the file. Real files exceed a fuzzer's input, so inputs edit them. */
 class StateFileFuzz {
     private static final byte[] LOG = fixture("killed-format-2.db");
-    private static final List<byte[]> EARLIER = Stream.of("closed-0.6.1.db", "killed-0.4.1.db", "killed-twice-0.4.0.db", "origins.db")
-            .map(StateFileFuzz::fixture).toList();
+    private static final List<byte[]> EARLIER = Stream.of(
+                    "closed-0.6.1.db", "killed-0.4.1.db", "killed-twice-0.4.0.db", "origins.db")
+            .map(StateFileFuzz::fixture)
+            .toList();
 
     /** An edit is an offset of two bytes, and the new value. */
     private static final int EDIT_BYTES = 3;
 
     static Stream<byte[]> logInputs() {
         int body = LogHeader.FRONT + LogRecords.FRAME_BYTES;
-        byte[] firstBody = Arrays.copyOfRange(LOG, body, body + ByteBuffer.wrap(LOG).getInt(LogHeader.FRONT));
+        byte[] firstBody =
+                Arrays.copyOfRange(LOG, body, body + ByteBuffer.wrap(LOG).getInt(LogHeader.FRONT));
         return Stream.of(firstBody, new byte[] {0, 125, 1}, new byte[] {32, 20, 1});
     }
 
@@ -45,7 +48,8 @@ class StateFileFuzz {
         try {
             LogHeader header = LogHeader.read(resealed);
             if (header != null) {
-                assertTrue(LogReader.read(resealed, header).live().slots().stream().allMatch(Entry::intact));
+                assertTrue(
+                        LogReader.read(resealed, header).live().slots().stream().allMatch(Entry::intact));
             }
         } catch (HearsayException refused) {
             assertTrue(refused.getMessage().contains("has format"));
@@ -53,8 +57,10 @@ class StateFileFuzz {
 
         ByteBuffer record = ByteBuffer.allocate(LogRecords.FRAME_BYTES + input.length);
         record.putInt(input.length).putInt(LogRecords.tag(0, 0, input.length));
-        record.putInt(LogRecords.checksum(ByteBuffer.wrap(input), 0, input.length)).put(input);
-        LogReader.Replay replay = LogReader.read(new ReadOnly(record), new LogHeader(0, 0, 0, record.limit(), record.limit()));
+        record.putInt(LogRecords.checksum(ByteBuffer.wrap(input), 0, input.length))
+                .put(input);
+        LogReader.Replay replay =
+                LogReader.read(new ReadOnly(record), new LogHeader(0, 0, 0, record.limit(), record.limit()));
         assertEquals(replay.end() < record.limit(), replay.damaged() > 0);
     }
 
@@ -67,7 +73,8 @@ class StateFileFuzz {
             file.limit(file.limit() * choice / Byte.MIN_VALUE);
         }
         try {
-            assertTrue(FormatOneReader.read(new ReadOnly(file)).entries().stream().allMatch(Entry::intact));
+            assertTrue(
+                    FormatOneReader.read(new ReadOnly(file)).entries().stream().allMatch(Entry::intact));
         } catch (HearsayException refused) {
             assertTrue(refused.getMessage().contains("is not a state store"));
         }
@@ -92,7 +99,8 @@ class StateFileFuzz {
     private record ReadOnly(ByteBuffer content) implements RawFile {
         @Override
         public ByteBuffer read(ByteBuffer into, long offset) {
-            return (into.hasRemaining() ? into.put(content.slice(Math.toIntExact(offset), into.remaining())) : into).flip();
+            return (into.hasRemaining() ? into.put(content.slice(Math.toIntExact(offset), into.remaining())) : into)
+                    .flip();
         }
 
         @Override
