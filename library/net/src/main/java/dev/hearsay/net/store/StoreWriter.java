@@ -87,6 +87,9 @@ public final class StoreWriter implements StateStore {
     private long markedAt = System.nanoTime();
     private boolean closing;
 
+    /** Whether the writer waits for longer than its pace. Otherwise a change need not wake it. */
+    private boolean idle;
+
     /** Why the writer has ended; null while it runs. */
     private @Nullable IOException over;
 
@@ -233,7 +236,7 @@ public final class StoreWriter implements StateStore {
             if (over == null) {
                 pending.put(id, Optional.ofNullable(after));
                 refused.remove(id);
-                if (pending.size() == 1) {
+                if (idle && pending.size() == 1) {
                     lock.notifyAll();
                 }
             }
@@ -365,8 +368,10 @@ public final class StoreWriter implements StateStore {
             return 0;
         }
         long waited = System.nanoTime() - since;
-        if (!pending.isEmpty()) {
-            return TimeUnit.MILLISECONDS.toNanos(PACE_MILLIS) - waited;
+        long pace = TimeUnit.MILLISECONDS.toNanos(PACE_MILLIS) - waited;
+        idle = pending.isEmpty() && pace <= 0;
+        if (!idle) {
+            return pace;
         }
         long mark = synced == syncedWritten ? FOR_EVER : MARK_NANOS - (System.nanoTime() - markedAt);
         long tidy = untidy ? TimeUnit.MILLISECONDS.toNanos(TIDY_MILLIS) - (System.nanoTime() - tidiedAt) : FOR_EVER;
