@@ -7,8 +7,6 @@ updates:
     groups:
       maven:
         patterns: ['*']
-        # The state store extends H2's classes, so an update gets a review of its own.
-        exclude-patterns: ['com.h2database:*']
         update-types: [minor, patch]
     ignore:
       # The starter is compiled against the oldest Spring Boot that it supports.
