@@ -97,13 +97,21 @@ public final class Overload {
     private String start() {
         loadState(cluster.state());
         every(100, "publish", n -> cluster.topic("slow-" + n % SLOW_TOPICS).publish(new byte[LARGE]));
-        repeat(15_000 * (index + 1), 60_000, 400, "burst", n -> cluster.topic("burst").publish(new byte[LARGE]));
+        repeat(
+                15_000 * (index + 1),
+                60_000,
+                400,
+                "burst",
+                n -> cluster.topic("burst").publish(new byte[LARGE]));
         repeat(5000, 10_000, 400, "request", n -> cluster.request("member-" + n % 3, "slow", new byte[LARGE]));
         every(1000, "event", n -> cluster.event(name(n), new byte[100]));
         every(2000, "query", n -> cluster.query(QueryRequest.named("version")));
         every(2000, "service", n -> cluster.services().register(Service.of("web", 1 + (int) (n % 60_000))));
         every(1000, "lease", n -> cluster.leases().tryHold(name(n)).thenAccept(won -> won.ifPresent(it -> it.close())));
-        every(1000, "claim", n -> cluster.leases().tryClaim(name(n)).thenAccept(won -> won.ifPresent(it -> it.close())));
+        every(
+                1000,
+                "claim",
+                n -> cluster.leases().tryClaim(name(n)).thenAccept(won -> won.ifPresent(it -> it.close())));
         // The members enter one after the other, so that partitions move under load.
         timer.schedule(this::loadPartitions, 15L * index, SECONDS);
         return "started";
@@ -111,7 +119,10 @@ public final class Overload {
 
     private void loadState(State state) {
         every(120, "token", n -> state.map("tokens", Codec.BYTES).put(name(n), new byte[4000], MINUTE));
-        every(500, "confirmed", n -> state.confirmedBy(1).map("hot", Codec.BYTES).put(name(0), new byte[LARGE]));
+        every(
+                500,
+                "confirmed",
+                n -> state.confirmedBy(1).map("hot", Codec.BYTES).put(name(0), new byte[LARGE]));
         every(1000, "counter", n -> state.counter("hits").add(1));
         every(1000, "set", n -> state.set("seen", Codec.TEXT).add(name(n), MINUTE));
         every(1000, "register", n -> state.register("latest", Codec.TEXT).set(name(n)));
@@ -157,7 +168,9 @@ public final class Overload {
     /** Returns a line for each outcome and figure, with its number in front. */
     private String report() {
         System.gc();
-        counts.put("heap", Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+        counts.put(
+                "heap",
+                Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
         counts.put("missed messages", Long.valueOf(cluster.stats().get("hearsay.topic_missed")));
         counts.put("skipped changes", Long.valueOf(cluster.state().stats().get("listener_dropped")));
         return counts.entrySet().stream()

@@ -14,18 +14,30 @@ import java.util.List;
 /** Draws rising numbers under a lock, at {@code /lease}, {@code /confirmed} and {@code /claim}. Arguments: name, address, seeds. */
 public class Tickets {
     public static void main(String[] args) throws Exception {
-        Cluster cluster = Hearsay.builder().name(args[0]).bind(args[1], 7946).seeds(args[2])
-                .voters("tickets-0", "tickets-1", "tickets-2").open();
+        Cluster cluster = Hearsay.builder()
+                .name(args[0])
+                .bind(args[1], 7946)
+                .seeds(args[2])
+                .voters("tickets-0", "tickets-1", "tickets-2")
+                .open();
         var leases = cluster.leases();
         State state = cluster.state();
 
         HttpServer http = HttpServer.create(new InetSocketAddress(Routes.PORT), 0);
         http.createContext("/readyz", call -> reply(call, 200, "ready"));
-        http.createContext("/members", call -> reply(call, 200,
-                cluster.members().stream().filter(member -> member.status().live()).count()));
+        http.createContext(
+                "/members",
+                call -> reply(
+                        call,
+                        200,
+                        cluster.members().stream()
+                                .filter(member -> member.status().live())
+                                .count()));
         http.createContext("/lease", call -> draw(call, leases.hold("next").join(), state, "lease"));
-        http.createContext("/confirmed", call -> draw(call, leases.hold("next").join(), state.confirmedByAll(), "lease"));
-        http.createContext("/claim", call -> draw(call, leases.claim(List.of("next")).join(), state, "claim"));
+        http.createContext(
+                "/confirmed", call -> draw(call, leases.hold("next").join(), state.confirmedByAll(), "lease"));
+        http.createContext(
+                "/claim", call -> draw(call, leases.claim(List.of("next")).join(), state, "claim"));
         http.start();
         cluster.onShutdown(() -> http.stop(1));
     }

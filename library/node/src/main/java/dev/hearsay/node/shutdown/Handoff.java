@@ -1,6 +1,5 @@
 package dev.hearsay.node.shutdown;
 
-import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Lifecycle.Phase;
@@ -10,6 +9,7 @@ import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.arrival.NodeArrival;
+import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.runtime.ApiConversion;
@@ -223,7 +223,10 @@ final class Handoff {
      */
     private boolean hasEnded(ClusterMember member) {
         Member known = loop.member(member.name());
-        return known == null || (known.claimed() != MemberState.ALIVE && (refused.contains(new Candidate(member)) || context.feature(NodeConditions.class).isReplaced(known)));
+        return known == null
+                || (known.claimed() != MemberState.ALIVE
+                        && (refused.contains(new Candidate(member))
+                                || context.feature(NodeConditions.class).isReplaced(known)));
     }
 
     private static boolean isSilent(ClusterMember candidate) {
