@@ -10,6 +10,7 @@ import dev.hearsay.experiment.scenario.ScenarioFile;
 import dev.hearsay.lab.Lab;
 import dev.hearsay.lab.Run;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -215,6 +216,43 @@ class LabPageTest {
     }
 
     /** Opens the lab with that link, in a page of its own. */
+    @Test
+    void theDetectorsRunSideBySideAndFollowTheirSettings() throws IOException {
+        ready("");
+        browser.size(1280, 1000).click("a[href='detectors.html']").says("#phi-result", "All know of the crash");
+        browser.find("#phi-curve path.c0");
+        browser.accessible("the detectors").fits().picture("detectors");
+        browser.size(360, 2200).fits().picture("detectors-phone").size(1280, 900);
+        browser.type("[name=jitter]", "9999\t").says("#problem", "from 0 to 5000");
+        browser.open(server.page("detectors.html#jitter=0&timeout=9000"))
+                .says("#timeout-result", "False suspicions: 0.");
+    }
+
+    @Test
+    void aCounterDivergesInASplitAndMerges() throws IOException {
+        ready("");
+        browser.size(1280, 800)
+                .click("a[href='counter.html']")
+                .says("#counter-result", "the sides read 310 and 190")
+                .says("#counter-result", "all read 400");
+        browser.accessible("the counter").fits().picture("counter");
+        browser.size(360, 1100).fits().picture("counter-phone").size(1280, 900);
+        browser.type("[name=seconds]", "60\t").says("#counter-result", "all read 700");
+    }
+
+    @Test
+    void gossipAndAServerTakeTheTimesInTheReadme() throws IOException {
+        String row = Files.readAllLines(Path.of("../../README.md")).stream()
+                .filter(line -> line.contains("*Gossip versus a server*"))
+                .findFirst()
+                .orElseThrow();
+        String[] parts = row.split("\\*\\*", -1);
+        ready("");
+        browser.click("#example-server")
+                .says("[data-figure=all] td:first-of-type", parts[1])
+                .says("[data-figure=all] td:last-of-type", parts[3]);
+    }
+
     private void ready(String link) {
         browser.open(server.page("docs/README.html")).open(server.page("lab.html" + link));
         browser.until("the lab is ready", "return document.documentElement.dataset.ready === 'true'");
