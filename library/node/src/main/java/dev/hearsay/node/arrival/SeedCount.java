@@ -1,12 +1,13 @@
 package dev.hearsay.node.arrival;
 
 import dev.hearsay.node.runtime.SeedOutcome;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * How many hosts the seeds stand for, and how many of those have answered. A member that is a seed counts itself. A name
@@ -16,11 +17,12 @@ import java.util.stream.Collectors;
  */
 record SeedCount(int answered, int hosts, boolean local) {
     static SeedCount of(List<SeedOutcome> outcomes) {
+        Map<String, List<SeedOutcome>> addressesOf = new LinkedHashMap<>();
+        outcomes.forEach(each -> addressesOf
+                .computeIfAbsent(each.result().seed(), seed -> new ArrayList<>())
+                .add(each));
         // Names with several addresses come first, so that a seed which repeats one of them adds no host.
-        List<List<SeedOutcome>> bySeed = outcomes.stream()
-                .collect(Collectors.groupingBy(each -> each.result().seed(), LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
+        List<List<SeedOutcome>> bySeed = addressesOf.values().stream()
                 .sorted(Comparator.comparingInt(addresses -> -addresses.size()))
                 .toList();
         Set<String> seen = new HashSet<>();

@@ -1,6 +1,5 @@
 package dev.hearsay.sim.cluster;
 
-import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +14,14 @@ import org.jspecify.annotations.Nullable;
  * passed. The {@link Watchdog} covers the same mistake in a callback. Thread-safe.
  */
 final class RealTimeWait {
+    /** The timer then lets go of the futures, which would keep a fixture alive that nobody has closed. */
+    private static final int MAX_SAMPLES = 4;
+
     private final long limitNanos;
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
     private Thread test = Thread.currentThread();
     private boolean sampling;
+    private int samplesLeft;
 
     /** What the test waited for at the previous sample. Each wait has an object of its own. */
     private @Nullable Object blocker;
@@ -32,6 +35,7 @@ final class RealTimeWait {
         if (limitNanos > 0) {
             test = Thread.currentThread();
             futures.add(future);
+            samplesLeft = MAX_SAMPLES;
             if (!sampling) {
                 sampling = true;
                 sampleLater();
@@ -43,16 +47,9 @@ final class RealTimeWait {
         futures.clear();
     }
 
-    /** The timer must not keep a fixture alive that nobody has closed. */
     private void sampleLater() {
-        WeakReference<RealTimeWait> reference = new WeakReference<>(this);
         CompletableFuture.delayedExecutor(limitNanos, TimeUnit.NANOSECONDS, Runnable::run)
-                .execute(() -> {
-                    RealTimeWait self = reference.get();
-                    if (self != null) {
-                        self.sample();
-                    }
-                });
+                .execute(this::sample);
     }
 
     private synchronized void sample() {
@@ -64,9 +61,9 @@ final class RealTimeWait {
                             + "that of allOf, so no virtual time passes. Pass that future to await, or join each of its parts");
             failure.setStackTrace(test.getStackTrace());
             List.copyOf(futures).forEach(future -> future.completeExceptionally(failure));
-            futures.clear();
         }
-        sampling = !futures.isEmpty();
+        futures.removeIf(CompletableFuture::isDone);
+        sampling = !futures.isEmpty() && --samplesLeft > 0;
         if (sampling) {
             sampleLater();
         }

@@ -664,6 +664,7 @@ public final class SimulatedClusters implements AutoCloseable {
             throw new IllegalStateException("time is passing: call close from the test, not from listeners and timers");
         }
         closed = true;
+        waits.onProgress();
         if (threads != null) {
             threads.close();
         }
@@ -694,7 +695,7 @@ public final class SimulatedClusters implements AutoCloseable {
         if (closed) {
             throw new IllegalStateException("the simulation is closed");
         }
-        waits.onTimePasses();
+        waits.onProgress();
         runner = Thread.currentThread();
         try {
             boolean holds = over.getAsBoolean();

@@ -30,7 +30,8 @@ final class Waits {
         return future;
     }
 
-    void onTimePasses() {
+    /** Time passes, or the fixture closes, so the test is not stuck. */
+    void onProgress() {
         realTimeWait.clear();
     }
 

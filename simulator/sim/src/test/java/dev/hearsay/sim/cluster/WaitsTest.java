@@ -160,7 +160,7 @@ class WaitsTest {
 
     @Test
     void aWaitForAFutureOfTheJdkFailsWithAdvice() {
-        clusters = builder.blockingLimit(ofMillis(200)).start();
+        clusters = builder.blockingLimit(ofMillis(700)).start();
         assertFails(
                 CompletionException.class,
                 "Pass that future to await",
