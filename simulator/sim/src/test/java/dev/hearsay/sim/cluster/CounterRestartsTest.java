@@ -257,6 +257,7 @@ class CounterRestartsTest {
 
     private void restore(int node, byte[] backup) throws IOException {
         sim.run(SECOND);
+        sim.await(() -> !"1".equals(state(node).stats().get("fetching")), LIMIT);
         await(state(node).backup().importFrom(new ByteArrayInputStream(backup), StateBackup.Existing.OVERWRITE));
     }
 
