@@ -269,8 +269,8 @@ public interface State {
         CompletableFuture<Long> add(long amount, Duration timeToLive);
 
         /**
-         * Deletes the counter, which then reads 0. A process that adds concurrently keeps its whole count, including
-         * what it has inherited from processes that shut down gracefully. So clear a counter that is no longer in use.
+         * Deletes the counter, which has an entry for each process that has ever added to it. It then reads 0.
+         * A process that adds concurrently keeps its whole count, so clear a counter that is no longer in use.
          */
         default CompletableFuture<Void> clear() {
             throw new UnsupportedOperationException("this counter cannot be cleared");

@@ -43,7 +43,7 @@ public final class Entry {
      * @param writer the replica that wrote this
      * @param expires when it starts to count as deleted, in milliseconds since 1970; 0 for never
      * @param value empty in a tombstone
-     * @param extra up to four numbers: {@link #origin}, {@link #issued}, one less than the {@link #floor}, and {@link #cleared}.
+     * @param extra up to three numbers: {@link #origin}, {@link #issued}, and one less than the {@link #floor}.
      *     Usually empty. Fields of later releases may follow, which this one keeps without understanding them
      * @param hash of everything above, computed by the writer. It serves as a checksum, and names the version in messages
      */
@@ -164,16 +164,6 @@ public final class Entry {
     /** Returns this new entry, which ranks at least as that stamp. */
     public Entry withFloor(long floor) {
         return floor > height() ? withExtra(origin(), issued(), floor - 1) : this;
-    }
-
-    /** Returns the height up to which earlier versions of a counter's share are void, even if they have more counts; or 0. */
-    public long cleared() {
-        return extraField(3 * Long.BYTES, 0);
-    }
-
-    /** Returns this new entry, which already has its floor, with that value of {@link #cleared}. */
-    public Entry withCleared(long height) {
-        return height == 0 ? this : withExtra(origin(), issued(), Math.max(0, floor() - 1), height);
     }
 
     private long extraField(int at, long otherwise) {

@@ -18,13 +18,8 @@ public record PnCount(long added, long taken) {
         return value.length() == BYTES ? new PnCount(read(value, 0), read(value, Long.BYTES)) : NOTHING;
     }
 
-    public long value() {
+    long value() {
         return added - taken;
-    }
-
-    /** Returns whether further additions or subtractions lead from the other count to this one. */
-    public boolean isAheadOf(PnCount other) {
-        return Long.compareUnsigned(added + taken, other.added + other.taken) > 0;
     }
 
     public PnCount plus(long amount) {

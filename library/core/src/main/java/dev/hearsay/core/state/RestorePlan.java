@@ -56,7 +56,7 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
             return true;
         }
         if (id.kind() == StateKind.COUNTER) {
-            return PnCount.of(saved.value()).isAheadOf(PnCount.of(known.value()));
+            return Long.compareUnsigned(progress(saved), progress(known)) > 0;
         }
         return known.expires() != saved.expires() || !known.value().equals(saved.value());
     }
@@ -68,5 +68,11 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
             }
         }
         return true;
+    }
+
+    /** Returns a number that grows with each of the owner's counts, and so tells which of two versions is later. */
+    private static long progress(Entry share) {
+        PnCount count = PnCount.of(share.value());
+        return count.added() + count.taken();
     }
 }

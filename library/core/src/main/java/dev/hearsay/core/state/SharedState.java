@@ -22,7 +22,6 @@ import dev.hearsay.core.state.merge.FollowedKey;
 import dev.hearsay.core.state.merge.Merging;
 import dev.hearsay.core.state.merge.Merging.Outcome;
 import dev.hearsay.core.state.merge.OwnFacts;
-import dev.hearsay.core.state.merge.OwnShares;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.merge.UnreplicatedWrites;
 import dev.hearsay.core.state.spread.Partners;
@@ -66,7 +65,6 @@ public final class SharedState {
     private final Exchange exchange;
     private final StateHandoff handoff;
     private final OwnFacts ownFacts;
-    private final OwnShares shares;
 
     /**
      * Creates the components. Nothing happens before {@link #start}.
@@ -102,7 +100,6 @@ public final class SharedState {
         tombstones = new TombstoneCollector(
                 context, merging, time, receipts, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
-        shares = new OwnShares(context);
         offers = new Offers(sending, merging, partners, unreplicated);
         ExchangeContext parts = new ExchangeContext(
                 context,
@@ -205,8 +202,6 @@ public final class SharedState {
         refuseIfFull(entries, now, out);
         if (write instanceof Write.Fact fact) {
             ownFacts.wrote(fact, clock.latestMillis(now));
-        } else if (write instanceof Write.CounterAdd || write instanceof Write.SetAdd) {
-            entries.forEach(entry -> shares.onAdded(entry, clock.wallMillis(now)));
         }
         put(entries, now, out);
         entries.forEach(entry -> tombstones.makeRoom(now, out));
@@ -215,7 +210,7 @@ public final class SharedState {
     }
 
     private DeltaMutator mutator(long now) {
-        return new DeltaMutator(context, merging, shares, now);
+        return new DeltaMutator(context, merging, now);
     }
 
     private void refuseIfFull(List<Entry> entries, long now, Outbox out) {
@@ -252,17 +247,13 @@ public final class SharedState {
         requested.remove(arrived.hash());
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : arrived.sharingId(before);
-        Outcome outcome = merging.merge(entry, now, out);
-        if (outcome == Outcome.TAKEN) {
+        if (merging.merge(entry, now, out) == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             spreading.spread(entry, hops, now, out);
             if (entry.id().kind() == StateKind.FACT) {
                 put(ownFacts.answer(entry, mutator(now)), now, out);
             }
             tombstones.makeRoom(now, out);
-        }
-        if (before != null && outcome != Outcome.REFUSED && entry.id().kind() == StateKind.COUNTER) {
-            put(mutator(now).rescued(outcome == Outcome.TAKEN ? before : entry), now, out);
         }
         exchange.arrived(entry.hash(), now, out);
     }
@@ -363,11 +354,6 @@ public final class SharedState {
      */
     public void handOff(long limitNanos, long now, Outbox out) {
         handoff.begin(limitNanos, now, out);
-    }
-
-    /** Returns the entries of counters and sets to which this process may add. */
-    public OwnShares shares() {
-        return shares;
     }
 
     /** See {@link StateHandoff#passOver}. */

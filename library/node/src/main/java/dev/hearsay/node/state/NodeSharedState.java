@@ -75,7 +75,6 @@ public final class NodeSharedState implements State, Feature {
 
     private @Nullable Confirmations confirmations;
     private @Nullable ConfirmQueue confirmQueue;
-    private @Nullable Tickets tickets;
 
     private boolean changed;
 
@@ -146,14 +145,13 @@ public final class NodeSharedState implements State, Feature {
         setAside = saver;
     }
 
-    /** Lets the member confirm the writes and cooldowns of other members, and keep their tickets. */
+    /** Lets the member confirm the writes and cooldowns of other members. */
     public static void answer(FeatureContext context, Requests requests) {
         Supplier<EntryExchange> exchange =
                 () -> context.feature(NodeSharedState.class).confirmations().exchange;
         requests.register(EntryExchange.REQUEST, request -> exchange.get().onRequest(request.payload()));
         requests.register(
                 EarlierCooldowns.REQUEST, request -> exchange.get().earlier.onRequest(request.payload()));
-        Tickets.answer(requests, () -> context.feature(NodeSharedState.class).tickets());
     }
 
     // ---- on the loop
@@ -163,13 +161,6 @@ public final class NodeSharedState implements State, Feature {
             confirmations = new Confirmations(context, new EntryExchange(context, this, store));
         }
         return confirmations;
-    }
-
-    private Tickets tickets() {
-        if (tickets == null) {
-            tickets = new Tickets(context, core);
-        }
-        return tickets;
     }
 
     private ConfirmQueue confirmQueue() {
@@ -298,8 +289,7 @@ public final class NodeSharedState implements State, Feature {
         for (CompletableFuture<Void> promise : comparisons.getOrDefault(compared.member(), List.of())) {
             if (compared.complete()) {
                 // In a later turn: this one publishes its entries only at its end.
-                context.loop()
-                        .command(() -> tickets().take(() -> context.promises().complete(promise, null)));
+                context.loop().command(() -> context.promises().complete(promise, null));
             } else {
                 context.promises()
                         .fail(
@@ -318,10 +308,7 @@ public final class NodeSharedState implements State, Feature {
      * @param atMostNanos how long that may take even while it makes progress
      */
     public void handOff(long atMostNanos, Runnable then) {
-        CompletableFuture<Void> deposited = tickets().depositAll();
-        afterHandoff.add(() -> {
-            var unused = deposited.thenRun(then);
-        });
+        afterHandoff.add(then);
         context.loop().turn((node, now, out) -> node.handOffState(atMostNanos, now, out));
     }
 

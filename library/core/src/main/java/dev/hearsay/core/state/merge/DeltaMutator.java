@@ -13,7 +13,6 @@ import dev.hearsay.core.state.Write;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Turns an application's write into entries: the deltas of the shared types. It only advances the clock, and leaves the
@@ -25,12 +24,10 @@ public final class DeltaMutator {
 
     private final StateContext context;
     private final Merging merging;
-    private final OwnShares shares;
     private final long now;
     private final long wallMillis;
 
-    public DeltaMutator(StateContext context, Merging merging, OwnShares shares, long now) {
-        this.shares = shares;
+    public DeltaMutator(StateContext context, Merging merging, long now) {
         this.merging = merging;
         this.context = context;
         this.now = now;
@@ -52,11 +49,12 @@ public final class DeltaMutator {
             boolean needed = remove.evenIfAbsent() || (known != null && known.holds(wallMillis));
             return needed ? List.of(end(version(id, 0, Bytes.EMPTY))) : List.of();
         } else if (write instanceof Write.SetAdd add) {
-            return List.of(added(add));
+            return List.of(value(
+                    id(StateKind.SET, add.set(), add.element(), context.replica()), Bytes.EMPTY, add.ttlMillis()));
         } else if (write instanceof Write.SetRemove remove) {
             return deletions(id(StateKind.SET, remove.set(), remove.element(), 0), 0);
         } else if (write instanceof Write.CounterAdd add) {
-            return counted(add);
+            return List.of(counted(add));
         } else if (write instanceof Write.RegisterSet set) {
             EntryId id = id(StateKind.REGISTER, set.register(), Bytes.EMPTY, context.replica());
             List<Entry> entries = deletions(id, context.replica());
@@ -79,85 +77,16 @@ public final class DeltaMutator {
             entries.add(end(known));
         }
         for (Entry saved : plan.written()) {
-            entries.add(rewritten(saved));
+            entries.add(version(saved.id(), saved.expires(), saved.value()));
         }
         return entries;
     }
 
-    /** Returns a new version with the content of an earlier one. A counter's share remembers the clear that it undoes. */
-    private Entry rewritten(Entry earlier) {
-        Entry version = version(earlier.id(), earlier.expires(), earlier.value());
-        Entry known = earlier.id().kind() == StateKind.COUNTER ? context.table().find(earlier.id()) : null;
-        return known == null ? version : version.withCleared(known.deleted() ? known.height() : known.cleared());
-    }
-
-    /**
-     * Returns the entries that save the counts of a version that has lost against the table's; usually none.
-     *
-     * <p>A member that lacks a counter imports a backup, and then meets a member on which later processes have continued the
-     * shares. The imported versions are newer, but have fewer counts. Only its creator can reset a share, so among the
-     * versions of other writers the one with more progress is right.
-     */
-    public List<Entry> rescued(Entry loser) {
-        Entry winner = isCarriedCount(loser) ? context.table().find(loser.id()) : null;
-        return winner != null
-                        && isCarriedCount(winner)
-                        && PnCount.of(loser.value()).isAheadOf(PnCount.of(winner.value()))
-                        && loser.height() > winner.cleared()
-                        && loser.intact()
-                ? List.of(rewritten(loser))
-                : List.of();
-    }
-
-    /** Returns whether this is a permanent share of a counter, continued or imported by another process than its creator. */
-    private static boolean isCarriedCount(Entry version) {
-        return version.id().kind() == StateKind.COUNTER
-                && version.writer() != version.id().owner()
-                && !version.deleted()
-                && version.expires() == 0;
-    }
-
-    private Entry added(Write.SetAdd add) {
-        EntryId own = id(StateKind.SET, add.set(), add.element(), shares.owner());
-        Entry inherited = add.ttlMillis() != 0 || findLive(own) != null ? null : shares.findInherited(own);
-        return value(inherited == null ? own : inherited.id(), Bytes.EMPTY, add.ttlMillis());
-    }
-
-    private List<Entry> counted(Write.CounterAdd add) {
-        EntryId own = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, shares.owner());
-        Entry known = findLive(own);
-        Entry inherited = known == null ? shares.findInherited(own) : null;
-        if (inherited == null) {
-            return List.of(plus(own, known, add.amount(), add.ttlMillis()));
-        }
-        if (add.ttlMillis() == 0) {
-            return List.of(continued(inherited, add.amount()));
-        }
-        // A time to live covers all that this process has counted, and nothing that earlier processes have.
-        long moved = shares.ownCount(inherited);
-        Entry expiring = plus(own, null, moved + add.amount(), add.ttlMillis());
-        return moved == 0 ? List.of(expiring) : List.of(expiring, continued(inherited, -moved));
-    }
-
-    /** Sums that wrap around look like less progress, so the versions before that are marked as {@link Entry#cleared}. */
-    private Entry continued(Entry share, long amount) {
-        Entry next = plus(share.id(), share, amount, 0);
-        boolean wrapped = PnCount.of(share.value()).isAheadOf(PnCount.of(next.value()));
-        return next.withCleared(wrapped ? share.height() : share.cleared());
-    }
-
-    private Entry plus(EntryId id, @Nullable Entry before, long amount, long ttlMillis) {
-        return value(
-                id,
-                PnCount.of(before == null ? Bytes.EMPTY : before.value())
-                        .plus(amount)
-                        .bytes(),
-                ttlMillis);
-    }
-
-    private @Nullable Entry findLive(EntryId id) {
+    private Entry counted(Write.CounterAdd add) {
+        EntryId id = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, context.replica());
         Entry known = context.table().find(id);
-        return known != null && known.holds(wallMillis) ? known : null;
+        PnCount before = PnCount.of(known != null && known.holds(wallMillis) ? known.value() : Bytes.EMPTY);
+        return value(id, before.plus(add.amount()).bytes(), add.ttlMillis());
     }
 
     /**
