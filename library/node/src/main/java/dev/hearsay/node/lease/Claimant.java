@@ -103,6 +103,7 @@ final class Claimant {
         long attempt;
         long token;
         long due;
+        long askedAt;
         long pause = MIN_PAUSE;
         long sleepsOn;
         boolean held;
@@ -179,6 +180,9 @@ final class Claimant {
             request.patience = Math.min(TRY_FOR, 2 * request.patience);
             begin(request, now, out);
         } else {
+            if (now.nanos() - request.askedAt >= TRY_FOR) {
+                request.unanswered.forEach(member -> out.claimStalled(request.names.get(0), member));
+            }
             awaitAnswers(request, now, out);
         }
     }
@@ -214,6 +218,7 @@ final class Claimant {
             first = request.silent;
         }
         request.silent = null;
+        request.askedAt = now.nanos();
         Collection<String> next = request.asked.contains(first) ? members : List.of(first);
         if (next.contains(self) && request.asked.add(self)) {
             request.unanswered.add(self);

@@ -424,6 +424,16 @@ final class LeaseDriver {
         }
 
         @Override
+        public void claimStalled(String name, String member) {
+            loop.conditions()
+                    .observe(
+                            ConditionKind.CLAIM_STALLED,
+                            "the claim of '" + name + "' waits for member '" + member
+                                    + "', which counts as live but does not answer",
+                            "check TCP between the two members, or stop that member");
+        }
+
+        @Override
         public void schedule(Timer timer) {
             Runnable fire = () -> {
                 if (!loop.stopped()) {

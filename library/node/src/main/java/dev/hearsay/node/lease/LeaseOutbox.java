@@ -23,6 +23,9 @@ interface LeaseOutbox {
     /** An attempt or a renewal has found no majority, and no other candidate is the cause. */
     void stalled();
 
+    /** A claim has long waited for a member that counts as live. Repeated while that lasts. */
+    default void claimStalled(String name, String member) {}
+
     void schedule(Timer timer);
 
     /** A request has got its lease, or has renewed it. */

@@ -26,6 +26,7 @@ public enum ConditionKind {
     CLOCK_OFF,
     NO_MAJORITY,
     LEASE_LOST,
+    CLAIM_STALLED,
     VOTERS_DIFFER,
     ACQUIRE_FAILING,
     PARTITION_BACKLOG,

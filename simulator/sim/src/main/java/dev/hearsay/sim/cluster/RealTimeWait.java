@@ -58,8 +58,11 @@ final class RealTimeWait {
         if (blocker != null && blocker.equals(before) && blocker.getClass().getNestHost() == CompletableFuture.class) {
             var failure = new IllegalStateException(
                     "the test waits for a future that the fixture has not made, such as "
-                            + "that of allOf, so no virtual time passes. Pass that future to await, or join each of its parts");
+                            + "that of allOf or supplyAsync, so no virtual time passes. Pass that future to await, or join each of its parts");
             failure.setStackTrace(test.getStackTrace());
+            // The future of supplyAsync depends on none of these, so the test may stay blocked. A test may have no
+            // logger.
+            failure.printStackTrace();
             List.copyOf(futures).forEach(future -> future.completeExceptionally(failure));
         }
         futures.removeIf(CompletableFuture::isDone);

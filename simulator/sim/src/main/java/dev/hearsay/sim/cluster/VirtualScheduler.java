@@ -44,6 +44,8 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     @Override
     public void execute(Runnable command) {
         admit(command);
+        // The test may go on to wait for this command, as with supplyAsync.
+        process.clusters().waits.onTaskQueued();
         runLater(0, command);
     }
 

@@ -30,6 +30,12 @@ final class Waits {
         return future;
     }
 
+    void onTaskQueued() {
+        if (!clusters.isPassing()) {
+            realTimeWait.watch(new CompletableFuture<>());
+        }
+    }
+
     /** Time passes, or the fixture closes, so the test is not stuck. */
     void onProgress() {
         realTimeWait.clear();

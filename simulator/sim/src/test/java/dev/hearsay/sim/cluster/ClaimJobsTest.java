@@ -92,6 +92,19 @@ class ClaimJobsTest {
     }
 
     @Test
+    void aJobThatWaitsForAnUnreachableMemberNamesThatMember() {
+        clusters = SimulatedClusters.of(3).together().start().cutLink(0, 2);
+        schedule(0);
+        var conditions = clusters.run(ofMinutes(10)).cluster(0).conditions().current();
+        assertTrue(
+                conditions.stream()
+                        .anyMatch(each -> each.name().equals("claim_stalled")
+                                && each.detail().contains("'n2'")),
+                conditions::toString);
+        clusters.heal().await(() -> !runs.isEmpty(), ofMinutes(1));
+    }
+
+    @Test
     void theErrorForMissingVotersNamesBothWaysOut() {
         clusters = SimulatedClusters.of(1).together().start();
         var leases = clusters.cluster(0).leases();
