@@ -283,6 +283,16 @@ public final class Node {
         listRepair.compare(member, now, out);
     }
 
+    /**
+     * Exchanges member lists with a live member, without a rate limit.
+     *
+     * @deprecated Use {@link #compareMembers(String, long, Outbox)}.
+     */
+    @Deprecated
+    public void compareMembers(String member, Outbox out) {
+        listRepair.exchange(member, out);
+    }
+
     /** Probes a live member out of turn, because its process may have ended. */
     public void probe(String member, long now, Outbox out) {
         Member known = members.find(member);

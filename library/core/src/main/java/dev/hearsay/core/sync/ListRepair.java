@@ -45,18 +45,23 @@ public final class ListRepair {
      * is dropped, because a difference that remains shows again.
      */
     public void compare(String name, long now, Outbox out) {
-        Member partner = node.table().find(name);
-        if (partner == null || !partner.claimed().live() || !node.peers().can(partner, Peers.Ability.DIFFERENCES)) {
-            return;
-        }
         if (partners.isEmpty() || now - windowBegan >= WINDOW_NANOS) {
             partners.clear();
             windowBegan = now;
         }
-        if (partners.size() < MAX_COMPARISONS && !partners.contains(name)) {
+        if (partners.size() < MAX_COMPARISONS && !partners.contains(name) && exchange(name, out)) {
             partners.add(name);
-            antiEntropy.exchange(partner, true, out);
         }
+    }
+
+    /** Begins a comparison regardless of the limit. Returns false if that member cannot take part. */
+    public boolean exchange(String name, Outbox out) {
+        Member partner = node.table().find(name);
+        if (partner == null || !partner.claimed().live() || !node.peers().can(partner, Peers.Ability.DIFFERENCES)) {
+            return false;
+        }
+        antiEntropy.exchange(partner, true, out);
+        return true;
     }
 
     /** Compares lists with a random member after a period with arrivals. A small cluster has too few rumors to need that. */
