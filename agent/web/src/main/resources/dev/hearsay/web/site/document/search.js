@@ -17,13 +17,19 @@ let loading;
 // Punctuation separates words, so that "leave_budget" also finds "hearsay.leave-budget".
 lunr.tokenizer.separator = /[^\p{L}\p{N}]/u;
 
+/** Adds the closed spelling of hyphenated words, so that "fanout" also finds "fan-out". */
+function withClosedSpellings(text) {
+  return text.replace(/\b(\w+)-(\w+)/g, "$& $1$2");
+}
+
 async function buildIndex() {
   const sections = await (await fetch(new URL("search.json", ROOT))).json();
   const index = lunr((builder) => {
     builder.field("title", { boost: 3 });
     builder.field("text");
     sections.forEach(({ page, heading, text }, id) => {
-      builder.add({ id, title: heading || page, text: `${page} ${text}` }, { boost: heading ? 1 : 1.5 });
+      const title = withClosedSpellings(heading || page);
+      builder.add({ id, title, text: withClosedSpellings(`${page} ${text}`) }, { boost: heading ? 1 : 1.5 });
     });
   });
   return { sections, index };
