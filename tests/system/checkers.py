@@ -9,7 +9,7 @@ import itertools
 import math
 import statistics
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
 from history import Event
@@ -647,7 +647,7 @@ class Judge:
         self.origin = 0.0
         self.ended = False
 
-    def read(self, events: Iterator[Event]) -> None:
+    def read(self, events: Iterable[Event]) -> None:
         for event in events:
             if self.ended:
                 return

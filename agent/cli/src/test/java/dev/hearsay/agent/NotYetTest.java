@@ -26,6 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,7 +78,7 @@ class NotYetTest {
         try (AgentProcess agent = start("-retry-join=" + PEER, "-join-wait=2s")) {
             Await.until(
                     "it is ready", BOUND, () -> send("GET 7474 /readyz").join().statusCode() == 200);
-            Await.until("it says why", BOUND, () -> agent.log().contains("within 2s (join_wait)"));
+            Await.until("it says why", BOUND, () -> hasGuessedAfter(agent, 2));
         }
     }
 
@@ -85,7 +87,7 @@ class NotYetTest {
         try (AgentProcess agent = start("-retry-join=" + PEER, "-join-wait=10s")) {
             assertEquals(200, send("GET 7474 /v1/members").join().statusCode());
             assertEquals(200, send("GET 7474 /readyz").join().statusCode());
-            Await.until("it says why", BOUND, () -> agent.log().contains("within 10s (join_wait)"));
+            Await.until("it says why", BOUND, () -> hasGuessedAfter(agent, 10));
         }
     }
 
@@ -101,6 +103,12 @@ class NotYetTest {
                         () -> send("GET 7474 /readyz").join().statusCode() == 200);
             }
         }
+    }
+
+    private static boolean hasGuessedAfter(AgentProcess agent, int seconds) throws IOException {
+        Matcher warning =
+                Pattern.compile("guesses .* after (\\d+) s \\(join_wait\\)").matcher(agent.log());
+        return warning.find() && Integer.parseInt(warning.group(1)) >= seconds;
     }
 
     private void assertEverythingRefuses(AgentProcess agent) throws IOException {

@@ -25,6 +25,8 @@ final class Samples {
 
     /** Runs a round, and notes what it costs all members together. */
     void measure(Runnable round) {
+        // A map with weak values drops an entry at its first use after a collection.
+        System.gc();
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
         long nanos = THREADS.getCurrentThreadCpuTime();
         round.run();
