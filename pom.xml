@@ -105,28 +105,28 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The versions that several modules share: first what the code uses, then what builds it. A library that one module uses is declared there. -->
-    <awaitility.version>4.4.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <d3.version>6.6.0</d3.version>
     <gson.version>2.15.0</gson.version>
-    <!-- Not 2.5.252: its RandomAccessStore.writeChunk writes the file's header before it sets lastChunk. The header then names the
-         previous commit, and releases up to 0.4.0 lose writes when they open such a file. ChunkFileTest fails with that version. -->
+    <!-- A database for the tests of seed tables. -->
     <h2.version>2.4.240</h2.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <junit.version>5.14.5</junit.version>
-    <logback.version>1.5.34</logback.version>
+    <logback.version>1.6.10</logback.version>
+    <!-- The line of Spring Boot 3.5, the oldest that the library has to run with. -->
     <micrometer.version>1.15.12</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <spring.version>6.2.19</spring.version>
     <spring-boot.version>3.5.16</spring-boot.version>
-    <spring-boot.newer.version>4.2.0</spring-boot.newer.version>
+    <spring-boot.newer.version>4.2.1</spring-boot.newer.version>
 
     <!-- The newest of each that runs on JDK 17 and on JDK 25, so that both give the same verdict. Later Error Prone needs JDK 21.
          .mvn/jvm.config opens the compiler to it. Its warnings fail the build, as most of its findings are warnings.

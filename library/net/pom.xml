@@ -22,7 +22,7 @@
     <!-- The tests mostly wait, on ports that the system chooses. -->
     <forkCount>2</forkCount>
     <!-- Many frameworks bring this line: the library runs on it, too, and net's tests hold it. -->
-    <netty.older.version>4.1.141.Final</netty.older.version>
+    <netty.older.version>4.1.142.Final</netty.older.version>
   </properties>
 
   <dependencies>

@@ -35,7 +35,7 @@
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
-      <version>4.0.2</version>
+      <version>5.0.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

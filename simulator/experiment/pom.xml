@@ -54,7 +54,7 @@
     <dependency>
       <groupId>org.hipparchus</groupId>
       <artifactId>hipparchus-stat</artifactId>
-      <version>4.0.2</version>
+      <version>4.0.3</version>
     </dependency>
     <!-- One file of it goes into the report. -->
     <dependency>
