@@ -127,7 +127,12 @@ public final class StateClient {
 
     /** Adds to a counter. */
     public Written count(String name, long amount) throws IOException, RpcException {
-        return write("counter-add", map("Collection", name, "Amount", amount));
+        return count(name, amount, Duration.ZERO);
+    }
+
+    /** Adds to a counter. A time to live of zero means none. */
+    public Written count(String name, long amount, Duration timeToLive) throws IOException, RpcException {
+        return write("counter-add", map("Collection", name, "Amount", amount, "TimeToLive", timeToLive.toNanos()));
     }
 
     /** Sets a register; zero for good. */

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.cli.command;
 
+import dev.hearsay.agent.cli.args.FlagValues;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.lean.GoJson;
@@ -8,6 +9,7 @@ import dev.hearsay.agent.rpc.StateClient;
 import dev.hearsay.api.StateType;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -109,5 +111,10 @@ public abstract class SharedCommand extends FormattedCommand {
     protected final int missing(String text) {
         err.println(text);
         return 1;
+    }
+
+    /** Parses the time to live; zero, for none, if the flag was not given. */
+    protected static Duration timeToLive(String ttl) throws UsageException {
+        return ttl.isEmpty() ? Duration.ZERO : FlagValues.duration("-ttl", ttl);
     }
 }

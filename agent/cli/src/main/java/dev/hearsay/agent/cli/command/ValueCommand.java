@@ -2,7 +2,6 @@ package dev.hearsay.agent.cli.command;
 
 import static dev.hearsay.agent.lean.GoJson.object;
 
-import dev.hearsay.agent.cli.args.FlagValues;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.cli.output.Columns;
@@ -21,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -176,10 +174,5 @@ public abstract class ValueCommand extends SharedCommand {
         } else if (!rows.isEmpty()) {
             out.println(Columns.align(rows));
         }
-    }
-
-    /** Parses the time to live; zero, for none, if the flag was not given. */
-    protected static Duration timeToLive(String ttl) throws UsageException {
-        return ttl.isEmpty() ? Duration.ZERO : FlagValues.duration("-ttl", ttl);
     }
 }

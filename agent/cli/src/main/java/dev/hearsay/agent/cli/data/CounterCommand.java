@@ -13,6 +13,7 @@ import dev.hearsay.agent.rpc.StateClient;
 import dev.hearsay.api.StateType;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,13 @@ public final class CounterCommand extends SharedCommand {
             Verb.of("add", "NAME [AMOUNT]", "writing counter"),
             Verb.of("clear", "NAME", "writing counter"));
 
+    @Option(
+            names = "-ttl",
+            paramLabel = "TIME",
+            description =
+                    "With add: all that this agent has added expires this long after its last addition, such as 48h. Default: never.")
+    private String ttlFlag = "";
+
     @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)
     private @Nullable String confirmFlag;
 
@@ -62,6 +70,7 @@ public final class CounterCommand extends SharedCommand {
 
     private Confirm confirm = Confirm.NONE;
     private long amount = 1;
+    private Duration timeToLive = Duration.ZERO;
 
     public CounterCommand(PrintStream out, PrintStream err) {
         super("counter", VERBS, out, err);
@@ -72,6 +81,8 @@ public final class CounterCommand extends SharedCommand {
         choose(words);
         only("-confirm", confirmFlag != null, "add", "clear");
         confirm = ConfirmFlags.read(confirmFlag, confirmTimeoutFlag);
+        only("-ttl", !ttlFlag.isEmpty(), "add");
+        timeToLive = timeToLive(ttlFlag);
         String text = arg(1);
         if (!text.isEmpty()) {
             try {
@@ -91,7 +102,7 @@ public final class CounterCommand extends SharedCommand {
         }
         String name = arg(0);
         long value = verb().equals("add")
-                ? state.count(name, amount).number()
+                ? state.count(name, amount, timeToLive).number()
                 : state.get(StateType.COUNTER, name).number();
         if (json) {
             out.println(GoJson.show(object("counter", name, "value", value)));
