@@ -23,6 +23,7 @@ record OwnMetadata(FeatureContext context) {
         List<String> removed = List.copyOf(requireNonNull(remove, "remove is null"));
         CompletableFuture<Void> result = context.promises()
                 .reported("a change of tags", context.promises().make());
+        context.members().onRetag();
         context.loop().command(() -> {
             boolean changed = context.promises().attempt(result, (node, now, out) -> {
                 Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
@@ -41,6 +42,7 @@ record OwnMetadata(FeatureContext context) {
     /** Replaces the node's metadata. */
     CompletableFuture<Void> updateMeta(Bytes meta) {
         CompletableFuture<Void> result = context.promises().make();
+        context.members().onRetag();
         context.loop().command(() -> {
             context.loop()
                     .turn((node, now, out) -> node.updateMeta(context.setup().withProcess(meta, node), now, out));

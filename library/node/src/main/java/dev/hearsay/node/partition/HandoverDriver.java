@@ -120,7 +120,8 @@ final class HandoverDriver implements HandoverOutbox {
         if (host.members().self().restarting()) {
             stop();
         }
-        input(() -> machine.follow(map, host.members().all(), stage));
+        boolean retagged = host.members().isRetagged();
+        input(() -> machine.follow(map, host.members().all(), stage, retagged));
     }
 
     CompletableFuture<byte[]> onInventory(Request<byte[]> request) {

@@ -181,8 +181,12 @@ final class PartitionHandover {
         return phase == Phase.LEAVING && map.members().isEmpty() ? roster.mayBeHung() : roster.in(Roster.State.SILENT);
     }
 
-    /** The members have changed, and perhaps the map. */
-    void follow(PartitionMap next, List<ClusterMember> members, Arrival.Stage stage) {
+    /**
+     * The members have changed, and perhaps the map.
+     *
+     * @param retagged whether this member has changed its tags since its start
+     */
+    void follow(PartitionMap next, List<ClusterMember> members, Arrival.Stage stage, boolean retagged) {
         if (phase == Phase.STOPPED) {
             return;
         }
@@ -190,8 +194,12 @@ final class PartitionHandover {
         boolean changed = stage != arrival || next.version() != map.version() || timers.isEmpty();
         roster.follow(next, members, now.nanos);
         moves.follow(self, map, next, now.nanos);
-        if (settings.amongService() && stage != arrival) {
-            // The catalog may lag, and does not show a member that has deregistered but still works.
+        boolean entersEmptyMap = roster.inMap(self)
+                && (map.members().isEmpty()
+                        || (stage != arrival && map.members().equals(List.of(self))));
+        if ((settings.amongService() && stage != arrival) || (retagged && entersEmptyMap)) {
+            // The map may lack a holder. The catalog and new tags lag, and a member that has deregistered may still
+            // work.
             members.forEach(member -> roster.add(member.name()));
         }
         map = next;

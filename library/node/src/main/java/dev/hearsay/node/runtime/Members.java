@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class Members {
     private final NodeLoop loop;
     private volatile @Nullable MemberView view;
+    private volatile boolean retagged;
 
     public Members(NodeLoop loop) {
         this.loop = loop;
@@ -17,6 +18,16 @@ public final class Members {
     /** Returns this node. */
     public ClusterMember self() {
         return ApiConversion.toApi(loop.snapshot().self());
+    }
+
+    /** Notes that the application is about to change this node's tags. */
+    public void onRetag() {
+        retagged = true;
+    }
+
+    /** Returns whether other members may list this node with tags that the application has since changed. */
+    public boolean isRetagged() {
+        return retagged;
     }
 
     /** Returns all members, ordered by name. */

@@ -14,6 +14,7 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.sim.junit.SimulatedTest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +130,33 @@ class PartitionLifecycleTest {
         assertEquals(ClusterMember.Status.ALIVE, clusters.cluster(0).self().status());
         clusters.await(left, LONG);
         assertEquals(Set.of(), shards.held.get(0));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 4)
+    void membersThatEnterAnEmptyMapTogetherShareItsPartitions(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder.together());
+        for (int node = 0; node < 3; node++) {
+            shards.start(node, settings -> settings.among("role", "shard"));
+        }
+        shards.clusters.run(ofSeconds(5));
+        for (int node = 0; node < 3; node++) {
+            var unused = shards.clusters.cluster(node).tag("role", "shard");
+        }
+        shards.assertSettlesWithoutFaults(ofSeconds(3));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 4)
+    void membersThatAddTheTagAndBuildTogetherShareThePartitions(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder.together());
+        shards.clusters.run(ofSeconds(5));
+        for (int node = 0; node < 3; node++) {
+            var unused = shards.clusters.cluster(node).tag("role", "shard");
+        }
+        shards.clusters.run(Duration.ofNanos(1000));
+        for (int node = 0; node < 3; node++) {
+            shards.start(node, settings -> settings.among("role", "shard"));
+        }
+        shards.assertSettlesWithoutFaults(ofSeconds(3));
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
