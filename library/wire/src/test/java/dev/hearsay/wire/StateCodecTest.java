@@ -10,6 +10,7 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateFrame.Receipt.Copies;
 import dev.hearsay.core.state.StateKind;
 import java.util.HexFormat;
 import java.util.List;
@@ -100,8 +101,16 @@ class StateCodecTest {
 
     @Test
     void a_receipt_is_its_flags_and_two_stamps() throws WireException {
-        golden("09" + "01" + "0000000000000007" + "0000000000000005", new StateFrame.Receipt(7, 5, true, false));
-        golden("09" + "02" + "ffffffffffffffff" + "0000000000000000", new StateFrame.Receipt(-1, 0, false, true));
+        golden(
+                "09" + "01" + "0000000000000007" + "0000000000000005",
+                new StateFrame.Receipt(7, 5, true, Copies.UNCOVERED));
+        golden(
+                "09" + "02" + "ffffffffffffffff" + "0000000000000000",
+                new StateFrame.Receipt(-1, 0, false, Copies.STORED));
+        golden(
+                "09" + "04" + "0000000000000007" + "0000000000000005",
+                new StateFrame.Receipt(7, 5, false, Copies.AWAITED));
+        golden("09" + "07" + "0000000000000007" + "0000000000000005", new StateFrame.Receipt(7, 5, true, Copies.LIVE));
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateFrame.Receipt.Copies;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -45,7 +46,7 @@ final class StateSamples {
     }
 
     private static Arbitrary<StateFrame> receipts() {
-        return Combinators.combine(Arbitraries.longs(), Arbitraries.longs(), flags(), flags())
+        return Combinators.combine(Arbitraries.longs(), Arbitraries.longs(), flags(), Arbitraries.of(Copies.class))
                 .as(StateFrame.Receipt::new);
     }
 

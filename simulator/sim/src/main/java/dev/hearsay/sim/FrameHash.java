@@ -55,7 +55,7 @@ public final class FrameHash {
             return new FrameHash(receipt.nearlyFull() ? 13 : 14)
                     .number(receipt.upTo())
                     .number(receipt.horizon())
-                    .number(receipt.stored() ? 1 : 0)
+                    .number(receipt.copies().name().hashCode())
                     .hash;
         } else if (frame instanceof StateFrame.Relayed relayed) {
             return new FrameHash(12).entries(relayed.entries()).hashes(relayed.route()).hash;

@@ -96,7 +96,7 @@ public final class SharedState {
         requested = new RequestedEntries(context, sending);
         spreading = new Spreading(
                 context, partners, sending, requested, node.config().forwardDelayNanos());
-        receipts = new Receipts(context, partners, sending);
+        receipts = new Receipts(context, partners, sending, node.config().reapFailedAfterNanos());
         tombstones = new TombstoneCollector(
                 context, merging, time, receipts, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
@@ -162,7 +162,7 @@ public final class SharedState {
             }
         }
         time.onSynced(HybridClock.millis(inStep), now);
-        receipts.onRestored(inStep != 0);
+        receipts.onRestored();
         merging.restoreHorizon(tombstones.horizonAt(inStep));
         return refused;
     }
@@ -249,6 +249,7 @@ public final class SharedState {
         Entry entry = before == null ? arrived : arrived.sharingId(before);
         if (merging.merge(entry, now, out) == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
+            receipts.onTaken(entry.stamp(), now);
             spreading.spread(entry, hops, now, out);
             if (entry.id().kind() == StateKind.FACT) {
                 put(ownFacts.answer(entry, mutator(now)), now, out);

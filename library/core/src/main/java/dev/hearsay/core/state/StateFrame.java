@@ -84,9 +84,21 @@ public sealed interface StateFrame {
      * @param upTo the sender has all that was deleted or had expired at any member by this stamp
      * @param horizon the stamp up to which the sender has dropped tombstones
      * @param nearlyFull whether the sender needs the receipts of all members
-     * @param stored whether the sender has a store, and so may return with its entries after a leave
+     * @param copies what the sender knows of copies of the state that may still hold deleted values
      */
-    record Receipt(long upTo, long horizon, boolean nearlyFull, boolean stored) implements StateFrame {}
+    record Receipt(long upTo, long horizon, boolean nearlyFull, Copies copies) implements StateFrame {
+        /** Where copies of the state may be. */
+        public enum Copies {
+            /** The sender cannot rule out a copy that no receipt covers. */
+            UNCOVERED,
+            /** The sender has a store, which can be copied, and outlasts a leave. */
+            STORED,
+            /** Only at members for which the sender's receipt waits. Some of those may be absent. */
+            AWAITED,
+            /** Only in the memory of live members. */
+            LIVE
+        }
+    }
 
     /**
      * Requests the first {@code count} cells. The answer is {@link Cells}, on a stream or, if they fit, in a packet.

@@ -6,6 +6,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Hashes;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateFrame.Receipt.Copies;
 import dev.hearsay.wire.Limits;
 import dev.hearsay.wire.WireException;
 import dev.hearsay.wire.msgpack.RawWriter;
@@ -39,7 +40,9 @@ public final class StateCodec {
     /** The flags of a receipt. */
     private static final int NEARLY_FULL = 1;
 
-    private static final int STORED = 1 << 1;
+    private static final int COPIES_SHIFT = 1;
+    private static final int COPIES_MASK = 3;
+    private static final List<Copies> COPIES = List.of(Copies.UNCOVERED, Copies.STORED, Copies.AWAITED, Copies.LIVE);
 
     private static final int DELETED = 1;
     private static final int OWNED = 1 << 1;
@@ -154,7 +157,7 @@ public final class StateCodec {
 
     private static void receipt(StateFrame.Receipt receipt, RawWriter out) {
         out.octet(RECEIPT);
-        out.octet((receipt.nearlyFull() ? NEARLY_FULL : 0) | (receipt.stored() ? STORED : 0));
+        out.octet((receipt.nearlyFull() ? NEARLY_FULL : 0) | (COPIES.indexOf(receipt.copies()) << COPIES_SHIFT));
         out.fixed(receipt.upTo(), Long.BYTES);
         out.fixed(receipt.horizon(), Long.BYTES);
     }
@@ -389,7 +392,11 @@ public final class StateCodec {
             case PACKED_OFFER -> new StateFrame.Offer(entries(in, true), true);
             case RECEIPT -> {
                 int flags = in.octet();
-                yield new StateFrame.Receipt(in.u64(), in.u64(), (flags & NEARLY_FULL) != 0, (flags & STORED) != 0);
+                yield new StateFrame.Receipt(
+                        in.u64(),
+                        in.u64(),
+                        (flags & NEARLY_FULL) != 0,
+                        COPIES.get((flags >> COPIES_SHIFT) & COPIES_MASK));
             }
             default -> null;
         };

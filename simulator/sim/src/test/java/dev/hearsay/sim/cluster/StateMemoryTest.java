@@ -104,7 +104,8 @@ class StateMemoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"split", "pause", "crash", "leave"})
     void fullStateKeepsDeletionsForAnAbsentMemberThatANewcomerHasNeverMet(String absence) {
-        start(SimulatedClusters.of(3).durable(node -> node == 2).state(limit(100)));
+        boolean stored = absence.equals("crash") || absence.equals("leave");
+        start(SimulatedClusters.of(3).durable(node -> stored && node == 2).state(limit(100)));
         fill(0, "old", 100);
         switch (absence) {
             case "split" -> pool.isolate(2);
@@ -118,7 +119,7 @@ class StateMemoryTest {
         pool.run(ofMinutes(50));
         String refusal =
                 assertThrows(CompletionException.class, () -> fill(0, "new", 1)).getMessage();
-        assertTrue(refusal.contains("in about 11 minutes, or sooner if 'n2' confirms"), refusal);
+        assertTrue(refusal.endsWith("in about 11 minutes" + (stored ? "" : ", or sooner if 'n2' confirms")), refusal);
         assertEquals(100, figure(1, "entries"));
 
         switch (absence) {
@@ -129,6 +130,69 @@ class StateMemoryTest {
         pool.run(ofMinutes(3));
 
         assertEquals(Map.of(), map(2).all());
+        pool.run(ofMinutes(stored ? 9 : 0));
+        fill(0, "new", 100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fullStateKeepsDeletionsForAMemberThatNobodyLists(boolean stored) {
+        pool = SimulatedClusters.of(3)
+                .durable(node -> stored)
+                .state(limit(100))
+                .seed(1)
+                .seeds(0, 1)
+                .start();
+        pool.run(ofSeconds(20));
+        fill(0, "old", 100);
+        pool.isolate(2).run(ofMinutes(2));
+        replace(0);
+        replace(1);
+        assertTrue(pool.cluster(0).member("n2").isEmpty());
+
+        await(map(0).clear());
+        pool.run(ofMinutes(10)).heal().run(ofMinutes(3));
+
+        assertEquals(Map.of(), map(2).all());
+    }
+
+    @Test
+    void fullStateKeepsDeletionsForARestoredCopyOfAStore() {
+        start(SimulatedClusters.of(2).durable(node -> node == 1).state(limit(100)));
+        fill(0, "old", 100);
+        var copy = pool.copyStore(1);
+        await(map(0).clear());
+
+        pool.run(ofMinutes(10)).crash(1).restoreStore(1, copy).restart(1);
+        pool.run(ofMinutes(1));
+
+        assertEquals(Map.of(), map(1).all());
+    }
+
+    @Test
+    void fullStateKeepsRecentDeletionsForAMemberThatHasBeenAwayForHours() {
+        start(SimulatedClusters.of(3).state(limit(100)));
+        fill(0, "old", 100);
+        pool.isolate(2).run(Duration.ofHours(2));
+
+        await(map(0).clear());
+        pool.run(ofMinutes(10)).heal().run(ofMinutes(3));
+
+        assertEquals(Map.of(), map(2).all());
+    }
+
+    @Test
+    void roomReturnsWithinMinutesAfterAllMembersOfAFullStateWereReplaced() {
+        pool = SimulatedClusters.of(3).state(limit(100)).seed(1).seeds(0, 1).start();
+        pool.run(ofSeconds(20));
+        fill(0, "old", 100);
+        for (int node = 0; node < 3; node++) {
+            replace(node);
+        }
+
+        await(map(0).clear());
+        pool.run(ofSeconds(150));
+
         fill(0, "new", 100);
     }
 
@@ -188,6 +252,12 @@ class StateMemoryTest {
 
     private void start(SimulatedClustersBuilder builder) {
         pool = builder.seed(1).seeds(0).start().run(ofSeconds(20));
+    }
+
+    private void replace(int node) {
+        await(pool.terminate(node));
+        pool.restart(node);
+        pool.run(ofSeconds(5));
     }
 
     private void writeTokens(int perSecond, int bytes, Duration time) {

@@ -5,6 +5,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateFrame.Receipt.Copies;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.spread.Partners;
 import dev.hearsay.core.state.spread.Sending;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  * <p>An absent member may hold deleted values. Nobody catches up with that member, so all receipts stand still until
  * it returns, or has been away for the least age of a tombstone. A member that has left without a store holds nothing.
  * Members of earlier releases send no receipts, so no tombstone goes that they would keep.
+ *
+ * <p>Data needs more: receipts must {@linkplain #coverAllCopies cover all copies} of the state. No receipt covers a store,
+ * whose earlier copy can be restored, or a member that went away before this process joined, and so is not listed. A
+ * process that inherits a state therefore waits until an older member vouches that all copies are at live members, or
+ * until the longest promised absence is over.
  */
 public final class Receipts {
     /** Random exchanges take five minutes to reach so many members. Larger pools drop tombstones by age alone. */
@@ -43,9 +49,18 @@ public final class Receipts {
         RELEASED
     }
 
+    /** Whether this process knows all members that may have the state. The transitions go downward. */
+    private enum Knowledge {
+        /** No entry has been older than this process, so no member has gone with one before the start. */
+        FOUNDER,
+        /** The state is older than this process. */
+        NEWCOMER,
+        /** A member has vouched for the member list, or the longest promised absence is over. */
+        INFORMED
+    }
+
     private static final class Peer {
         final int process;
-        final long listedAt;
         Status status = Status.LIVE;
         long liveAt;
 
@@ -54,9 +69,15 @@ public final class Receipts {
 
         StateFrame.@Nullable Receipt receipt;
 
-        Peer(int process, long listedAt) {
+        /** Whether the member is known to have no store. */
+        boolean storeless;
+
+        Peer(int process) {
             this.process = process;
-            this.listedAt = listedAt;
+        }
+
+        Copies copies() {
+            return receipt == null ? Copies.UNCOVERED : receipt.copies();
         }
 
         long confirmedUpTo() {
@@ -68,49 +89,58 @@ public final class Receipts {
     private final Partners partners;
     private final Sending sending;
     private final long pauseNanos;
-    private final long absenceMillis;
+    private final long minAgeMillis;
+    private final long promisedMillis;
 
-    /** By name: the live members, and those that have gone within {@link #absenceMillis}. */
+    /** By name: the live members, and those that have gone within {@link #promisedMillis}. */
     private final Map<String, Peer> peers = new LinkedHashMap<>();
 
     private boolean stored;
-
-    /** Whether the store comes from a cluster that this process has not met yet. */
-    private boolean awaitsCluster;
-
+    private Knowledge knowledge = Knowledge.FOUNDER;
+    private Copies sentCopies = Copies.UNCOVERED;
+    private boolean caughtUp;
+    private boolean coverAllCopies;
     private boolean active;
     private long startedAt;
-    private long reviewedAt;
+    private long inheritedAt;
     private long reviewedVersion;
     private long askedUntil;
     private long nextReceiptAt;
     private int steps;
     private long confirmed;
 
-    public Receipts(StateContext context, Partners partners, Sending sending) {
+    /** @param absenceNanos the longest absence after which deleted keys stay deleted */
+    public Receipts(StateContext context, Partners partners, Sending sending, long absenceNanos) {
         this.clock = context.clock();
         this.partners = partners;
         this.sending = sending;
         this.pauseNanos = PAUSE_INTERVALS * context.config().exchangeNanos();
-        this.absenceMillis = TombstoneCollector.minAgeMillis(context.config());
+        this.minAgeMillis = TombstoneCollector.minAgeMillis(context.config());
+        this.promisedMillis = minAgeMillis + absenceNanos / 1_000_000;
     }
 
-    /** Notes that this node has a store, and whether that was ever in sync with another member. */
-    public void onRestored(boolean wasShared) {
+    /** Notes that this node has a store. */
+    public void onRestored() {
         stored = true;
-        awaitsCluster = wasShared;
+    }
+
+    /** Notes that this node has taken an entry with that stamp from another member. */
+    public void onTaken(long stamp, long now) {
+        if (knowledge == Knowledge.FOUNDER && stamp < stampAt(startedAt)) {
+            knowledge = Knowledge.NEWCOMER;
+            inheritedAt = now;
+            coverAllCopies = false;
+        }
     }
 
     public void start(long now) {
         startedAt = now;
-        reviewedAt = now;
         askedUntil = now;
         nextReceiptAt = now;
     }
 
     /** Notes that this node has all that was deleted or had expired at that member by that stamp. */
     void onFetched(String member, long stamp) {
-        awaitsCluster = false;
         Peer peer = peers.get(member);
         if (peer != null) {
             peer.fetchedUpTo = stamp;
@@ -120,7 +150,17 @@ public final class Receipts {
     void onReceipt(Member from, StateFrame.Receipt receipt, long now) {
         Peer peer = peer(from);
         peer.receipt = receipt;
+        peer.storeless = receipt.copies() != Copies.STORED;
         peer.liveAt = now;
+        if (knowledge == Knowledge.NEWCOMER && receipt.copies() == Copies.LIVE) {
+            knowledge = Knowledge.INFORMED;
+            // In a rolling update, a newcomer can meet a leaver too briefly for a receipt.
+            for (Member member : partners.listed()) {
+                Peer listed = peer(member);
+                listed.storeless = listed.copies() != Copies.STORED;
+                listed.liveAt = member.claimed().live() ? now : member.since();
+            }
+        }
         if (receipt.nearlyFull()) {
             askedUntil = now + TRIES * pauseNanos;
         }
@@ -131,7 +171,7 @@ public final class Receipts {
         int process = partners.process(member);
         Peer peer = peers.get(member.name());
         if (peer == null || peer.process != process) {
-            peer = new Peer(process, reviewedAt);
+            peer = new Peer(process);
             peers.put(member.name(), peer);
         }
         return peer;
@@ -140,26 +180,56 @@ public final class Receipts {
     /** Updates {@link #confirmedUpTo}, and sends a receipt if one is due. Called each interval. */
     void onTick(boolean nearlyFull, long horizon, long now, Outbox out) {
         active = (nearlyFull || now - askedUntil < 0) && partners.count(MAX_MEMBERS) < MAX_MEMBERS;
-        peers.values().removeIf(peer -> isLongAgo(peer.liveAt, now));
+        peers.values().removeIf(peer -> hasPassed(promisedMillis, peer.liveAt, now));
+        if (knowledge == Knowledge.NEWCOMER && hasPassed(promisedMillis, inheritedAt, now)) {
+            knowledge = Knowledge.INFORMED;
+        }
         if (!active) {
             return;
         }
         boolean listChanged = reviewedVersion != partners.version();
         review(now);
-        long own = awaitsCluster && !isLongAgo(startedAt, now) ? 0 : stampAt(now);
+        long own = stampAt(now);
         confirmed = own;
         for (Peer peer : peers.values()) {
-            if (peer.status != Status.RELEASED) {
+            if (peer.status != Status.RELEASED && !hasPassed(minAgeMillis, peer.liveAt, now)) {
                 // Newcomers do not list an absent member, so this node's receipt stands in for that member's.
                 own = Math.min(own, peer.status == Status.LIVE ? peer.fetchedUpTo : peer.confirmedUpTo());
                 confirmed = Math.min(confirmed, peer.confirmedUpTo());
             }
         }
-        if ((listChanged || now - nextReceiptAt >= 0) && !isAlone()) {
+        caughtUp |= own > 0;
+        Copies copies = copies(now);
+        // All members must agree, or they would keep different tombstones.
+        coverAllCopies = areCovered(copies)
+                && peers.values().stream().allMatch(peer -> peer.status != Status.LIVE || areCovered(peer.copies()));
+        if ((listChanged || copies != sentCopies || now - nextReceiptAt >= 0) && !isAlone()) {
             nextReceiptAt = now + pauseNanos;
+            sentCopies = copies;
             sending.packet(
-                    partners.successors(MAX_MEMBERS), new StateFrame.Receipt(own, horizon, nearlyFull, stored), out);
+                    partners.successors(MAX_MEMBERS), new StateFrame.Receipt(own, horizon, nearlyFull, copies), out);
         }
+    }
+
+    /** Returns what this node knows of copies. */
+    private Copies copies(long now) {
+        if (stored || knowledge == Knowledge.NEWCOMER) {
+            return stored ? Copies.STORED : Copies.UNCOVERED;
+        }
+        // Every process looks like a founder until it has fetched the state.
+        boolean allLive = knowledge == Knowledge.INFORMED || caughtUp;
+        for (Peer peer : peers.values()) {
+            boolean absent = peer.status == Status.ABSENT;
+            if (peer.copies() == Copies.STORED || (absent && hasPassed(minAgeMillis, peer.liveAt, now))) {
+                return Copies.UNCOVERED;
+            }
+            allLive &= peer.storeless && !absent;
+        }
+        return allLive ? Copies.LIVE : Copies.AWAITED;
+    }
+
+    private static boolean areCovered(Copies copies) {
+        return copies == Copies.AWAITED || copies == Copies.LIVE;
     }
 
     /** Brings the peers in line with the member list and the clock. */
@@ -178,7 +248,7 @@ public final class Receipts {
                 peer.status = Status.LIVE;
                 peer.liveAt = now;
                 fetchedFromAll = Math.min(fetchedFromAll, peer.fetchedUpTo);
-            } else if (!isLongAgo(member.since(), now)) {
+            } else if (!hasPassed(promisedMillis, member.since(), now)) {
                 onGone(member, peer(member));
             }
         }
@@ -188,24 +258,20 @@ public final class Receipts {
             }
         }
         steps = clock.steps();
-        reviewedAt = now;
         reviewedVersion = partners.version();
     }
 
     private void onGone(Member member, Peer peer) {
         peer.liveAt = member.since();
-        // In a rolling update, a newcomer meets a leaver too briefly for a receipt. The older members know better.
-        boolean mayHaveStore =
-                peer.receipt == null ? member.since() - peer.listedAt > TRIES * pauseNanos : peer.receipt.stored();
-        if (member.claimed() != MemberState.LEFT || mayHaveStore) {
+        if (member.claimed() != MemberState.LEFT || !peer.storeless) {
             peer.status = Status.ABSENT;
         } else if (peer.status != Status.RELEASED) {
             peer.status = Status.LEFT;
         }
     }
 
-    private boolean isLongAgo(long time, long now) {
-        return (now - time) / 1_000_000 > absenceMillis;
+    private static boolean hasPassed(long millis, long since, long now) {
+        return (now - since) / 1_000_000 > millis;
     }
 
     private long stampAt(long time) {
@@ -215,6 +281,16 @@ public final class Receipts {
     /** Returns the stamp up to which all members have all deletions, if their clocks are exact; 0 if that is unknown. */
     long confirmedUpTo() {
         return active && reviewedVersion == partners.version() && steps == clock.steps() ? confirmed : 0;
+    }
+
+    /** Returns whether {@link #confirmedUpTo} holds for every copy of the state that may return. */
+    boolean coverAllCopies() {
+        return coverAllCopies;
+    }
+
+    /** Returns whether this node or another member is known to have a store. */
+    boolean anyStore() {
+        return stored || peers.values().stream().anyMatch(peer -> peer.copies() == Copies.STORED);
     }
 
     /** Returns a member that is absent, or else one that has not confirmed up to that stamp; null if there is none. */

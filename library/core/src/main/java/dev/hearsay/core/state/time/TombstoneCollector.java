@@ -19,8 +19,8 @@ import dev.hearsay.core.state.table.StateTable;
  * tombstones outlive the longest absence that is promised, {@code reapFailedAfter}. If A returns after the tombstone is gone, the key comes
  * back: nothing is ever deleted for being old and unknown.
  *
- * <p>A crowded state cannot keep tombstones that long. It drops the oldest once all members have sent {@link Receipts}
- * for them, or else after the grace period.
+ * <p>A crowded state cannot keep tombstones that long. It drops the oldest once {@link Receipts} show that no
+ * copy of the state lacks them, or else after the grace period.
  *
  * <p>An expired entry hides the versions that it replaced, so it is buried: it becomes a tombstone, which frees its value.
  * That cannot be undone, and so has to wait while the clock may be ahead.
@@ -173,9 +173,9 @@ public final class TombstoneCollector {
         }
     }
 
-    /** Lets confirmed tombstones give way to a new entry. A bulk load would fill the state before the next tick. */
+    /** Lets droppable tombstones give way to a new entry. A bulk load would fill the state before the next tick. */
     public void makeRoom(long now, Outbox out) {
-        if (crowded() && table.firstEndStamp() <= confirmedUpTo()) {
+        if (crowded() && table.firstEndStamp() <= droppableUpTo(now)) {
             collectBatch(now, out);
         }
     }
@@ -192,14 +192,15 @@ public final class TombstoneCollector {
 
     /** Returns a sentence for the writer to a full state. */
     public String whenRoomReturns(long now) {
-        String rule = "A deleted entry frees its place after " + minutes(minAgeMillis) + ", or after "
-                + minutes(marginMillis) + " if all members confirm the deletion";
+        boolean stored = receipts.anyStore();
+        String rule = "A deleted entry frees its place after " + minutes(minAgeMillis)
+                + (stored ? "" : ", or after " + minutes(marginMillis) + " if all members confirm the deletion");
         if (table.firstEndStamp() == Long.MAX_VALUE) {
             return rule;
         }
         long untilEnd = HybridClock.millis(table.firstEndStamp()) - clock.wallMillis(now);
-        String awaited = receipts.awaited(before(clock.wallMillis(now), marginMillis));
-        long wait = receipts.isActive() && awaited == null ? marginMillis : minAgeMillis;
+        String awaited = stored ? null : receipts.awaited(before(clock.wallMillis(now), marginMillis));
+        long wait = receipts.isActive() && receipts.coverAllCopies() && awaited == null ? marginMillis : minAgeMillis;
         return rule + ". Room returns in about " + minutes(untilEnd + wait)
                 + (awaited == null ? "" : ", or sooner if '" + awaited + "' confirms");
     }
@@ -235,11 +236,16 @@ public final class TombstoneCollector {
         // Burying frees room, which may let tombstones stay longer.
         boolean done = target == 0 && buryExpired(left, now, out) && dropByAge(left, now, out);
         reportIfEarly(horizon, now, out);
-        return done && subscriptions.purge(BATCH, confirmedUpTo(), out);
+        return done && subscriptions.purge(BATCH, receivedUpTo(), out);
+    }
+
+    /** Returns the stamp up to which no copy of the state can bring a deleted value back. */
+    private long confirmedUpTo() {
+        return receipts.coverAllCopies() ? receivedUpTo() : 0;
     }
 
     /** Returns the stamp up to which all members have all deletions, whichever clock has dated them. */
-    private long confirmedUpTo() {
+    private long receivedUpTo() {
         return time.offsetMillis() != 0
                 ? 0
                 : before(HybridClock.millis(Math.max(0, receipts.confirmedUpTo())), marginMillis);
