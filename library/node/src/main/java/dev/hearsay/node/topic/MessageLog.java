@@ -3,8 +3,8 @@ package dev.hearsay.node.topic;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.topic.Topic;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The newest messages of one stream, without holes. Times are nanoseconds of this node's clock. */
@@ -21,7 +21,11 @@ final class MessageLog {
     }
 
     private final Retention retention;
-    private final NavigableMap<Long, Kept> batches = new TreeMap<>();
+
+    /** In order, after {@link #dropped} empty slots. A tree's nodes would lengthen the garbage collector's pauses. */
+    private List<@Nullable Kept> batches = new ArrayList<>(1);
+
+    private int dropped;
     private long first;
     private long next;
     private long bytes;
@@ -52,7 +56,22 @@ final class MessageLog {
 
     /** Returns the batch with a message that the log holds. */
     Kept get(long sequence) {
-        return requireNonNull(batches.floorEntry(sequence)).getValue();
+        // Each batch has at least one message, so a search near either end is short.
+        int low = (int) Math.max(dropped, batches.size() - (next - sequence));
+        int high = (int) Math.min(batches.size() - 1, dropped + (sequence - first));
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (at(middle).first <= sequence) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return at(high);
+    }
+
+    private Kept at(int slot) {
+        return requireNonNull(batches.get(slot));
     }
 
     /** Empties the log and continues at a sequence, whose predecessors were published by the given time. */
@@ -70,7 +89,7 @@ final class MessageLog {
     }
 
     void append(Batch batch, long published) {
-        batches.put(next, new Kept(next, batch, published, retention.add(batch.weight())));
+        batches.add(new Kept(next, batch, published, retention.add(batch.weight())));
         next += batch.count();
         bytes += batch.weight();
     }
@@ -130,7 +149,11 @@ final class MessageLog {
     }
 
     void dropOldest() {
-        Kept oldest = requireNonNull(batches.remove(first));
+        Kept oldest = requireNonNull(batches.set(dropped++, null));
+        if (dropped > batches.size() / 2) {
+            batches = new ArrayList<>(batches.subList(dropped, batches.size()));
+            dropped = 0;
+        }
         first = oldest.next();
         horizon = oldest.published;
         bytes -= oldest.batch.weight();

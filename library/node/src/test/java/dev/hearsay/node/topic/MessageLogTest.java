@@ -9,7 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.runtime.Counters;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Members of earlier releases relay and confirm a batch message by message. */
@@ -28,6 +31,28 @@ class MessageLogTest {
                 new byte[] {3}, requireNonNull(log.continuation(2, THREE)).body());
         assertSame(THREE, log.continuation(4, THREE));
         assertNull(log.continuation(5, THREE));
+    }
+
+    @Test
+    void eachMessageIsFoundWhileBatchesComeAndGo() {
+        Random random = new Random(1);
+        long start = 1L << 40;
+        List<Batch> byMessage = new ArrayList<>();
+        log.restartAt(start, 0);
+        for (int step = 0; step < 2_000; step++) {
+            if (log.bytes() > 0 && random.nextBoolean()) {
+                log.dropOldest();
+            } else {
+                Batch batch = Batch.of(Collections.nCopies(1 + random.nextInt(3), new byte[1]));
+                log.append(batch, 0);
+                byMessage.addAll(Collections.nCopies(batch.count(), batch));
+            }
+            for (long sequence = log.first(); sequence < log.next(); sequence++) {
+                assertSame(
+                        byMessage.get((int) (sequence - start)),
+                        log.get(sequence).batch());
+            }
+        }
     }
 
     @Test
