@@ -168,6 +168,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         });
         if (resources.store() instanceof StoreWriter store) {
             store.reportTo(conditionList(), broken -> driver.command(() -> driver.fail(broken)));
+            store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();
         snapshot.rejoin(this, loop, resources.settings().config.reconnectIntervalNanos());

@@ -204,6 +204,10 @@ final class NodeDriver implements NodeLoop, Outbox {
         return new NodeFuture<>(this, spinning);
     }
 
+    SpinningStrategy spinning() {
+        return spinning;
+    }
+
     @Override
     public boolean onLoop() {
         return loop.inEventLoop();

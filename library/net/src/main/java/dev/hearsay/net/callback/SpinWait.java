@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * doubles the number of waits that are skipped after it. Threads may share an instance: a race only
  * changes how many waits are skipped.
  */
-final class SpinWait {
+public final class SpinWait {
 
     /** A guess at what it costs to sleep and be woken. */
     static final long MAX_NANOS = 50_000;
@@ -19,13 +19,13 @@ final class SpinWait {
     private int backoff;
     private int skips;
 
-    SpinWait(LongSupplier nanoTime) {
+    public SpinWait(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
     /** Returns when the condition holds, after {@link #MAX_NANOS}, or at once. */
     @SuppressWarnings("ThreadPriorityCheck") // The awaited thread may need this core. Nothing depends on the yield.
-    void until(BooleanSupplier condition) {
+    public void until(BooleanSupplier condition) {
         if (skips > 0) {
             skips--;
             return;

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Keeps a writer awake for its result, and the loop for the writer's next command. The two wake-ups would take longer
- * than the write. {@link SpinWait} backs off where spinning does not pay, as with a store or an occasional writer.
+ * than the write. {@link SpinWait} backs off where spinning does not pay, as with fsync or an occasional writer.
  */
 public final class SpinningStrategy implements WaitStrategy {
     /** Writers sleep after this many results, or they could keep the loop's queue filled and its sockets unread. A guess. */
@@ -19,7 +19,7 @@ public final class SpinningStrategy implements WaitStrategy {
     private final SpinWait result = new SpinWait(System::nanoTime);
     private final SpinWait nextCommand = new SpinWait(System::nanoTime);
 
-    /** How many writers the loop has released since it last read its sockets. */
+    /** How many writers the loop has released or passed to the store since it last read its sockets. */
     private final AtomicInteger releases = new AtomicInteger();
 
     public SpinningStrategy(EventLoop loop) {
@@ -34,8 +34,13 @@ public final class SpinningStrategy implements WaitStrategy {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // Nothing depends on the task.
     public void afterRelease() {
+        expectCommand();
+    }
+
+    /** Keeps the loop awake after it has done its part of a write. Does nothing on any other thread. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing depends on the task.
+    public void expectCommand() {
         if (loop.inEventLoop() && !loop.isShuttingDown() && releases.getAndIncrement() == 0) {
             // Unlike a plain task, a scheduled one lets the loop read its sockets first.
             loop.schedule(this::awaitCommand, 0, TimeUnit.NANOSECONDS);

@@ -4,6 +4,7 @@ import dev.hearsay.HearsayException;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.net.callback.SpinWait;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -71,6 +72,11 @@ public final class StoreWriter implements StateStore {
     private boolean wasEmpty;
     private volatile ConditionList conditions;
     private volatile Consumer<Throwable> onBroken = broken -> {};
+    private volatile Runnable onAwaited = () -> {};
+    private final SpinWait nextCaller = new SpinWait(System::nanoTime);
+
+    /** Whether a caller has begun to wait since the last batch was taken. Only ends the spinning. */
+    private volatile boolean awaited;
 
     /** Guards what follows. */
     private final Object lock = new Object();
@@ -154,6 +160,11 @@ public final class StoreWriter implements StateStore {
                     "the mode of the state store " + name + " lets every user read it",
                     "restrict it with chmod 600");
         }
+    }
+
+    /** Sets what runs on the caller's thread whenever {@link #whenKept} has begun a wait. */
+    public void onAwaited(Runnable action) {
+        onAwaited = action;
     }
 
     /** Updates the conditions of the file, and returns whether it has lost its name. */
@@ -265,7 +276,10 @@ public final class StoreWriter implements StateStore {
                 lock.notifyAll();
             }
         }
-        if (why != null) {
+        if (why == null) {
+            awaited = true;
+            onAwaited.run();
+        } else {
             done.accept(why);
         }
     }
@@ -310,6 +324,10 @@ public final class StoreWriter implements StateStore {
                 last = batch.last;
                 write(batch);
                 tidy();
+                // A lone caller's next write often comes sooner than this thread could sleep and wake.
+                if (batch.waiting.size() == 1 && !compacting) {
+                    nextCaller.until(() -> awaited);
+                }
             }
             end(new IOException("the state store " + name + " is closed"));
         } catch (InterruptedException e) {
@@ -358,6 +376,7 @@ public final class StoreWriter implements StateStore {
             pending = new LinkedHashMap<>();
             refused.clear();
             waiting = new ArrayList<>();
+            awaited = false;
             return batch;
         }
     }
