@@ -29,24 +29,30 @@ public final class ProcessTrial {
         this.subscribers = subscribers;
     }
 
-    /** Takes the system. */
+    /** Takes the system and the number of rounds. */
     public static void main(String[] args) throws IOException {
         try (PubSub system = PubSub.start(args[0]);
                 SubscriberProcess first = SubscriberProcess.start(args[0], 1);
                 SubscriberProcess second = SubscriberProcess.start(args[0], 2)) {
             ProcessTrial trial = new ProcessTrial(system, List.of(first, second));
-            double small = trial.rate(SMALL_BYTES);
-            long[] delays = trial.sortedDelays();
-            double large = trial.rate(LARGE_BYTES);
-            System.out.printf(
-                    Locale.ROOT,
-                    "%-8s 100 B: %,9.0f a second   10 kB: %,7.0f a second   delay: median %.2f ms, p99 %.2f ms%n",
-                    args[0],
-                    small,
-                    large,
-                    delays[delays.length / 2] / 1e6,
-                    delays[delays.length * 99 / 100] / 1e6);
+            for (int round = 0; round < Integer.parseInt(args[1]); round++) {
+                trial.measure(args[0]);
+            }
         }
+    }
+
+    private void measure(String name) throws IOException {
+        double small = rate(SMALL_BYTES);
+        long[] delays = sortedDelays();
+        double large = rate(LARGE_BYTES);
+        System.out.printf(
+                Locale.ROOT,
+                "%-8s 100 B: %,9.0f a second   10 kB: %,7.0f a second   delay: median %.2f ms, p99 %.2f ms%n",
+                name,
+                small,
+                large,
+                delays[delays.length / 2] / 1e6,
+                delays[delays.length * 99 / 100] / 1e6);
     }
 
     private double rate(int bytes) throws IOException {

@@ -20,6 +20,9 @@ public final class TopicBench {
     private static final List<String> ROWS = List.of("large", "faults", "small", "processes");
     private static final List<String> SYSTEMS = List.of("hearsay", "redis", "nats");
 
+    /** How often the row {@code processes} is measured in the same JVMs. */
+    private static final String ROUNDS = System.getProperty("rounds", "1");
+
     private TopicBench() {}
 
     /** Takes the number of large messages, rows and systems. */
@@ -35,7 +38,7 @@ public final class TopicBench {
             System.out.println(heading(row));
             for (String system : chosen(SYSTEMS, words)) {
                 switch (row) {
-                    case "processes" -> run(NetworkNamespace.command(), OWN_JVMS, ProcessTrial.class, system);
+                    case "processes" -> run(NetworkNamespace.command(), OWN_JVMS, ProcessTrial.class, system, ROUNDS);
                     case "small" -> run(NetworkNamespace.command(ETHERNET), SHARED_JVM, RateTrial.class, system);
                     case "faults" ->
                         run(
