@@ -181,8 +181,8 @@ final class BroadcastTree {
             topic.onMessages(this, first, batch);
         } else {
             // A parent that was still fetching the history has reported its end too early. No message looks older than
-            // it is.
-            boolean history = published - subscribedAt() < 0;
+            // it is. A message of this member's former process is history, however young its travel makes it look.
+            boolean history = published - subscribedAt() < 0 || topic.isOfPredecessor(id);
             topic.onOvertaken(id, first, log.next() - 1, history ? log.next() : liveFrom);
         }
     }

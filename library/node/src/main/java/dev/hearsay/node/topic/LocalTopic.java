@@ -124,6 +124,12 @@ final class LocalTopic {
         return tree == own;
     }
 
+    /** Returns whether the stream has this member's name, and ended before this member's subscription. */
+    boolean isOfPredecessor(StreamId stream) {
+        return stream.publisher().equals(context.directory().self())
+                && (own == null || !own.id().equals(stream));
+    }
+
     @Nullable BroadcastTree lastDelivered(String publisher) {
         return lastDelivered.get(publisher);
     }
@@ -243,7 +249,8 @@ final class LocalTopic {
     boolean settle(SessionEnd end) {
         BroadcastTree known = trees.get(end.stream());
         boolean begun = known != null && known.log().started();
-        if (followers.isEmpty() || (!begun && Directory.startMillis(ownSubscription) > end.subscribedBy())) {
+        boolean history = Directory.startMillis(ownSubscription) > end.subscribedBy() || isOfPredecessor(end.stream());
+        if (followers.isEmpty() || (!begun && history)) {
             return true;
         }
         BroadcastTree tree = known == null ? addTree(end.stream()) : known;

@@ -1,5 +1,6 @@
 package dev.hearsay.sim.cluster;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,6 +15,7 @@ import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.sim.Network;
 import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,6 +80,32 @@ class StoppedPublisherTest {
         assertEquals(List.of(), heard);
     }
 
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void anInstantSuccessorGetsNoGapForItsPredecessorsMessage(SimulatedClustersBuilder builder) {
+        List<String> heard = start(builder);
+        clusters.network(Network.fixed(ofMillis(20)));
+        publish("a");
+        var unused = clusters.cluster(PUBLISHER).topic("news", Codec.TEXT).publish("b");
+        clusters.run(ofMillis(25)).crash(PUBLISHER).restart(PUBLISHER);
+        List<String> successor = listen(PUBLISHER);
+        publish("c");
+        clusters.run(PROMISED);
+        assertEquals(List.of("c"), successor);
+        assertEquals(List.of("a", "b", "c"), heard);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void aSuccessorWhoseClockIsBehindGetsNoGapForItsPredecessorsRecord(SimulatedClustersBuilder builder) {
+        start(builder);
+        clusters.pause(SUBSCRIBER).run(PATIENCE);
+        publish("a");
+        stop(PUBLISHER);
+        clusters.setClock(PUBLISHER, ofSeconds(-55)).restart(PUBLISHER);
+        List<String> successor = subscribe(PUBLISHER);
+        clusters.run(PROMISED);
+        assertEquals(List.of(), successor);
+    }
+
     @SimulatedTest(nodes = 3, seeds = 10)
     void messagesThatAnotherSubscriberHoldsAreNoGap(SimulatedClustersBuilder builder) {
         List<String> heard = start(builder);
@@ -140,6 +168,12 @@ class StoppedPublisherTest {
     }
 
     private List<String> subscribe(int member) {
+        List<String> heard = listen(member);
+        clusters.run(ofSeconds(2));
+        return heard;
+    }
+
+    private List<String> listen(int member) {
         List<String> heard = new ArrayList<>();
         clusters.cluster(member).topic("news", Codec.TEXT).subscribe(new TopicListener<>() {
             @Override
@@ -152,7 +186,6 @@ class StoppedPublisherTest {
                 heard.add("gap " + gap.first() + "-" + gap.last());
             }
         });
-        clusters.run(ofSeconds(2));
         return heard;
     }
 
