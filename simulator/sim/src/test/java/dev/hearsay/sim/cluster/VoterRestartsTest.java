@@ -68,7 +68,7 @@ class VoterRestartsTest {
         for (int faults = random.nextInt(6); faults > 0; faults--) {
             disturb(random.nextInt(pool.size()));
         }
-        // For one term, a voter may still be bound by a vote whose release a fault has lost.
+        // For one term, a voter may be unable to stand in: a fault has lost a release, or hit the first handshake.
         pool.run(Leases.TERM);
         lease = lease.isHeld() ? lease : hold(holder);
         note("n" + holder + " holds");
