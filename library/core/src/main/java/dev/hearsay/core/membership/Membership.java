@@ -291,7 +291,7 @@ public final class Membership {
         if (Incarnation.newer(news.incarnation(), known.incarnation())) {
             conflicts.claimed(news, now);
             if (!node.isSelf(known) && conflicts.worthProbing(known.name(), now)) {
-                suspicions.check(known, now, out);
+                suspicions.onNameClaimed(known, now, out);
             }
         }
         if (conflicts.worthTelling(known.name(), now)) {
@@ -299,24 +299,29 @@ public final class Membership {
         }
     }
 
-    /**
-     * Takes what a seed says about itself. A holder that answers keeps its name, but a young member may have heard of a
-     * second process with that name first. It then lists the holder, as the other members do, and the later claim waits.
-     */
-    public void onSeedAnswered(Claim seed, long now, Outbox out) {
+    /** Returns whether this member is young, and lists a later process at another address under the seed's name. */
+    public boolean listsRivalOf(Claim seed) {
         Member known = table.find(seed.node());
-        if (young
+        return young
                 && known != null
                 && !node.isSelf(known)
                 && known.state() == MemberState.ALIVE
                 && !known.address().equals(seed.address())
                 && Incarnation.newer(known.incarnation(), seed.incarnation())
-                && !restarts.announced(seed.meta())) {
-            Member holder = new Member(seed, false, now);
-            if (!refused(holder.toAlive())) {
-                replace(known, holder, self.name(), out);
-                nameConflict(holder, known.toAlive(), now, out);
-            }
+                && !restarts.announced(seed.meta());
+    }
+
+    /**
+     * Takes the claim of a seed that runs beside its {@linkplain #listsRivalOf rival}. A holder that answers keeps its name,
+     * but a young member may have heard of the rival first. It then lists the holder, as the other members do, and the
+     * rival's claim waits.
+     */
+    public void restoreHolder(Claim seed, long now, Outbox out) {
+        Member rival = table.find(seed.node());
+        Member holder = new Member(seed, false, now);
+        if (rival != null && listsRivalOf(seed) && !refused(holder.toAlive())) {
+            replace(rival, holder, self.name(), out);
+            nameConflict(holder, rival.toAlive(), now, out);
         }
     }
 

@@ -9,8 +9,10 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.Timer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,9 @@ public final class Suspicions {
 
     /** Deaths of members that were never suspect here, one a member at most. */
     private final Map<String, Death> unsuspected = new HashMap<>();
+
+    /** The members that have not answered since a later process claimed their name. */
+    private final Set<String> challenged = new HashSet<>();
 
     /** When a catch-up was planned; null if none is pending. */
     private @Nullable Long catchUpPlannedAt;
@@ -124,6 +129,16 @@ public final class Suspicions {
     }
 
     /**
+     * Probes a member whose name a later process claims. If the member stays silent, that claim stands in for
+     * confirmations and for this node's reputation. After a split, this node may have neither: the others list the
+     * successor already, and have just refuted all its other accusations.
+     */
+    void onNameClaimed(Member holder, long now, Outbox out) {
+        challenged.add(holder.name());
+        check(holder, now, out);
+    }
+
+    /**
      * Accuses a member that has not answered a probe or whose heartbeats have stopped, or confirms the accusation of
      * others.
      *
@@ -139,6 +154,10 @@ public final class Suspicions {
             giveUp(member, death.news, member.leaving() ? MemberState.LEFT : MemberState.DEAD, now, out);
         } else {
             accuse(new Message.Suspect(member.name(), member.incarnation(), node.name()), waited, now, out);
+        }
+        Suspicion suspicion = suspicions.get(member.name());
+        if (suspicion != null && challenged.contains(member.name()) && suspicion.waiveConfirmations(now)) {
+            schedule(member.name(), suspicion, now, out);
         }
     }
 
@@ -177,6 +196,7 @@ public final class Suspicions {
      * the shortest timeout again to refute.
      */
     public void onAnswer(String member, long now, Outbox out) {
+        challenged.remove(member);
         Suspicion suspicion = suspicions.get(member);
         if (suspicion != null) {
             suspicion.answered(now);
@@ -199,11 +219,11 @@ public final class Suspicions {
             counters.count(Counter.NEWS_STALE);
         } else if (Precedence.overrides(
                 MemberState.SUSPECT, news.incarnation(), known.claimed(), known.incarnation())) {
-            if (credible(news.accuser(), now)) {
+            if (credible(news.accuser(), news.node(), now)) {
                 suspect(known, news, waited, now, out);
             }
         } else if (known.claimed() == MemberState.SUSPECT && news.incarnation() == known.incarnation()) {
-            if (credible(news.accuser(), now)) {
+            if (credible(news.accuser(), news.node(), now)) {
                 confirm(news, now, out);
             }
         } else {
@@ -329,7 +349,10 @@ public final class Suspicions {
      * Returns whether an accusation counts. It does not if the accuser has mostly been wrong, or is gone itself: it may
      * be deaf, and take everybody for dead.
      */
-    private boolean credible(String accuser, long now) {
+    private boolean credible(String accuser, String accused, long now) {
+        if (accuser.equals(node.name()) && challenged.contains(accused)) {
+            return true;
+        }
         Member known = table.find(accuser);
         boolean gone = known != null && !node.isSelf(known) && !known.state().live();
         if (gone || !damping.credible(accuser, now)) {
@@ -468,6 +491,7 @@ public final class Suspicions {
     void forgotten(String member) {
         suspicions.remove(member);
         unsuspected.remove(member);
+        challenged.remove(member);
     }
 
     // ---- Verdict
@@ -494,7 +518,7 @@ public final class Suspicions {
         if ((!news.leaving() && excused(known, news.incarnation(), now))
                 || !Precedence.overrides(next, news.incarnation(), known.claimed(), known.incarnation())) {
             counters.count(Counter.NEWS_STALE);
-        } else if (news.leaving() || credible(news.accuser(), now)) {
+        } else if (news.leaving() || credible(news.accuser(), news.node(), now)) {
             if (next == MemberState.DEAD && mayBeAlive(known, now, out)) {
                 probeFirst(known, news, now, out);
             } else {

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -68,13 +69,19 @@ public final class AntiEntropy {
     private static final long NO_JOIN = -1;
     private long lastStream;
 
-    /** The kind of an exchange's request, which its reply must have too. */
+    /** The kind of an exchange's request, which decides the kind of its reply. */
     private enum Kind {
         /** An empty push/pull, which only asks who is there. */
         INQUIRY,
+        /** An empty push/pull, which asks whether a seed still runs although a later process has its name. */
+        RECHECK,
         PUSH_PULL,
         DIGEST,
-        DELTA
+        DELTA;
+
+        Kind reply() {
+            return this == INQUIRY || this == RECHECK ? PUSH_PULL : this;
+        }
     }
 
     /**
@@ -283,6 +290,10 @@ public final class AntiEntropy {
             begin(new PendingSync(exchange.join, exchange.with, Kind.PUSH_PULL, exchange.replay), true, out);
             return;
         }
+        if (exchange.kind == Kind.RECHECK) {
+            ownClaim(exchange, remote).ifPresent(seed -> membership.restoreHolder(seed, now, out));
+            return;
+        }
         String refusal = exchange.join != NO_JOIN ? refuseMerge(remote) : null;
         if (refusal != null) {
             out.emit(new Event.SeedFailed(exchange.join, StreamFailure.REJECTED, refusal));
@@ -293,16 +304,21 @@ public final class AntiEntropy {
         }
         merge(remote, now, out);
         if (exchange.join != NO_JOIN) {
-            // An earlier member may still be listed at the seed's address, and then it is unknown who has answered.
-            List<Claim> own = remote.claims().stream()
-                    .filter(claim -> claim.state() == MemberState.ALIVE
-                            && claim.address().equals(exchange.with))
-                    .toList();
-            if (own.size() == 1) {
-                membership.onSeedAnswered(own.get(0), now, out);
+            if (ownClaim(exchange, remote).filter(membership::listsRivalOf).isPresent()) {
+                // The seed may have moved while its reply was under way. Only a second reply proves two processes.
+                ask(PendingSync.periodic(exchange.with, Kind.RECHECK), new PushPull(false, List.of(), null), out);
             }
             out.emit(new Event.SeedJoined(exchange.join, table.live()));
         }
+    }
+
+    /** Returns what the partner says about itself. That is unknown if an earlier member is still listed at its address. */
+    private static Optional<Claim> ownClaim(PendingSync exchange, PushPull reply) {
+        List<Claim> own = reply.claims().stream()
+                .filter(claim ->
+                        claim.state() == MemberState.ALIVE && claim.address().equals(exchange.with))
+                .toList();
+        return own.size() == 1 ? Optional.of(own.get(0)) : Optional.empty();
     }
 
     /** Returns the refusal if the reply comes from another cluster, otherwise null. */
@@ -329,7 +345,7 @@ public final class AntiEntropy {
     /** Ends and returns the exchange on that stream; null if there is none, or if the reply is of the wrong kind. */
     private @Nullable PendingSync answered(long stream, Kind kind, Outbox out) {
         PendingSync exchange = open.remove(stream);
-        if (exchange == null || exchange.kind == kind || (exchange.kind == Kind.INQUIRY && kind == Kind.PUSH_PULL)) {
+        if (exchange == null || exchange.kind.reply() == kind) {
             return exchange;
         }
         counters.count(Counter.STREAMS_UNEXPECTED);
