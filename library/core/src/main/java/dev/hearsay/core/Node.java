@@ -346,6 +346,11 @@ public final class Node {
         return known;
     }
 
+    /** Returns whether a member that this node does not list is said to have left, as by {@link #forceLeave}. */
+    public boolean hasUnlistedLeft(String name) {
+        return intents.hasUnlistedLeft(name);
+    }
+
     /**
      * Spreads a user message by gossip (memberlist's {@code QueueBroadcast}), from this node to members chosen at random,
      * until it has been sent to the transmit limit. The receivers do not repeat it.

@@ -65,7 +65,7 @@ public final class Intents {
     private record Leaver(long incarnation, boolean named) {}
 
     /** An intent about a member that is not known yet, with the incarnation that leaves or {@link #UNBOUND}. */
-    private record Waiting(long time, long leaver) {}
+    private record Waiting(long time, long leaver, boolean leaves) {}
 
     /** The newest intents of some members, and which of them have left. */
     public record Known(List<StatusTime> times, List<String> left) {}
@@ -258,6 +258,12 @@ public final class Intents {
         }
     }
 
+    /** Returns whether the newest intent about a member that is not in the table is a leave. */
+    public boolean hasUnlistedLeft(String node) {
+        Waiting intent = waiting.get(node);
+        return intent != null && intent.leaves();
+    }
+
     /** Returns whether this incarnation of the member means to leave. */
     boolean leaving(String node, long incarnation) {
         Leaver leaver = leavers.get(node);
@@ -303,7 +309,7 @@ public final class Intents {
         }
         Member member = table.find(intent.node());
         if (member == null) {
-            return keepWaiting(intent.node(), new Waiting(intent.time(), incarnation));
+            return keepWaiting(intent.node(), new Waiting(intent.time(), incarnation, true));
         }
         long newest = statusTimes.getOrDefault(member.name(), 0L);
         if (node.isSelf(member) && !membership.leaving() && intent.time() >= newest) {
@@ -338,7 +344,7 @@ public final class Intents {
         if (intent.prune() && after != null && !after.claimed().live() && !node.isSelf(after)) {
             membership.forget(after, out);
             // An older intent that is still in transit would otherwise look new, and replace this one while it spreads.
-            keepWaiting(after.name(), new Waiting(intent.time(), UNBOUND));
+            keepWaiting(after.name(), new Waiting(intent.time(), UNBOUND, true));
         }
         return true;
     }
@@ -350,7 +356,7 @@ public final class Intents {
         }
         Member member = table.find(intent.node());
         if (member == null) {
-            return keepWaiting(intent.node(), new Waiting(intent.time(), UNBOUND));
+            return keepWaiting(intent.node(), new Waiting(intent.time(), UNBOUND, false));
         }
         statusTimes.put(member.name(), intent.time());
         if (!ProcessId.of(member.claim(), node.peers()).isAnnounced()) {

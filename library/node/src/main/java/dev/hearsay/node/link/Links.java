@@ -158,8 +158,15 @@ public final class Links {
      */
     public void checkGone(String member, Runnable onGone) {
         Member known = loop.member(member);
-        if (known != null && !loop.stopped()) {
-            new RefusalProbe(onGone).start(this, known);
+        if (known != null) {
+            checkGone(member, known.address(), onGone);
+        }
+    }
+
+    /** Does the same for a member that need not be listed. */
+    public void checkGone(String member, Address address, Runnable onGone) {
+        if (!loop.stopped()) {
+            new RefusalProbe(onGone).start(this, member, address);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.hearsay.node.link;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.Address;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,8 @@ final class RefusalProbe implements Connection.Listener {
         this.onRefused = onRefused;
     }
 
-    void start(Links links, Member member) {
-        connection = links.dial(member.name(), member.address(), this);
+    void start(Links links, String member, Address address) {
+        connection = links.dial(member, address, this);
         cancelTimer = links.loop.schedule(this::end, links.handshakeNanos);
     }
 
