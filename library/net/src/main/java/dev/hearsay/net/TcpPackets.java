@@ -54,6 +54,9 @@ final class TcpPackets {
     private final Set<Sender> dialing = new LinkedHashSet<>();
     private final Set<Sender> open = new HashSet<>();
 
+    /** The ends of the checks that have begun: at most one for each connection that was open at the goodbye. */
+    private final List<CompletableFuture<Void>> checks = new ArrayList<>();
+
     private record Waiting(ByteBuf frame, long since) {}
 
     TcpPackets(
@@ -68,7 +71,9 @@ final class TcpPackets {
     void send(Address to, byte[] packet) {
         long now = System.nanoTime();
         Sender sender = peers.use(to, now, () -> new Sender(to));
-        sender.sendPacket(Bytes.adopt(packet), peers.askForReceipt(to, now));
+        Bytes bytes = Bytes.adopt(packet);
+        boolean beginsCheck = sender.check != null && sender.check.keep(bytes);
+        sender.sendPacket(bytes, peers.askForReceipt(to, now) || beginsCheck);
     }
 
     /** Gives the node a packet, unless it is empty. The first of a connection has waited for its opening. */
@@ -95,22 +100,30 @@ final class TcpPackets {
 
     /**
      * Replaces the connections that an outage may have stalled. TCP doubles its pauses between retries, so such a
-     * connection can stay silent for seconds after the outage, while a new one works at once.
+     * connection can stay silent for seconds after the outage, while a new one works at once. The other connections get a
+     * {@link Check}.
      */
     void redialStalled() {
         long now = System.nanoTime();
         for (Sender sender : List.copyOf(open)) {
             if (sender.equals(peers.find(sender.to)) && sender.isStalled(now)) {
                 sender.redial(now);
+            } else if (sender.readsShortFrames && sender.check == null) {
+                sender.check = new Check(sender);
             }
         }
     }
 
     /**
      * Runs the action when each new connection that a peer has accepted has given its first receipt, or has ended. A hung
-     * peer and Alertmanager give none, so a connection counts as new for only the leave timeout.
+     * peer and Alertmanager give none, so a connection counts as new for only the leave timeout. Checks come first,
+     * because they can open connections.
      */
     void afterHandshakes(Runnable action) {
+        CompletableFuture.allOf(checks.toArray(new CompletableFuture<?>[0])).thenRun(() -> awaitHandshakes(action));
+    }
+
+    private void awaitHandshakes(Runnable action) {
         List<CompletableFuture<Void>> pending = new ArrayList<>();
         for (Sender sender : open) {
             long left = sender.dialedAt + config.leaveTimeoutNanos() - System.nanoTime();
@@ -124,6 +137,53 @@ final class TcpPackets {
 
     void close() {
         List.copyOf(open).forEach(Sender::close);
+    }
+
+    /**
+     * Tests a connection with the first packet of a goodbye, because a firewall may have dropped the connection in silence.
+     * If no receipt comes within the probe timeout, the packets so far are repeated on a new connection.
+     */
+    private final class Check {
+        private final Sender sender;
+        private final List<Bytes> packets = new ArrayList<>();
+        private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+        Check(Sender sender) {
+            this.sender = sender;
+        }
+
+        /** Keeps a packet, and returns whether that packet must ask for the receipt. */
+        boolean keep(Bytes packet) {
+            packets.add(packet);
+            if (packets.size() > 1) {
+                return false;
+            }
+            checks.add(ended);
+            node.driver().schedule(this::repeat, config.probeTimeoutNanos());
+            return true;
+        }
+
+        void onReceipt() {
+            sender.check = null;
+            ended.complete(null);
+        }
+
+        /** Also runs when the connection ends, because a firewall may answer with a reset. */
+        void repeat() {
+            if (sender.check == null || packets.isEmpty() || node.driver().stopped()) {
+                return;
+            }
+            sender.check = null;
+            sender.close();
+            packets.forEach(packet -> send(sender.to, packet.toArray()));
+            Sender next = peers.find(sender.to);
+            if (next == null) {
+                ended.complete(null);
+            } else {
+                next.settled.thenRun(() -> ended.complete(null));
+                node.driver().schedule(() -> ended.complete(null), config.probeTimeoutNanos());
+            }
+        }
     }
 
     /** One connection. It dials with its first packet. */
@@ -141,6 +201,7 @@ final class TcpPackets {
         private boolean renewing;
         private boolean readsShortFrames;
         private @Nullable Consumer<Bytes> onDigest;
+        private @Nullable Check check;
 
         /** The connection that this one replaces at its first receipt. */
         private @Nullable Sender predecessor;
@@ -248,6 +309,9 @@ final class TcpPackets {
 
         private void onReceipt(boolean outdated) {
             readsShortFrames = true;
+            if (check != null) {
+                check.onReceipt();
+            }
             settled.complete(null);
             Sender old = predecessor;
             if (old != null) {
@@ -317,6 +381,9 @@ final class TcpPackets {
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             close();
+            if (check != null) {
+                check.repeat();
+            }
         }
 
         @Override

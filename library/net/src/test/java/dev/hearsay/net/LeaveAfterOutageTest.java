@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leave message arrives although its connection is stuck. The leaver reaches its peer through a mapped port. */
 @Tag("slow")
@@ -74,6 +76,18 @@ class LeaveAfterOutageTest {
         Await.until("the connection gives receipts", this::isConfirmed);
         mapping.stallStreams();
         Await.until("a receipt is overdue", () -> !isConfirmed());
+
+        assertLeaves(leaver.leave());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void leaveIsRepeatedIfItsConnectionWasDroppedInSilence(boolean secure, @TempDir Path folder) throws Exception {
+        TlsConfig tls = TestCa.config(new TestCa(folder).issue("a"));
+        start(builder -> secure ? builder.tls(tls) : builder.transport(TransportMode.TCP));
+        mapping.to(peerPort);
+        Await.until("the connection gives receipts", this::isConfirmed);
+        mapping.stallStreams();
 
         assertLeaves(leaver.leave());
     }
