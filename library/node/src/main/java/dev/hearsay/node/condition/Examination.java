@@ -49,7 +49,7 @@ final class Examination {
                 notes.add(new Finding(
                         "",
                         "member_replaced",
-                        "'" + name + "' has failed, and another member has joined since",
+                        "'" + name + "' has failed, and another member has taken its place",
                         "none is needed. 'hearsay force-leave -prune' removes it from the list"));
             }
         }

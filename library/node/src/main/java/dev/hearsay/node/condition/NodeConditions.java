@@ -6,7 +6,6 @@ import dev.hearsay.api.PoolReport;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -38,6 +37,7 @@ public final class NodeConditions implements Conditions, Feature {
     private final OutgoingPackets outgoing;
     private final List<Consumer<Checkup>> checks = new CopyOnWriteArrayList<>();
     private final MissingMembers missing = new MissingMembers();
+    private final Absentees absentees;
     private Reach reach = Reach.REACHED;
     private long checkedMembers = -1;
     private boolean pastFirstTurn;
@@ -50,15 +50,23 @@ public final class NodeConditions implements Conditions, Feature {
         this.list = context.loop().conditions();
         this.version = version;
         this.outgoing = new OutgoingPackets(list);
+        this.absentees = new Absentees(context, joins, missing);
     }
 
-    /** Lets the node answer the doctor. */
+    /** Lets the node answer the doctor and stopping members. */
     public static void answer(FeatureContext context, Requests requests) {
         requests.register(
                 MemberReport.REQUEST,
                 request -> context.promises()
                         .ask((node, now) ->
                                 context.feature(NodeConditions.class).report().encode()));
+        requests.register(Absentees.REQUEST, request -> {
+            List<Absentee> absentees = Absentee.decode(request.payload());
+            context.loop()
+                    .command(() ->
+                            context.feature(NodeConditions.class).absentees.inherit(absentees));
+            return CompletableFuture.completedFuture(new byte[0]);
+        });
     }
 
     @Override
@@ -118,24 +126,24 @@ public final class NodeConditions implements Conditions, Feature {
         return Durations.text(Duration.ofNanos(nanos));
     }
 
-    /**
-     * On the loop: returns whether the member has failed, and the cluster does not expect the member back. A seed is
-     * always expected, because new members on one side of a split look like replacements.
-     */
+    /** On the loop: see {@link Absentees#isReplaced}. */
     public boolean isReplaced(Member member) {
-        return member.claimed() == MemberState.DEAD
-                && missing.hasLastingReplacement(member.name(), context.loop().nanoTime())
-                && !isSeed(member);
+        return absentees.isReplaced(member);
     }
 
-    /** Returns whether the seeds list the failed member's address, and no other member has taken that address. */
-    private boolean isSeed(Member failed) {
-        String address = failed.address().toString();
-        return joins.outcomes().stream()
-                        .anyMatch(seed -> seed.result().address().equals(address))
-                && context.loop().snapshot().members().stream()
-                        .noneMatch(other -> other.address().equals(failed.address())
-                                && (other.claimed().live() || other.since() - failed.since() > 0));
+    /** On the loop: see {@link Absentees#expectsUnlisted}. */
+    public boolean expectsUnlisted() {
+        return absentees.expectsUnlisted();
+    }
+
+    /** On the loop: see {@link Absentees#dialUnlisted}. */
+    public void dialUnlisted() {
+        absentees.dialUnlisted();
+    }
+
+    /** On the loop: see {@link Absentees#passOn}. */
+    public CompletableFuture<Void> passOn(List<Member> silent) {
+        return absentees.passOn(silent);
     }
 
     @Override
@@ -149,6 +157,7 @@ public final class NodeConditions implements Conditions, Feature {
     public void onEvents(List<Event> events) {
         PublishedView view = context.loop().snapshot();
         missing.onEvents(events, view.live(), context.loop().nanoTime());
+        absentees.onEvents(events, view.live());
         for (Event event : events) {
             if (event instanceof Event.ReachChanged changed) {
                 reach = changed.reach();

@@ -60,6 +60,7 @@ final class Handoff {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final NodeShutdown shutdown;
+    private final NodeConditions conditions;
     private final Runnable onProgress;
     private final Set<Candidate> offered = new HashSet<>();
     private final Set<Candidate> dialed = new HashSet<>();
@@ -73,6 +74,7 @@ final class Handoff {
     private boolean attempted;
     private boolean offering;
     private @Nullable CompletableFuture<Void> seedsAsked;
+    private CompletableFuture<Void> absenteesPassedOn = CompletableFuture.completedFuture(null);
     /** When the last attempt began or ended. */
     private long attemptAt;
 
@@ -89,6 +91,7 @@ final class Handoff {
         this.context = context;
         this.loop = context.loop();
         this.shutdown = shutdown;
+        this.conditions = context.feature(NodeConditions.class);
         this.onProgress = onProgress;
     }
 
@@ -101,10 +104,19 @@ final class Handoff {
         if (needed) {
             context.lifecycle().depart(Phase.HANDING_OFF);
         }
+        if (graceful || needed) {
+            absenteesPassedOn = conditions.passOn(loop.snapshot().members().stream()
+                    .filter(member -> member.claimed() != MemberState.ALIVE && isCandidate(ApiConversion.toApi(member)))
+                    .toList());
+        }
     }
 
     /** Does what is due, and returns whether the handoff is over. The caller polls, and has the deadline. */
     boolean advance() {
+        return advanceState() && absenteesPassedOn.isDone();
+    }
+
+    private boolean advanceState() {
         long now = loop.nanoTime();
         if (!graceful && !needed) {
             return true;
@@ -179,6 +191,7 @@ final class Handoff {
         if (now - dialedAt >= (awaitsNotice ? PROBE_NANOS : NOTICE_NANOS)) {
             dialedAt = now;
             dialed.clear();
+            conditions.dialUnlisted();
         }
         List<Candidate> next = candidates()
                 .map(Candidate::new)
@@ -225,8 +238,7 @@ final class Handoff {
         Member known = loop.member(member.name());
         return known == null
                 || (known.claimed() != MemberState.ALIVE
-                        && (refused.contains(new Candidate(member))
-                                || context.feature(NodeConditions.class).isReplaced(known)));
+                        && (refused.contains(new Candidate(member)) || conditions.isReplaced(known)));
     }
 
     private static boolean isSilent(ClusterMember candidate) {
@@ -243,7 +255,8 @@ final class Handoff {
     /** Returns whether the cluster ends with this member. */
     boolean othersHaveStopped() {
         // The first other member usually decides, so members are converted one by one.
-        return loop.snapshot().members().stream().map(ApiConversion::toApi).allMatch(this::hasStopped);
+        return loop.snapshot().members().stream().map(ApiConversion::toApi).allMatch(this::hasStopped)
+                && !conditions.expectsUnlisted();
     }
 
     private boolean hasStopped(ClusterMember member) {

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DoctorTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -83,6 +85,33 @@ class DoctorTest {
         for (int node : new int[] {0, 1, 3}) {
             assertEquals("0", pool.cluster(node).stats().get("hearsay.members_missing"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
+    void earlierJoinReplacesOnlyAMemberThatWasStopping(boolean joins, boolean stops, boolean healthy) {
+        SimulatedClusters pool = SimulatedClusters.of(4).start();
+        pool.await(pool.cluster(1).join(pool.address(0), pool.address(2)), MINUTE);
+        pool.run(Duration.ofMinutes(6));
+        if (joins) {
+            pool.await(pool.cluster(3).join(pool.address(0)), MINUTE);
+        }
+        if (stops) {
+            pool.cluster(2).gracefulLeave().drainPeriod(MINUTE);
+            var unused = pool.cluster(2).shutdown();
+        }
+
+        assertEquals(
+                healthy, examine(pool.run(Duration.ofSeconds(5)).powerOff(2)).healthy());
+    }
+
+    @Test
+    void memberThatDoesNotReturnFromARestartIsAProblem() {
+        SimulatedClusters pool = three.start();
+        pool.cluster(2).gracefulLeave().drainPeriod(Duration.ofSeconds(2));
+        pool.await(pool.cluster(2).announceRestart(Duration.ofSeconds(5)), MINUTE);
+
+        assertFalse(examine(pool.powerOff(2)).healthy());
     }
 
     @Test

@@ -97,6 +97,63 @@ class LastMemberTest {
         assertTrue(reportsLoss(5000, 3, 0, 1));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 60_000})
+    void newMemberLearnsOfASeedThatIsCutOff(int millisApart) {
+        startThree("n0,n1,n2").isolate(2).run(MINUTE).cluster(3).seeds(Seeds.of("n0,n1,n2"));
+        pool.run(MINUTE);
+
+        assertTrue(reportsLoss(millisApart, 0, 1, 3));
+    }
+
+    @Test
+    void newMembersPassOnThatTheirSideIsTooSmall() {
+        leaveFourthAlone();
+        pool.restart(0).seeds(Seeds.of("n3"));
+        assertFalse(reportsLossAfter(MINUTE, 3));
+
+        assertTrue(reportsLossAfter(MINUTE, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "force-leave", "return", "an hour"})
+    void newMemberStopsExpectingAbsenteesAfter(String evidence) {
+        leaveFourthAlone();
+        switch (evidence) {
+            case "crash" -> pool.crash(1).crash(2).heal();
+            case "force-leave" ->
+                List.of("n1", "n2").forEach(name -> pool.await(pool.cluster(3).forceLeave(name, false), MINUTE));
+            case "return" -> {
+                pool.heal().await(pool.cluster(3).join(pool.address(1)), MINUTE);
+                assertFalse(reportsLossAfter(MINUTE, 1, 2));
+            }
+            default -> pool.powerOff(1).powerOff(2).run(Duration.ofHours(1));
+        }
+
+        assertFalse(reportsLoss(0, 3));
+    }
+
+    @Test
+    void stoppingAllAfterARolloutHasReplacedACrashIsNoError() {
+        startThree("n0,n1").powerOff(2).run(MINUTE);
+        addFourth();
+        for (int node = 0; node < 2; node++) {
+            assertFalse(reportsLossAfter(ofSeconds(5), node));
+            pool.exit(node).restart(node).seeds(Seeds.of("n3"));
+        }
+
+        assertFalse(reportsLossAfter(MINUTE, 0, 1, 3));
+    }
+
+    @Test
+    void earlierJoinReplacesAMemberThatIsKilledDuringItsShutdown() {
+        startThree("n0,n1").cluster(2).gracefulLeave().drainPeriod(MINUTE);
+        var unused = addFourth().run(ofSeconds(5)).cluster(2).shutdown();
+        pool.run(ofSeconds(5)).powerOff(2);
+
+        assertFalse(reportsLossAfter(MINUTE, 3, 0, 1));
+    }
+
     @Test
     void replacedMemberCountsAgainAfterItsReturn() {
         startThree("n0,n1").isolate(2).run(MINUTE);
@@ -153,6 +210,19 @@ class LastMemberTest {
     private SimulatedClusters addFourth() {
         pool.cluster(3).seeds(Seeds.of("n0"));
         return pool;
+    }
+
+    /** Cuts n1 and n2 off. Then n3 joins n0, and n0 leaves. */
+    private void leaveFourthAlone() {
+        startThree("n0").partition(List.of(0, 3), List.of(1, 2)).run(MINUTE);
+        addFourth();
+        assertFalse(reportsLossAfter(MINUTE, 0));
+        pool.exit(0);
+    }
+
+    private boolean reportsLossAfter(Duration time, int... nodes) {
+        pool.run(time);
+        return reportsLoss(5000, nodes);
     }
 
     /** Writes a key, stops the members in turn, and returns whether any of them reports a loss. */

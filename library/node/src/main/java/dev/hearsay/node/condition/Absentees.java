@@ -1,0 +1,187 @@
+package dev.hearsay.node.condition;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Trailer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which failed members the cluster expects back, so that a shutdown does not take one side of a split for the
+ * whole cluster. On the loop.
+ *
+ * <p>A failed member is expected until it has a lasting {@link Replacement}. A seed is always expected, because new
+ * members on one side of a split look like replacements.
+ *
+ * <p>A member does not list those that failed before it joined. A stopping member therefore passes its absentees on to
+ * the newest members, which judge them by the same rule.
+ */
+final class Absentees {
+    /** A shutdown waits for the replies, so the timeout is short. */
+    static final RequestType<byte[], byte[]> REQUEST =
+            RequestType.of("hearsay.absentees").withTimeout(Duration.ofSeconds(1));
+
+    /** No member list shows an inherited absentee, so a crash and a scale-down must not cause alarms for long. A guess. */
+    private static final int REMEMBER_SECONDS = 3600;
+
+    /** Each receiver passes the absentees on in turn, so a few are enough. A guess. */
+    private static final int MAX_RECEIVERS = 8;
+
+    private static final Logger log = LoggerFactory.getLogger(Absentees.class);
+
+    private final FeatureContext context;
+    private final NodeLoop loop;
+    private final Joins joins;
+    private final MissingMembers missing;
+
+    /** The absentees that this member does not list, by name; at most {@link Absentee#MAX_COUNT}. */
+    private final Map<String, Inherited> inherited = new TreeMap<>();
+
+    private static final class Inherited {
+        final Address address;
+        final long since;
+        Replacement replacement;
+        long until;
+
+        Inherited(Absentee absentee, int live, long now) {
+            address = absentee.address();
+            since = now;
+            replacement = new Replacement(absentee.size(), live >= absentee.size(), now);
+            until = now;
+        }
+    }
+
+    Absentees(FeatureContext context, Joins joins, MissingMembers missing) {
+        this.context = context;
+        this.loop = context.loop();
+        this.joins = joins;
+        this.missing = missing;
+    }
+
+    /** Returns whether a listed member has failed, and the cluster does not expect the member back. */
+    boolean isReplaced(Member member) {
+        return member.claimed() == MemberState.DEAD
+                && missing.hasLastingReplacement(member.name(), loop.nanoTime())
+                && !isSeed(member.address(), member.since());
+    }
+
+    /** Returns whether the seeds list a failed member's address, and no other member has taken that address. */
+    private boolean isSeed(Address address, long failedAt) {
+        String text = address.toString();
+        return joins.outcomes().stream()
+                        .anyMatch(seed -> seed.result().address().equals(text))
+                && loop.snapshot().members().stream()
+                        .noneMatch(other -> other.address().equals(address)
+                                && (other.claimed().live() || other.since() - failedAt > 0));
+    }
+
+    /** Returns whether the cluster expects a member back that this member does not list. */
+    boolean expectsUnlisted() {
+        return !unlisted().isEmpty();
+    }
+
+    /** Dials the unlisted absentees, and forgets each whose machine refuses the connection. */
+    void dialUnlisted() {
+        unlisted()
+                .forEach(each ->
+                        context.links().checkGone(each.name(), each.address(), () -> inherited.remove(each.name())));
+    }
+
+    private List<Absentee> unlisted() {
+        forgetOutdated();
+        long now = loop.nanoTime();
+        List<Absentee> expected = new ArrayList<>();
+        inherited.forEach((name, each) -> {
+            if (!each.replacement.hasLasted(now) || isSeed(each.address, each.since)) {
+                int seconds = (int) NANOSECONDS.toSeconds(each.until - now);
+                expected.add(new Absentee(name, each.address, each.replacement.neededSize(now), seconds));
+            }
+        });
+        return expected;
+    }
+
+    private void forgetOutdated() {
+        if (!inherited.isEmpty()) {
+            inherited.values().removeIf(each -> loop.nanoTime() - each.until >= 0);
+            loop.turn((node, now, out) -> inherited.keySet().removeIf(node::hasUnlistedLeft));
+        }
+    }
+
+    /** Tells the newest members of these silent members and the unlisted ones. Completes when all requests have ended. */
+    CompletableFuture<Void> passOn(List<Member> silent) {
+        List<Absentee> all = new ArrayList<>(unlisted());
+        for (Member member : silent) {
+            int size = missing.neededSize(member.name(), loop.snapshot().live(), loop.nanoTime());
+            all.add(new Absentee(member.name(), member.address(), size, REMEMBER_SECONDS));
+        }
+        if (all.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        byte[] payload = Absentee.encode(all);
+        return CompletableFuture.allOf(loop.snapshot().members().stream()
+                .filter(this::canInherit)
+                .sorted(Comparator.comparingLong(Member::since).reversed())
+                .limit(MAX_RECEIVERS)
+                .map(member -> Promises.outcome(context.request(member.name(), REQUEST, payload)))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private boolean canInherit(Member member) {
+        Trailer trailer = Trailer.decode(member.meta());
+        return member.claimed() == MemberState.ALIVE
+                && !member.leaving()
+                && !member.name().equals(context.name())
+                && trailer.restartSeconds() == 0
+                && trailer.capabilities().contains(Capability.STATE);
+    }
+
+    void inherit(List<Absentee> absentees) {
+        forgetOutdated();
+        long now = loop.nanoTime();
+        for (Absentee absentee : absentees) {
+            Inherited known = inherited.get(absentee.name());
+            if (known == null && loop.member(absentee.name()) == null && inherited.size() < Absentee.MAX_COUNT) {
+                known = new Inherited(absentee, loop.snapshot().live(), now);
+                inherited.put(absentee.name(), known);
+                log.info(
+                        "member '{}' learns from a stopping member that '{}' at {} is silent and may still run",
+                        context.name(),
+                        absentee.name().replaceAll("\\p{Cc}+", " "),
+                        absentee.address());
+            }
+            if (known != null) {
+                known.until = now + Math.max(known.until - now, SECONDS.toNanos(absentee.seconds()));
+            }
+        }
+    }
+
+    void onEvents(List<Event> events, int live) {
+        if (inherited.isEmpty()) {
+            return;
+        }
+        for (Event event : events) {
+            if (event instanceof Event.MemberEvent about) {
+                inherited.remove(about.member().name());
+            }
+        }
+        inherited.values().forEach(each -> each.replacement = each.replacement.update(live, loop.nanoTime()));
+    }
+}

@@ -1,0 +1,38 @@
+package dev.hearsay.node.condition;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.hearsay.core.Address;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AbsenteeTest {
+    private static final Absentee N2 = new Absentee("n2", Address.ipv4(10, 0, 0, 2, 7946), 3, 3600);
+    private static final byte[] BYTES = HexFormat.of().parseHex("0100026e32040a0000021f0a000000030e10");
+
+    @Test
+    void encodingIsFixedAndFurtherBytesAreIgnored() {
+        assertArrayEquals(BYTES, Absentee.encode(List.of(N2)));
+        assertEquals(List.of(N2), Absentee.decode(Arrays.copyOf(BYTES, BYTES.length + 3)));
+    }
+
+    @Test
+    void truncatedListIsRefused() {
+        for (int length = 0; length < BYTES.length; length++) {
+            byte[] cut = Arrays.copyOf(BYTES, length);
+            assertThrows(IllegalArgumentException.class, () -> Absentee.decode(cut));
+        }
+    }
+
+    @Test
+    void longListIsCut() {
+        assertEquals(
+                255,
+                Absentee.decode(Absentee.encode(Collections.nCopies(256, N2))).size());
+    }
+}
