@@ -19,13 +19,22 @@ import org.jspecify.annotations.Nullable;
 public final class Views {
     private Views() {}
 
-    /**
-     * Returns a member's facts by key. Only those of its present process count, which is the writer of the empty key.
-     */
+    /** Returns a member's facts by key. {@link FactVisibility} decides which count. */
     public static SortedMap<Bytes, Bytes> facts(NavigableMap<EntryId, Entry> entries, String member, long wallMillis) {
+        return facts(entries, member, Bytes.EMPTY, wallMillis);
+    }
+
+    /** Returns a member's facts whose keys have that prefix, without visiting the others. */
+    public static SortedMap<Bytes, Bytes> facts(
+            NavigableMap<EntryId, Entry> entries, String member, Bytes prefix, long wallMillis) {
         SortedMap<Bytes, Bytes> facts = sorted();
         Entry boot = entries.get(EntryId.first(StateKind.FACT, member));
-        for (Entry entry : collection(entries, StateKind.FACT, member)) {
+        EntryId first = EntryId.first(StateKind.FACT, member, prefix);
+        for (Entry entry :
+                entries.subMap(first, EntryId.behind(StateKind.FACT, member)).values()) {
+            if (!begins(entry.id().key(), prefix)) {
+                break;
+            }
             if (entry.id().key().length() > 0 && counts(entry, boot, wallMillis)) {
                 facts.put(entry.id().key(), entry.value());
             }
@@ -66,7 +75,20 @@ public final class Views {
     }
 
     private static boolean counts(Entry fact, @Nullable Entry boot, long wallMillis) {
-        return boot != null && boot.holds(wallMillis) && fact.writer() == boot.writer() && fact.holds(wallMillis);
+        return boot != null && boot.holds(wallMillis) && FactVisibility.counts(fact, boot) && fact.holds(wallMillis);
+    }
+
+    /** Returns whether the key has that prefix. */
+    public static boolean begins(Bytes key, Bytes prefix) {
+        if (key.length() < prefix.length()) {
+            return false;
+        }
+        for (int i = 0; i < prefix.length(); i++) {
+            if (key.at(i) != prefix.at(i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the value of a key of a map; null if there is none. */

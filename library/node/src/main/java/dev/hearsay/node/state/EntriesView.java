@@ -39,11 +39,11 @@ public final class EntriesView implements StateView {
     @Override
     public SortedMap<String, byte[]> facts(String member) {
         requireNonNull(member, "member is null");
-        return arrays(visibleFacts(member));
+        return arrays(visibleFacts(member, Bytes.EMPTY));
     }
 
-    private SortedMap<Bytes, Bytes> visibleFacts(String member) {
-        SortedMap<Bytes, Bytes> facts = Views.facts(entries, member, factMillis);
+    private SortedMap<Bytes, Bytes> visibleFacts(String member, Bytes prefix) {
+        SortedMap<Bytes, Bytes> facts = Views.facts(entries, member, prefix, factMillis);
         facts.keySet().removeIf(ReservedFacts::contains);
         return facts;
     }
@@ -117,17 +117,18 @@ public final class EntriesView implements StateView {
                 page.add(new Item(prefix, exact));
                 return page;
             }
-            visibleFacts(collection).forEach((key, value) -> offer(page, key, value, prefix, after, limit));
+            visibleFacts(collection, prefix).forEach((key, value) -> offer(page, key, value, prefix, after, limit));
             return page;
         }
         if (type != StateType.MAP && type != StateType.SET) {
             throw new IllegalArgumentException("type is " + type + ": must be MAP, SET or FACT");
         }
-        EntryId from = EntryId.first(type.kind(), collection, after != null && begins(after, prefix) ? after : prefix);
+        EntryId from =
+                EntryId.first(type.kind(), collection, after != null && Views.begins(after, prefix) ? after : prefix);
         for (Entry entry : entries.subMap(from, true, EntryId.behind(type.kind(), collection), false)
                 .values()) {
             Bytes key = entry.id().key();
-            if (page.size() == limit || !begins(key, prefix)) {
+            if (page.size() == limit || !Views.begins(key, prefix)) {
                 break;
             }
             if (entry.holds(wallMillis)) {
@@ -141,28 +142,16 @@ public final class EntriesView implements StateView {
     private static void offer(List<Item> page, Bytes key, Bytes value, Bytes prefix, @Nullable Bytes after, int limit) {
         boolean again = !page.isEmpty() && page.get(page.size() - 1).key().equals(key);
         boolean behind = after == null || EntryId.first(0, "", key).compareTo(EntryId.first(0, "", after)) > 0;
-        if (page.size() < limit && !again && behind && begins(key, prefix)) {
+        if (page.size() < limit && !again && behind && Views.begins(key, prefix)) {
             page.add(new Item(key, value));
         }
-    }
-
-    private static boolean begins(Bytes key, Bytes prefix) {
-        if (key.length() < prefix.length()) {
-            return false;
-        }
-        for (int i = 0; i < prefix.length(); i++) {
-            if (key.at(i) != prefix.at(i)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     @Override
     public int size() {
         int size = sizes.total(wallMillis) - size(StateKind.MAP, ReservedMaps.TOPIC_ENDS);
         for (String member : Views.names(entries, StateKind.FACT, factMillis)) {
-            size += visibleFacts(member).size();
+            size += visibleFacts(member, Bytes.EMPTY).size();
         }
         return size;
     }

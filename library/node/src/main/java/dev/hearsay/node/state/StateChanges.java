@@ -6,6 +6,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.FactVisibility;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
@@ -74,10 +75,7 @@ public final class StateChanges {
         }
     }
 
-    /**
-     * Reports changes of facts. Only those of a member's present process count, which the entry with the empty key
-     * names.
-     */
+    /** Reports changes of facts. A new boot entry changes {@linkplain FactVisibility which of them count}. */
     private void tellFacts(
             Event.StateChanged event, Entry subject, NavigableMap<EntryId, Entry> entries, Consumer<StateChange> told) {
         String member = subject.id().collection();
@@ -97,7 +95,7 @@ public final class StateChanges {
         return boot != null
                         && visible.test(boot)
                         && entry != null
-                        && entry.writer() == boot.writer()
+                        && FactVisibility.counts(entry, boot)
                         && !ReservedFacts.contains(entry.id().key())
                 ? value(entry)
                 : null;

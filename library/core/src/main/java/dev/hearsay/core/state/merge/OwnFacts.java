@@ -3,6 +3,7 @@ package dev.hearsay.core.state.merge;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.FactVisibility;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Write;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps the facts that this node publishes about itself.
  *
  * <p>The entry with the empty key names the process that is the member at present. Facts of any other writer come from
- * an earlier process, and are ignored. Facts have a lease, which the node renews while it runs. So the facts of a
+ * an earlier process, and are deleted, except for {@linkplain FactVisibility wills}.
+ * Facts have a lease, which the node renews while it runs. So the facts of a
  * member that is gone expire everywhere at the same time.
  */
 public final class OwnFacts {
@@ -117,6 +119,12 @@ public final class OwnFacts {
         List<Entry> entries = new ArrayList<>();
         if (foreign.id().key().length() == 0 || facts.containsKey(foreign.id().key())) {
             entries.addAll(all(mutator));
+        } else if (FactVisibility.isWill(foreign)) {
+            Entry boot = table.find(EntryId.first(StateKind.FACT, self));
+            if (boot == null || !FactVisibility.counts(foreign, boot)) {
+                entries.add(boot(mutator).withFloor(foreign.height() + 1));
+                tells(mutator.latestMillis());
+            }
         } else {
             entries.add(mutator.end(foreign));
             if (!told) {
