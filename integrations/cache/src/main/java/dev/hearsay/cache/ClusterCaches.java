@@ -168,8 +168,10 @@ public final class ClusterCaches implements AutoCloseable {
             return;
         }
         String key = change.key().text();
-        if (key.equals(group.factKey()) || key.startsWith(Pages.keyPrefix(group))) {
-            freshness.refresh(change.collection());
+        if (key.equals(group.factKey())
+                || key.startsWith(Pages.keyPrefix(group))
+                || key.startsWith(Wills.keyPrefix(group))) {
+            freshness.onChange(change);
             checkCollector(change.collection());
         }
     }

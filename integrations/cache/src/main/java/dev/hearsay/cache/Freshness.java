@@ -2,6 +2,7 @@ package dev.hearsay.cache;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Pool;
+import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
 import dev.hearsay.cache.CollectorView.Confirmation;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class Freshness {
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Newcomers newcomers;
     private final Reconnections reconnections;
+    private final Wills wills;
     private final Startup startup;
     private final Set<String> checking = ConcurrentHashMap.newKeySet();
     private long clearedNanos;
@@ -55,6 +57,7 @@ final class Freshness {
         this.caches = caches;
         this.newcomers = new Newcomers(group);
         this.reconnections = new Reconnections(group);
+        this.wills = new Wills(group, caches);
         this.startup = new Startup(group, caches);
         this.clearedNanos = group.ticker().read();
         this.verdict = new Verdict(clearedNanos, false, List.of());
@@ -213,6 +216,7 @@ final class Freshness {
         group.cluster().members().forEach(member -> names.add(member.name()));
         names.addAll(group.cluster().state().snapshot().names(StateType.FACT));
         names.forEach(this::read);
+        wills.review(names, peers);
         caughtUp = arrived;
         String crashed = newcomers.crashedUnheard(peers, group.ticker().read());
         if (crashed != null) {
@@ -234,6 +238,12 @@ final class Freshness {
         if (peer != null) {
             peer.onEvent(member);
         }
+    }
+
+    /** Takes a change of a heartbeat, a page or a will. */
+    synchronized void onChange(StateChange change) {
+        refresh(change.collection());
+        wills.onChange(change, peers.get(change.collection()));
     }
 
     synchronized void refresh(String member) {

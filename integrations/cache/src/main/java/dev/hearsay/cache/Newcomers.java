@@ -59,7 +59,7 @@ final class Newcomers {
         long since = before != null && before.member().status().live() ? before.sinceNanos() : now;
         boolean unheard = peer == null
                 ? now - since < group.giveUpNanos()
-                        && state.facts(member.name()).isEmpty()
+                        && state.facts(member.name()).keySet().stream().allMatch(key -> key.startsWith(Wills.PREFIX))
                 : !peer.awaited();
         if ((unheard && failedSince(before, member)) || replacedUnheard(before, member, peer)) {
             unreported = member.name();

@@ -3,6 +3,8 @@ package dev.hearsay.cache;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.cache.CollectorView.Confirmation;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,9 @@ final class Peer {
     private final LocalCaches caches;
     private final Processes processes;
     private final Gaps gaps;
+    /** For each of the latest sessions, the number in its last heartbeat. */
+    private final Map<Long, Long> sequences = new LinkedHashMap<>();
+
     private HeartbeatClock clock;
     private Wait wait;
     private @Nullable Heartbeat last;
@@ -74,6 +79,11 @@ final class Peer {
     /** Returns up to which number all invalidations of the session have been applied. */
     long applied(long session) {
         return last != null && last.session() == session ? gaps.applied(last) : 0;
+    }
+
+    /** Returns how many invalidations the session's heartbeats have counted; 0 if the session is unknown. */
+    long heardUpTo(long session) {
+        return sequences.getOrDefault(session, 0L);
     }
 
     Mode mode() {
@@ -245,11 +255,19 @@ final class Peer {
         }
         open = !next.retired();
         processes.onHeartbeat(next.sender(), member);
-        last = next;
+        remember(next);
         Confirmation early = pending;
         pending = null;
         if (early != null) {
             confirm(early, now);
+        }
+    }
+
+    private void remember(Heartbeat heartbeat) {
+        last = heartbeat;
+        sequences.put(heartbeat.session(), heartbeat.sequence());
+        if (sequences.size() > Processes.MAX_HEARD) {
+            sequences.remove(sequences.keySet().iterator().next());
         }
     }
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * releases before 0.6 name no process, so their senders never count as heard. Not thread-safe.
  */
 final class Processes {
-    /** The list and its events may lag this many restarts behind the heartbeats. A longer lag costs a clear. */
-    private static final int MAX_HEARD = 4;
+    /** The list, its events and wills may lag this many restarts behind the heartbeats. A longer lag costs a clear. */
+    static final int MAX_HEARD = 4;
 
     private final Deque<Integer> heard = new ArrayDeque<>(MAX_HEARD);
     private int listed;

@@ -37,6 +37,9 @@ final class Publisher {
     private volatile boolean retired;
     private volatile boolean refused;
 
+    /** The heartbeat in this session's will; null if there is none, or its write has failed. */
+    private volatile @Nullable Heartbeat will;
+
     Publisher(Group group, ScheduledExecutorService scheduler, long session, boolean reopened) {
         this.group = group;
         this.scheduler = scheduler;
@@ -130,11 +133,35 @@ final class Publisher {
         log.expire(sentNanos);
         pages.update();
         writtenBy = sender();
-        written = log.heartbeat(sentNanos, retired, failed, mode, writtenBy).encode();
+        Heartbeat heartbeat = log.heartbeat(sentNanos, retired, failed, mode, writtenBy);
+        updateWill(heartbeat);
+        written = heartbeat.encode();
         var unused = group.cluster()
                 .state()
                 .fact(group.factKey(), written)
                 .whenComplete((done, failure) -> written(failure));
+    }
+
+    /** Copies the first heartbeat with an invalidation, and the last heartbeat, into the {@linkplain Wills will}. */
+    private void updateWill(Heartbeat heartbeat) {
+        Heartbeat before = will;
+        boolean due = before == null
+                ? heartbeat.sequence() > 0
+                : heartbeat.retired() && (!before.retired() || before.sequence() < heartbeat.sequence());
+        if (!due) {
+            return;
+        }
+        will = heartbeat;
+        // Sessions of one process share a key, so that reopening the caches adds no fact.
+        long id = writtenBy.isKnown() ? Integer.toUnsignedLong(writtenBy.process()) : heartbeat.session();
+        var unused = group.cluster()
+                .state()
+                .fact(Wills.keyPrefix(group) + Long.toHexString(id), heartbeat.encode())
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        will = null;
+                    }
+                });
     }
 
     private void written(@Nullable Throwable failure) {

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Notices that this instance may have missed a whole process. While this instance is paused or cut off, a job can join,
  * invalidate a key and leave. The job's next run then replaces the heartbeat, and nothing shows the first run. So a
  * reconnection costs one clear if a new session appears during the outage or soon afterwards. Not thread-safe.
+ *
+ * <p>Releases up to 0.6 need this, because they write no {@link Wills} and delete those of their predecessors.
  */
 final class Reconnections {
     private record Unreachable(ClusterMember member, long sessionsBefore) {}
