@@ -129,7 +129,7 @@ class ReleaseTest {
     void the_program_names_the_libraries_in_it() throws IOException {
         try (JarFile jar = new JarFile(
                 repository.root().resolve("agent/cli/target/hearsay.jar").toFile())) {
-            Set<String> forPeople = found(THIRD_PARTY, text(jar, "META-INF/THIRD-PARTY.txt"));
+            Set<String> forPeople = bundledLibraries(jar);
             assertTrue(
                     forPeople.size() > 20 && forPeople.toString().contains("io.netty:netty-common:"),
                     forPeople::toString);
@@ -143,6 +143,11 @@ class ReleaseTest {
         }
     }
 
+    /** Returns {@code group:artifact:version} of each library that the build has put into the agent's jar. */
+    static Set<String> bundledLibraries(JarFile jar) throws IOException {
+        return found(THIRD_PARTY, text(jar, "META-INF/THIRD-PARTY.txt"));
+    }
+
     private static Set<String> found(Pattern pattern, String text) {
         Set<String> found = new TreeSet<>();
         pattern.matcher(text)
@@ -151,7 +156,7 @@ class ReleaseTest {
         return found;
     }
 
-    private static String text(JarFile jar, String entry) throws IOException {
+    static String text(JarFile jar, String entry) throws IOException {
         ZipEntry there = jar.getEntry(entry);
         assertTrue(there != null, jar.getName() + " has no " + entry);
         return new String(jar.getInputStream(there).readAllBytes(), StandardCharsets.UTF_8);
