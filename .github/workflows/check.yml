@@ -59,3 +59,40 @@ jobs:
             **/target/*-reports
             ~/.cache/hearsay-ci/logs
             tests/browser/target/pictures
+
+  compose:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: mvn -B -ntp -DskipTests -pl :hearsay-spring-boot-starter -am install
+      - run: tests/recipes compose
+
+  quick-start:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - if: runner.os != 'Windows'
+        run: ./hearsay version && tests/recipes java
+      # The launcher needs a Unix shell.
+      - if: runner.os == 'Windows'
+        run: mvn -B -ntp -DskipTests -pl :hearsay-agent -am package
+      - if: runner.os == 'Windows'
+        run: python tests/recipes java
