@@ -25,8 +25,8 @@
   </developers>
 
   <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
-    <connection>scm:git:${home}/hearsay.git</connection>
-    <url>${home}/hearsay.git</url>
+    <connection>scm:git:${repository.url}.git</connection>
+    <url>${repository.url}</url>
   </scm>
 
   <!-- In the order of dependency: a module uses only modules above it. The profile "full" adds more. -->
@@ -70,8 +70,9 @@
   <properties>
     <!-- The version of everything. Readers copy it from documents and from examples/spring-orders: ReleaseTest names those that have another. -->
     <revision>0.7.0-SNAPSHOT</revision>
-    <!-- The domain that the group id claims: whoever publishes has to own it, and serves the source there. -->
+    <!-- The project's site and its Git repository. CONTRIBUTING.md says what the owner sets before the first release. -->
     <home>https://hearsay.dev</home>
+    <repository.url>${home}/hearsay</repository.url>
     <!-- What is published says false: the modules that library/bom/pom.xml lists, and that list. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <with.sources.and.javadoc>false</with.sources.and.javadoc>
@@ -135,6 +136,7 @@
     <nullaway.version>0.13.8</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
+    <central-publishing-maven-plugin.version>0.12.0</central-publishing-maven-plugin.version>
     <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
     <exec-maven-plugin.version>3.5.0</exec-maven-plugin.version>
     <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
@@ -839,7 +841,31 @@
         <module>bench/grpc</module>
       </modules>
     </profile>
-    <!-- Signs what is built, where a key is named: -Dgpg.keyname=... -->
+    <!-- For deploy/release: the deploy phase makes Maven Central's bundle. Only -DskipUpload=false publishes the bundle. -->
+    <profile>
+      <id>central-bundle</id>
+      <properties>
+        <skipUpload>true</skipUpload>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.sonatype.central</groupId>
+            <artifactId>central-publishing-maven-plugin</artifactId>
+            <version>${central-publishing-maven-plugin.version}</version>
+            <extensions>true</extensions>
+            <configuration>
+              <skipPublishing>${maven.deploy.skip}</skipPublishing>
+              <skipUpload>${skipUpload}</skipUpload>
+              <deploymentName>Hearsay ${project.version}</deploymentName>
+              <autoPublish>true</autoPublish>
+              <checksums>required</checksums>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Signs what is published: -Psigned with GnuPG's default key, or -Dgpg.keyname=KEY. -->
     <profile>
       <id>signed</id>
       <activation>

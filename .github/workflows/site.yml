@@ -2,8 +2,8 @@
 name: Site
 
 on:
-  push:
-    branches: [main]
+  # The release workflow calls this one, so the manual describes the published version.
+  workflow_call:
   workflow_dispatch:
 
 permissions:

@@ -116,7 +116,8 @@
             </goals>
             <configuration>
               <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
+              <!-- Never published, but the plugin of Maven Central fails on a module without any file. -->
+              <attach>true</attach>
               <descriptors>
                 <descriptor>tarball.xml</descriptor>
               </descriptors>
