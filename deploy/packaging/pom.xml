@@ -237,4 +237,40 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The plugin of Maven Central stages every jar of a module, but test jars are only for this build. This module
+         follows the libraries, and the plugin zips the staged files when all modules are built. -->
+    <profile>
+      <id>central-bundle</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unstage-test-jars</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${maven.multiModuleProjectDirectory}/target/central-staging</directory>
+                      <includes>
+                        <include>**/*-tests.jar*</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
