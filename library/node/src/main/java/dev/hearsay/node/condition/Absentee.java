@@ -2,10 +2,12 @@ package dev.hearsay.node.condition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +18,10 @@ import java.util.List;
  * @param seconds how long the receiver remembers the absentee, 0 to 65535
  */
 record Absentee(String name, Address address, int size, int seconds) {
+    /** A shutdown waits for the replies, so the timeout is short. */
+    static final RequestType<byte[], byte[]> REQUEST =
+            RequestType.of("hearsay.absentees").withTimeout(Duration.ofSeconds(1));
+
     /** The count has one byte. Further absentees are left out, because one is enough to report a loss. */
     static final int MAX_COUNT = 255;
 

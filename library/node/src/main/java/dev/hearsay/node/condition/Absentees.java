@@ -3,7 +3,6 @@ package dev.hearsay.node.condition;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
@@ -14,7 +13,6 @@ import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,10 +33,6 @@ import org.slf4j.LoggerFactory;
  * the newest members, which judge them by the same rule.
  */
 final class Absentees {
-    /** A shutdown waits for the replies, so the timeout is short. */
-    static final RequestType<byte[], byte[]> REQUEST =
-            RequestType.of("hearsay.absentees").withTimeout(Duration.ofSeconds(1));
-
     /** No member list shows an inherited absentee, so a crash and a scale-down must not cause alarms for long. A guess. */
     private static final int REMEMBER_SECONDS = 3600;
 
@@ -140,7 +134,7 @@ final class Absentees {
                 .filter(this::canInherit)
                 .sorted(Comparator.comparingLong(Member::since).reversed())
                 .limit(MAX_RECEIVERS)
-                .map(member -> Promises.outcome(context.request(member.name(), REQUEST, payload)))
+                .map(member -> Promises.outcome(context.request(member.name(), Absentee.REQUEST, payload)))
                 .toArray(CompletableFuture<?>[]::new));
     }
 

@@ -60,7 +60,7 @@ public final class NodeConditions implements Conditions, Feature {
                 request -> context.promises()
                         .ask((node, now) ->
                                 context.feature(NodeConditions.class).report().encode()));
-        requests.register(Absentees.REQUEST, request -> {
+        requests.register(Absentee.REQUEST, request -> {
             List<Absentee> absentees = Absentee.decode(request.payload());
             context.loop()
                     .command(() ->

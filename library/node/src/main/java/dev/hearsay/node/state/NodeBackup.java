@@ -40,8 +40,8 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     private final AtomicBoolean importing;
     private final boolean forced;
 
-    NodeBackup(FeatureContext context, NodeSharedState state) {
-        this(context, state, new AtomicBoolean(), false);
+    NodeBackup(FeatureContext context, NodeSharedState state, AtomicBoolean importing) {
+        this(context, state, importing, false);
     }
 
     private NodeBackup(FeatureContext context, NodeSharedState state, AtomicBoolean importing, boolean forced) {

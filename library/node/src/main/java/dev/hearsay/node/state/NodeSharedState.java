@@ -41,6 +41,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,7 +60,7 @@ public final class NodeSharedState implements State, Feature {
     private final FeatureContext context;
     private final StateConfig config;
     private final Supplier<Map<String, String>> nodeStats;
-    private final StateBackup backup;
+    private final AtomicBoolean importing = new AtomicBoolean();
     private final WritePace pace;
     private final StateWriter writer;
     private final PublishedEntries entries = new PublishedEntries();
@@ -135,7 +136,6 @@ public final class NodeSharedState implements State, Feature {
         this.unreadable = new UnreadableValues(context);
         this.pace = new WritePace(config.maxBacklogBytes());
         this.writer = new StateWriter(context, store, pace);
-        this.backup = new NodeBackup(context, this);
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
         this.replication = new ReplicationWatch(context.loop(), config);
     }
@@ -499,7 +499,7 @@ public final class NodeSharedState implements State, Feature {
 
     @Override
     public StateBackup backup() {
-        return backup;
+        return new NodeBackup(context, this, importing);
     }
 
     /** Returns all entries as of the end of the last turn. */
