@@ -38,6 +38,7 @@ import org.springframework.web.client.RestClient;
             "spring.application.name=orders",
             "spring.cloud.bus.id=${spring.application.name}:${hearsay.name}",
             "management.endpoints.web.exposure.include=busrefresh,busenv,busshutdown",
+            "management.endpoint.env.post.valid-keys-regex=colour",
             "management.endpoint.busshutdown.access=unrestricted"
         })
 class CloudBusTest {
