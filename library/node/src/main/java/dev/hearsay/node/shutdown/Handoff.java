@@ -177,7 +177,10 @@ final class Handoff {
         attempted = true;
         offering = true;
         attemptAt = loop.nanoTime();
-        offered.addAll(responsive());
+        // An offer of nothing does not count, because entries may still arrive.
+        if (hasData()) {
+            offered.addAll(responsive());
+        }
         context.feature(NodeSharedState.class).handOff(Long.MAX_VALUE, () -> {
             offering = false;
             attemptAt = loop.nanoTime();

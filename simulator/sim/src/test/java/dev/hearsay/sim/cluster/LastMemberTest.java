@@ -201,6 +201,14 @@ class LastMemberTest {
         assertTrue(reportsLoss(0, 1));
     }
 
+    @Test
+    void firstEntryThatArrivesDuringAShutdownIsNoLoss() {
+        startThree("n0,n1,n2").isolate(0).run(MINUTE);
+        pool.cluster(1).state().map("flags", Codec.TEXT).put("k", "v").join();
+
+        assertFalse(pool.await(pool.cluster(2).shutdown(), MINUTE).lostData());
+    }
+
     private SimulatedClusters startThree(String seeds) {
         pool = SimulatedClusters.of(4).seed(1).start();
         pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of(seeds)));
