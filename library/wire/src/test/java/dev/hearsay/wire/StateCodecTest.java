@@ -111,6 +111,9 @@ class StateCodecTest {
                 "09" + "04" + "0000000000000007" + "0000000000000005",
                 new StateFrame.Receipt(7, 5, false, Copies.AWAITED));
         golden("09" + "07" + "0000000000000007" + "0000000000000005", new StateFrame.Receipt(7, 5, true, Copies.LIVE));
+        golden(
+                "09" + "08" + "0000000000000007" + "0000000000000005",
+                new StateFrame.Receipt(7, 5, false, Copies.ENDING));
     }
 
     @Test

@@ -60,7 +60,7 @@ final class StateScript {
                         settled().keeps(),
                         settled().keeps(),
                         input.choice(2) == 0,
-                        List.of(Copies.values()).get(input.choice(4)));
+                        List.of(Copies.values()).get(input.choice(Copies.values().length)));
             case 8 -> {
                 Entry after = known();
                 yield new StateFrame.FetchAll(after == null ? null : after.id());

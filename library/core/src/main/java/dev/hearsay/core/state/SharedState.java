@@ -354,6 +354,7 @@ public final class SharedState {
      * @param limitNanos how long that may take, even if it makes progress
      */
     public void handOff(long limitNanos, long now, Outbox out) {
+        tombstones.onStopping(now, out);
         handoff.begin(limitNanos, now, out);
     }
 

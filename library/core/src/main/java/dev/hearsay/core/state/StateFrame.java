@@ -96,7 +96,9 @@ public sealed interface StateFrame {
             /** Only at members for which the sender's receipt waits. Some of those may be absent. */
             AWAITED,
             /** Only in the memory of live members. */
-            LIVE
+            LIVE,
+            /** The sender is stopping and has no store, so its copy ends. */
+            ENDING
         }
     }
 

@@ -41,8 +41,9 @@ public final class StateCodec {
     private static final int NEARLY_FULL = 1;
 
     private static final int COPIES_SHIFT = 1;
-    private static final int COPIES_MASK = 3;
-    private static final List<Copies> COPIES = List.of(Copies.UNCOVERED, Copies.STORED, Copies.AWAITED, Copies.LIVE);
+    private static final int COPIES_MASK = 7;
+    private static final List<Copies> COPIES =
+            List.of(Copies.UNCOVERED, Copies.STORED, Copies.AWAITED, Copies.LIVE, Copies.ENDING);
 
     private static final int DELETED = 1;
     private static final int OWNED = 1 << 1;
@@ -392,11 +393,12 @@ public final class StateCodec {
             case PACKED_OFFER -> new StateFrame.Offer(entries(in, true), true);
             case RECEIPT -> {
                 int flags = in.octet();
+                int copies = (flags >> COPIES_SHIFT) & COPIES_MASK;
                 yield new StateFrame.Receipt(
                         in.u64(),
                         in.u64(),
                         (flags & NEARLY_FULL) != 0,
-                        COPIES.get((flags >> COPIES_SHIFT) & COPIES_MASK));
+                        copies < COPIES.size() ? COPIES.get(copies) : Copies.UNCOVERED);
             }
             default -> null;
         };

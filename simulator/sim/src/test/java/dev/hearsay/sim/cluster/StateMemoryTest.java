@@ -156,6 +156,35 @@ class StateMemoryTest {
         assertEquals(Map.of(), map(2).all());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40})
+    void fullStateKeepsDeletionsForAMemberThatIsForcedToLeave(int secondsAfterTheCut) {
+        start(SimulatedClusters.of(3).state(limit(100)));
+        fill(0, "old", 100);
+        pool.isolate(2).run(ofSeconds(secondsAfterTheCut));
+        await(pool.cluster(0).forceLeave("n2", false));
+
+        await(map(0).clear());
+        pool.run(ofMinutes(5)).heal().run(ofMinutes(3));
+
+        assertEquals(Map.of(), map(2).all());
+    }
+
+    @Test
+    void shortJobHoldsNothingUp() {
+        start(SimulatedClusters.of(3).state(limit(100)));
+        fill(0, "old", 100);
+        await(pool.terminate(2));
+        await(pool.restart(2).ready());
+        await(pool.terminate(2));
+
+        await(map(0).clear());
+        pool.run(ofSeconds(150));
+        fill(0, "new", 100);
+
+        assertEquals(100, map(1).size());
+    }
+
     @Test
     void fullStateKeepsDeletionsForARestoredCopyOfAStore() {
         start(SimulatedClusters.of(2).durable(node -> node == 1).state(limit(100)));

@@ -52,7 +52,7 @@ public final class CounterCommand extends SharedCommand {
             names = "-ttl",
             paramLabel = "TIME",
             description =
-                    "With add: all that this agent has added expires this long after its last addition, such as 48h. Default: never.")
+                    "With add: all that this agent has added expires this long after its last addition, such as 48h. An addition without -ttl ends the expiry.")
     private String ttlFlag = "";
 
     @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)

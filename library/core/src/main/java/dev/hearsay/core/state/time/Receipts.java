@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * state is nearly full, or has many {@link EndedSubscriptions}.
  *
  * <p>An absent member may hold deleted values. Nobody catches up with that member, so all receipts stand still until
- * it returns, or has been away for the least age of a tombstone. A member that has left without a store holds nothing.
+ * it returns, or has been away for the least age of a tombstone. A member that has announced its end and has left holds nothing.
  * Members of earlier releases send no receipts, so no tombstone goes that they would keep.
  *
  * <p>Data needs more: receipts must {@linkplain #coverAllCopies cover all copies} of the state. No receipt covers a store,
@@ -72,6 +72,9 @@ public final class Receipts {
         /** Whether the member is known to have no store. */
         boolean storeless;
 
+        /** Whether the member's copy ends with its leave. A leave alone proves nothing, because it may be forced. */
+        boolean ends;
+
         Peer(int process) {
             this.process = process;
         }
@@ -96,6 +99,7 @@ public final class Receipts {
     private final Map<String, Peer> peers = new LinkedHashMap<>();
 
     private boolean stored;
+    private boolean stopping;
     private Knowledge knowledge = Knowledge.FOUNDER;
     private Copies sentCopies = Copies.UNCOVERED;
     private boolean caughtUp;
@@ -151,13 +155,21 @@ public final class Receipts {
         Peer peer = peer(from);
         peer.receipt = receipt;
         peer.storeless = receipt.copies() != Copies.STORED;
+        peer.ends = receipt.copies() == Copies.ENDING;
         peer.liveAt = now;
+        if (receipt.copies() == Copies.LIVE) {
+            // The sender has had time to miss these members, and has seen the last receipts that this node lacks.
+            peers.values()
+                    .forEach(other ->
+                            other.ends |= other.status == Status.ABSENT && now - other.liveAt > TRIES * pauseNanos);
+        }
         if (knowledge == Knowledge.NEWCOMER && receipt.copies() == Copies.LIVE) {
             knowledge = Knowledge.INFORMED;
             // In a rolling update, a newcomer can meet a leaver too briefly for a receipt.
             for (Member member : partners.listed()) {
                 Peer listed = peer(member);
                 listed.storeless = listed.copies() != Copies.STORED;
+                listed.ends |= !member.claimed().live();
                 listed.liveAt = member.claimed().live() ? now : member.since();
             }
         }
@@ -211,10 +223,19 @@ public final class Receipts {
         }
     }
 
+    /** Tells the members that this node's copy ends, if they are sending receipts. */
+    void onStopping(boolean nearlyFull, long horizon, long now, Outbox out) {
+        stopping = true;
+        onTick(nearlyFull || active, horizon, now, out);
+    }
+
     /** Returns what this node knows of copies. */
     private Copies copies(long now) {
-        if (stored || knowledge == Knowledge.NEWCOMER) {
-            return stored ? Copies.STORED : Copies.UNCOVERED;
+        if (stored || stopping) {
+            return stored ? Copies.STORED : Copies.ENDING;
+        }
+        if (knowledge == Knowledge.NEWCOMER) {
+            return Copies.UNCOVERED;
         }
         // Every process looks like a founder until it has fetched the state.
         boolean allLive = knowledge == Knowledge.INFORMED || caughtUp;
@@ -263,7 +284,7 @@ public final class Receipts {
 
     private void onGone(Member member, Peer peer) {
         peer.liveAt = member.since();
-        if (member.claimed() != MemberState.LEFT || !peer.storeless) {
+        if (member.claimed() != MemberState.LEFT || !peer.storeless || !peer.ends) {
             peer.status = Status.ABSENT;
         } else if (peer.status != Status.RELEASED) {
             peer.status = Status.LEFT;

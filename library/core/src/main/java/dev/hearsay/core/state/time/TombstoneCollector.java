@@ -132,6 +132,11 @@ public final class TombstoneCollector {
         follow(Math.min(receipt.horizon(), confirmedUpTo()), now, out);
     }
 
+    /** Sends this node's last receipt. */
+    public void onStopping(long now, Outbox out) {
+        receipts.onStopping(hasLessFreeThan(RECEIPTS_DIVISOR), merging.horizon(), now, out);
+    }
+
     /** Notes that an exchange which began at that time has fetched all that the member had. */
     public void onFetched(String member, long begunAt) {
         receipts.onFetched(member, Math.min(before(clock.wallMillis(begunAt), 0), merging.takeEarliestRefusedEnd()));
