@@ -34,6 +34,10 @@ final class SeedSources {
 
     /** Uses these sources, and withdraws from the others. Completes on the loop, within {@link #WITHDRAWAL}. */
     CompletableFuture<Void> replace(List<SeedSource> sources) {
+        if (sources.isEmpty() && callers.isEmpty()) {
+            // Most members have no source, and need not load the classes below at their start.
+            return CompletableFuture.completedFuture(null);
+        }
         List<SourceCaller> dropped = callers.stream()
                 .filter(caller -> !sources.contains(caller.source()))
                 .toList();
