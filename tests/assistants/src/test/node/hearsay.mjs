@@ -17,6 +17,7 @@ export function agent(n, ...flags) {
   return new Promise((resolve, reject) => {
     let said = "";
     child.on("exit", () => reject(new Error(`the agent has ended:\n${said}`)));
+    setTimeout(() => reject(new Error(`the agent has not started in two minutes:\n${said}`)), 120_000).unref();
     child.stdout.on("data", (text) => {
       said += text;
       if (said.includes("Log data will now stream in")) {

@@ -35,7 +35,8 @@ final class Isolated {
         Process process =
                 builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
-            assertTrue(process.waitFor(10, TimeUnit.MINUTES) && process.exitValue() == 0, () -> read(log));
+            // Shorter than JUnit's timeout, which would hide the output.
+            assertTrue(process.waitFor(4, TimeUnit.MINUTES) && process.exitValue() == 0, () -> read(log));
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
