@@ -16,6 +16,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
@@ -58,8 +59,10 @@ public abstract class ClusterFacade implements Cluster {
         requireNonNull(name, "name is null");
         CompletableFuture<Boolean> result = context().promises().make();
         context().loop().command(() -> {
-            boolean[] known = new boolean[1];
-            context().loop().turn((node, now, out) -> known[0] = node.forceLeave(name, prune, now, out));
+            boolean[] known = {
+                context().feature(NodeConditions.class).unlistedAbsentees().contains(name)
+            };
+            context().loop().turn((node, now, out) -> known[0] |= node.forceLeave(name, prune, now, out));
             context().loop().publish();
             context().promises().complete(result, known[0]);
         });

@@ -7,20 +7,17 @@ import dev.hearsay.core.Address;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A silent member that may still run, as a stopping member describes it. docs/internals/wire.md has the encoding.
+ * A silent member that may still run, as an older member describes it to a newcomer. docs/internals/wire.md has the encoding.
  *
  * @param size how many live members the cluster needs for the absentee to count as replaced
- * @param seconds how long the receiver remembers the absentee, 0 to 65535
+ * @param seconds how long the receiver remembers the absentee
  */
 record Absentee(String name, Address address, int size, int seconds) {
-    /** A shutdown waits for the replies, so the timeout is short. */
-    static final RequestType<byte[], byte[]> REQUEST =
-            RequestType.of("hearsay.absentees").withTimeout(Duration.ofSeconds(1));
+    static final RequestType<byte[], byte[]> REQUEST = RequestType.of("hearsay.absentees");
 
     /** The count has one byte. Further absentees are left out, because one is enough to report a loss. */
     static final int MAX_COUNT = 255;
@@ -36,14 +33,14 @@ record Absentee(String name, Address address, int size, int seconds) {
     private byte[] toBytes() {
         byte[] text = name.getBytes(UTF_8);
         byte[] ip = address.ip();
-        return ByteBuffer.allocate(text.length + ip.length + 3 * Character.BYTES + 1 + Integer.BYTES)
+        return ByteBuffer.allocate(text.length + ip.length + 2 * Character.BYTES + 1 + 2 * Integer.BYTES)
                 .putChar((char) text.length)
                 .put(text)
                 .put((byte) ip.length)
                 .put(ip)
                 .putChar((char) address.port())
                 .putInt(size)
-                .putChar((char) seconds)
+                .putInt(seconds)
                 .array();
     }
 
@@ -55,7 +52,7 @@ record Absentee(String name, Address address, int size, int seconds) {
             for (int left = in.get() & 0xFF; left > 0; left--) {
                 String name = new String(read(in, in.getChar()), UTF_8);
                 Address address = Address.of(read(in, in.get() & 0xFF), in.getChar());
-                absentees.add(new Absentee(name, address, in.getInt(), in.getChar()));
+                absentees.add(new Absentee(name, address, in.getInt(), in.getInt()));
             }
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("the list of absentees is truncated", e);

@@ -3,16 +3,20 @@ package dev.hearsay.node.condition;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,15 +33,15 @@ import org.slf4j.LoggerFactory;
  * <p>A failed member is expected until it has a lasting {@link Replacement}. A seed is always expected, because new
  * members on one side of a split look like replacements.
  *
- * <p>A member does not list those that failed before it joined. A stopping member therefore passes its absentees on to
- * the newest members, which judge them by the same rule.
+ * <p>A member does not list those that failed before it joined. Members therefore pass their absentees on to each
+ * newcomer, which judges them by the same rule and forgets them at the same time. A stopping member repeats that.
  */
 final class Absentees {
-    /** No member list shows an inherited absentee, so a crash and a scale-down must not cause alarms for long. A guess. */
-    private static final int REMEMBER_SECONDS = 3600;
+    /** About how many members tell a newcomer, and how many a stopping member tells. One would do without faults. */
+    private static final int FANOUT = 8;
 
-    /** Each receiver passes the absentees on in turn, so a few are enough. A guess. */
-    private static final int MAX_RECEIVERS = 8;
+    /** Short, because the shutdown waits for the replies. */
+    private static final Duration TIMEOUT_AT_SHUTDOWN = Duration.ofSeconds(1);
 
     private static final Logger log = LoggerFactory.getLogger(Absentees.class);
 
@@ -87,9 +91,9 @@ final class Absentees {
                                 && (other.claimed().live() || other.since() - failedAt > 0));
     }
 
-    /** Returns whether the cluster expects a member back that this member does not list. */
-    boolean expectsUnlisted() {
-        return !unlisted().isEmpty();
+    /** Returns the names of the members that the cluster expects back, and that this member does not list. */
+    List<String> unlistedNames() {
+        return unlisted().stream().map(Absentee::name).toList();
     }
 
     /** Dials the unlisted absentees, and forgets each whose machine refuses the connection. */
@@ -105,7 +109,7 @@ final class Absentees {
         List<Absentee> expected = new ArrayList<>();
         inherited.forEach((name, each) -> {
             if (!each.replacement.hasLasted(now) || isSeed(each.address, each.since)) {
-                int seconds = (int) NANOSECONDS.toSeconds(each.until - now);
+                int seconds = toSeconds(each.until - now);
                 expected.add(new Absentee(name, each.address, each.replacement.neededSize(now), seconds));
             }
         });
@@ -119,23 +123,58 @@ final class Absentees {
         }
     }
 
-    /** Tells the newest members of these silent members and the unlisted ones. Completes when all requests have ended. */
-    CompletableFuture<Void> passOn(List<Member> silent) {
+    private static int toSeconds(long nanos) {
+        return (int) Math.min(NANOSECONDS.toSeconds(nanos), Integer.MAX_VALUE);
+    }
+
+    private List<Absentee> all() {
         List<Absentee> all = new ArrayList<>(unlisted());
-        for (Member member : silent) {
-            int size = missing.neededSize(member.name(), loop.snapshot().live(), loop.nanoTime());
-            all.add(new Absentee(member.name(), member.address(), size, REMEMBER_SECONDS));
+        long now = loop.nanoTime();
+        for (Member member : loop.snapshot().members()) {
+            if (isAbsent(member)) {
+                int size = missing.neededSize(member.name(), loop.snapshot().live(), now);
+                long untilReaped = context.setup().config().reapFailedAfterNanos() - (now - member.since());
+                all.add(new Absentee(member.name(), member.address(), size, toSeconds(untilReaped)));
+            }
         }
+        return all;
+    }
+
+    private boolean isAbsent(Member member) {
+        return (member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD)
+                && ApiConversion.status(member) != Status.LEAVING
+                && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE)
+                && !isReplaced(member);
+    }
+
+    /** Tells the newest members, which may have missed the news at their join. Completes when all requests have ended. */
+    CompletableFuture<Void> passOn() {
+        List<Absentee> all = all();
         if (all.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         byte[] payload = Absentee.encode(all);
+        var request = Absentee.REQUEST.withTimeout(TIMEOUT_AT_SHUTDOWN);
         return CompletableFuture.allOf(loop.snapshot().members().stream()
                 .filter(this::canInherit)
                 .sorted(Comparator.comparingLong(Member::since).reversed())
-                .limit(MAX_RECEIVERS)
-                .map(member -> Promises.outcome(context.request(member.name(), Absentee.REQUEST, payload)))
+                .limit(FANOUT)
+                .map(member -> Promises.outcome(context.request(member.name(), request, payload)))
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void tell(Member newcomer) {
+        List<Absentee> all = all();
+        if (!all.isEmpty() && canInherit(newcomer)) {
+            var unused = Promises.outcome(context.request(newcomer.name(), Absentee.REQUEST, Absentee.encode(all)));
+        }
+    }
+
+    /** Returns whether this member is among those that tell the newcomer. Each member decides that on its own. */
+    private boolean isChosenFor(Member newcomer, int live) {
+        long pair = ((long) context.name().hashCode() << Integer.SIZE)
+                ^ newcomer.name().hashCode();
+        return live <= FANOUT || Math.floorMod(Prng.mix(pair), live) < FANOUT;
     }
 
     private boolean canInherit(Member member) {
@@ -156,7 +195,7 @@ final class Absentees {
                 known = new Inherited(absentee, loop.snapshot().live(), now);
                 inherited.put(absentee.name(), known);
                 log.info(
-                        "member '{}' learns from a stopping member that '{}' at {} is silent and may still run",
+                        "member '{}' learns that '{}' at {} is silent and may still run",
                         context.name(),
                         absentee.name().replaceAll("\\p{Cc}+", " "),
                         absentee.address());
@@ -168,14 +207,18 @@ final class Absentees {
     }
 
     void onEvents(List<Event> events, int live) {
-        if (inherited.isEmpty()) {
-            return;
-        }
         for (Event event : events) {
             if (event instanceof Event.MemberEvent about) {
                 inherited.remove(about.member().name());
             }
+            if (event instanceof Event.MemberJoined joined
+                    && !joined.member().name().equals(context.name())
+                    && isChosenFor(joined.member(), live)) {
+                loop.command(() -> tell(joined.member()));
+            }
         }
-        inherited.values().forEach(each -> each.replacement = each.replacement.update(live, loop.nanoTime()));
+        for (Inherited each : inherited.values()) {
+            each.replacement = each.replacement.update(live, loop.nanoTime());
+        }
     }
 }

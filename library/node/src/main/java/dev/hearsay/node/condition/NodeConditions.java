@@ -53,7 +53,7 @@ public final class NodeConditions implements Conditions, Feature {
         this.absentees = new Absentees(context, joins, missing);
     }
 
-    /** Lets the node answer the doctor and stopping members. */
+    /** Lets the node answer the doctor, and learn of absentees. */
     public static void answer(FeatureContext context, Requests requests) {
         requests.register(
                 MemberReport.REQUEST,
@@ -131,9 +131,9 @@ public final class NodeConditions implements Conditions, Feature {
         return absentees.isReplaced(member);
     }
 
-    /** On the loop: see {@link Absentees#expectsUnlisted}. */
-    public boolean expectsUnlisted() {
-        return absentees.expectsUnlisted();
+    /** On the loop: see {@link Absentees#unlistedNames}. */
+    public List<String> unlistedAbsentees() {
+        return absentees.unlistedNames();
     }
 
     /** On the loop: see {@link Absentees#dialUnlisted}. */
@@ -142,8 +142,8 @@ public final class NodeConditions implements Conditions, Feature {
     }
 
     /** On the loop: see {@link Absentees#passOn}. */
-    public CompletableFuture<Void> passOn(List<Member> silent) {
-        return absentees.passOn(silent);
+    public CompletableFuture<Void> passOnAbsentees() {
+        return absentees.passOn();
     }
 
     @Override

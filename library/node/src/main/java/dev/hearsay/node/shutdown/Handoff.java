@@ -105,9 +105,7 @@ final class Handoff {
             context.lifecycle().depart(Phase.HANDING_OFF);
         }
         if (graceful || needed) {
-            absenteesPassedOn = conditions.passOn(loop.snapshot().members().stream()
-                    .filter(member -> member.claimed() != MemberState.ALIVE && isCandidate(ApiConversion.toApi(member)))
-                    .toList());
+            absenteesPassedOn = conditions.passOnAbsentees();
         }
     }
 
@@ -259,7 +257,7 @@ final class Handoff {
     boolean othersHaveStopped() {
         // The first other member usually decides, so members are converted one by one.
         return loop.snapshot().members().stream().map(ApiConversion::toApi).allMatch(this::hasStopped)
-                && !conditions.expectsUnlisted();
+                && conditions.unlistedAbsentees().isEmpty();
     }
 
     private boolean hasStopped(ClusterMember member) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class AbsenteeTest {
     private static final Absentee N2 = new Absentee("n2", Address.ipv4(10, 0, 0, 2, 7946), 3, 3600);
-    private static final byte[] BYTES = HexFormat.of().parseHex("0100026e32040a0000021f0a000000030e10");
+    private static final byte[] BYTES = HexFormat.of().parseHex("0100026e32040a0000021f0a0000000300000e10");
 
     @Test
     void encodingIsFixedAndFurtherBytesAreIgnored() {

@@ -106,6 +106,36 @@ class LastMemberTest {
         assertTrue(reportsLoss(millisApart, 0, 1, 3));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "close"})
+    void newMemberKnowsOfTheOtherSideHoweverTheOlderMemberEnds(String end) {
+        startThree("n0").partition(List.of(0, 3), List.of(1, 2)).run(MINUTE);
+        addFourth().run(ofSeconds(1));
+        if (end.equals("crash")) {
+            pool.crash(0);
+        } else {
+            pool.cluster(0).close();
+        }
+
+        assertTrue(reportsLossAfter(MINUTE, 3));
+    }
+
+    @Test
+    void newMemberOfALargeClusterLearnsOfAMemberThatIsCutOff() {
+        pool = SimulatedClusters.of(40).seed(1).start();
+        pool.clusters().subList(0, 39).forEach(member -> member.seeds(Seeds.of("n0")));
+        pool.run(ofSeconds(10)).isolate(1).run(MINUTE).cluster(39).seeds(Seeds.of("n0"));
+
+        assertTrue(pool.await(pool.run(ofSeconds(5)).cluster(39).forceLeave("n1", false), MINUTE));
+    }
+
+    @Test
+    void newMemberExpectsAbsenteesAsLongAsOlderMembersWould() {
+        leaveFourthAlone();
+
+        assertTrue(reportsLossAfter(Duration.ofHours(23), 3));
+    }
+
     @Test
     void newMembersPassOnThatTheirSideIsTooSmall() {
         leaveFourthAlone();
@@ -116,18 +146,19 @@ class LastMemberTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"crash", "force-leave", "return", "an hour"})
+    @ValueSource(strings = {"crash", "force-leave", "return", "a day"})
     void newMemberStopsExpectingAbsenteesAfter(String evidence) {
         leaveFourthAlone();
         switch (evidence) {
             case "crash" -> pool.crash(1).crash(2).heal();
             case "force-leave" ->
-                List.of("n1", "n2").forEach(name -> pool.await(pool.cluster(3).forceLeave(name, false), MINUTE));
+                List.of("n1", "n2")
+                        .forEach(name -> assertTrue(pool.await(pool.cluster(3).forceLeave(name, false), MINUTE)));
             case "return" -> {
                 pool.heal().await(pool.cluster(3).join(pool.address(1)), MINUTE);
                 assertFalse(reportsLossAfter(MINUTE, 1, 2));
             }
-            default -> pool.powerOff(1).powerOff(2).run(Duration.ofHours(1));
+            default -> pool.powerOff(1).powerOff(2).run(Duration.ofDays(1));
         }
 
         assertFalse(reportsLoss(0, 3));
