@@ -9,11 +9,13 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.SeedOutcome;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
@@ -21,7 +23,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Decides which failed members the cluster expects back, so that a shutdown does not take one side of a split for the
  * whole cluster. On the loop.
  *
- * <p>A failed member is expected until it has a lasting {@link Replacement}. A seed is always expected, because new
+ * <p>A failed member is expected until it has a lasting {@link Replacement}, and the seeds show no sign of a split. New
  * members on one side of a split look like replacements.
  *
  * <p>A member does not list those that failed before it joined. Members therefore pass their absentees on to each
@@ -52,6 +56,9 @@ final class Absentees {
 
     /** The absentees that this member does not list, by name; at most {@link Absentee#MAX_COUNT}. */
     private final Map<String, Inherited> inherited = new TreeMap<>();
+
+    /** The live processes that this member has had to tell, by name. A quick restart only changes the process. */
+    private final Map<String, ProcessId> told = new TreeMap<>();
 
     private static final class Inherited {
         final Address address;
@@ -78,7 +85,29 @@ final class Absentees {
     boolean isReplaced(Member member) {
         return member.claimed() == MemberState.DEAD
                 && missing.hasLastingReplacement(member.name(), loop.nanoTime())
-                && !isSeed(member.address(), member.since());
+                && !seedsSuggestSplit(member.address(), member.since());
+    }
+
+    /** Returns whether the seeds may lead to the failed member, or to one that has started beside it since. */
+    private boolean seedsSuggestSplit(Address address, long failedAt) {
+        return isSeed(address, failedAt)
+                || SeedOutcome.has(joins.outcomes(), SeedOutcome.Kind.LOOKUP_FAILED)
+                || hasUnknownSilentSeed();
+    }
+
+    private boolean hasUnknownSilentSeed() {
+        Set<String> silent = new TreeSet<>();
+        for (SeedOutcome seed : joins.outcomes()) {
+            if (seed.kind().unanswered() && !seed.result().address().isEmpty()) {
+                silent.add(seed.result().address());
+            }
+        }
+        if (!silent.isEmpty()) {
+            loop.snapshot()
+                    .members()
+                    .forEach(member -> silent.remove(member.address().toString()));
+        }
+        return !silent.isEmpty();
     }
 
     /** Returns whether the seeds list a failed member's address, and no other member has taken that address. */
@@ -108,7 +137,7 @@ final class Absentees {
         long now = loop.nanoTime();
         List<Absentee> expected = new ArrayList<>();
         inherited.forEach((name, each) -> {
-            if (!each.replacement.hasLasted(now) || isSeed(each.address, each.since)) {
+            if (!each.replacement.hasLasted(now) || seedsSuggestSplit(each.address, each.since)) {
                 int seconds = toSeconds(each.until - now);
                 expected.add(new Absentee(name, each.address, each.replacement.neededSize(now), seconds));
             }
@@ -163,9 +192,22 @@ final class Absentees {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
+    private void tellIfNew(Event.MemberEvent event, int live) {
+        Member member = event.member();
+        if (!member.state().live() || event instanceof Event.MemberReaped) {
+            told.remove(member.name());
+        } else if (!member.name().equals(context.name()) && isChosenFor(member, live)) {
+            ProcessId process = ApiConversion.process(member);
+            ProcessId before = told.put(member.name(), process);
+            if (before == null || process.restartedSince(before)) {
+                loop.command(() -> tell(member));
+            }
+        }
+    }
+
     private void tell(Member newcomer) {
-        List<Absentee> all = all();
-        if (!all.isEmpty() && canInherit(newcomer)) {
+        List<Absentee> all = canInherit(newcomer) ? all() : List.of();
+        if (!all.isEmpty()) {
             var unused = Promises.outcome(context.request(newcomer.name(), Absentee.REQUEST, Absentee.encode(all)));
         }
     }
@@ -210,11 +252,7 @@ final class Absentees {
         for (Event event : events) {
             if (event instanceof Event.MemberEvent about) {
                 inherited.remove(about.member().name());
-            }
-            if (event instanceof Event.MemberJoined joined
-                    && !joined.member().name().equals(context.name())
-                    && isChosenFor(joined.member(), live)) {
-                loop.command(() -> tell(joined.member()));
+                tellIfNew(about, live);
             }
         }
         for (Inherited each : inherited.values()) {

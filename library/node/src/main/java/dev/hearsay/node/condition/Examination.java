@@ -38,7 +38,14 @@ final class Examination {
         this.result = result;
     }
 
-    void start(MissingMembers missing) {
+    void start(MissingMembers missing, List<String> unlistedAbsentees) {
+        for (String name : unlistedAbsentees) {
+            notes.add(new Finding(
+                    "",
+                    "member_silent",
+                    "'" + name + "' stopped answering before '" + context.name() + "' joined, and may still run",
+                    "if that member is gone for good, force-leave it before you stop the whole cluster"));
+        }
         for (ClusterMember member : context.members().all()) {
             String name = member.name();
             if (member.status().live()) {

@@ -98,7 +98,7 @@ public final class NodeConditions implements Conditions, Feature {
         CompletableFuture<PoolReport> result = context.promises().make();
         context.loop().command(() -> {
             context.loop().publish();
-            new Examination(context, result).start(missing);
+            new Examination(context, result).start(missing, absentees.unlistedNames());
         });
         return result;
     }

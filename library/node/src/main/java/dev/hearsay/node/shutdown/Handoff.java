@@ -160,7 +160,15 @@ final class Handoff {
         return graceful
                 && needed
                 && !context.feature(NodeSharedState.class).isStored()
-                && candidates().anyMatch(Handoff::isSilent);
+                && !silentMembers().isEmpty();
+    }
+
+    /** Returns the names of the members that do not answer and may still run. */
+    List<String> silentMembers() {
+        return Stream.concat(
+                        candidates().filter(Handoff::isSilent).map(ClusterMember::name),
+                        conditions.unlistedAbsentees().stream())
+                .toList();
     }
 
     private boolean awaitsJoin(long waited) {

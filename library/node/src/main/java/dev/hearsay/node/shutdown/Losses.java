@@ -106,6 +106,7 @@ public final class Losses implements Feature {
         report = outcome;
         if (outcome.lostData) {
             logLoss(outcome);
+            logSilent(handoff.silentMembers());
             shutdown.announce(Trailer.LOST_DATA);
         } else if (stored && writes > 0 && !last) {
             log.warn(
@@ -144,6 +145,15 @@ public final class Losses implements Feature {
                 "member '{}' has failed to hand over its data, so whatever only this member had is lost ({}). Check that a ready member is reachable and has room, or raise the shutdown timeout",
                 context.name(),
                 outcome);
+    }
+
+    private void logSilent(List<String> members) {
+        if (!members.isEmpty()) {
+            log.info(
+                    "member '{}' does not count as the last member, because {} may still run. Run 'hearsay force-leave NAME' for crashed members before you stop a whole cluster",
+                    context.name(),
+                    members.toString().replaceAll("\\p{Cc}+", " "));
+        }
     }
 
     int lostStates() {

@@ -137,6 +137,55 @@ class LastMemberTest {
     }
 
     @Test
+    void memberThatRestartsUnnoticedLearnsWhoIsCutOff() {
+        startThree("n0").isolate(2).run(MINUTE).powerOff(1).restart(1).seeds(Seeds.of("n0"));
+        pool.run(MINUTE).crash(0);
+
+        assertTrue(reportsLossAfter(MINUTE, 1));
+    }
+
+    @Test
+    void doctorNamesAbsenteesThatNobodyLists() {
+        leaveFourthAlone();
+
+        assertEquals(
+                2,
+                pool.await(pool.cluster(3).conditions().examinePool(), MINUTE).notes().stream()
+                        .filter(note -> note.name().equals("member_silent"))
+                        .count());
+    }
+
+    @Test
+    void newMemberWaitsForAnAbsenteeToTakeItsWrite() {
+        leaveFourthAlone();
+        pool.after(ofSeconds(8), () -> pool.heal().cluster(1).seeds(Seeds.of("n3")));
+
+        assertFalse(reportsLoss(0, 3));
+        assertEquals(
+                "v",
+                pool.run(MINUTE).cluster(1).state().map("flags", Codec.TEXT).get("k"));
+    }
+
+    @Test
+    void nobodyIsReplacedWhileTheSeedsCannotBeLookedUp() {
+        startThree("n0").dns(name -> List.of(0, 1, 2)).cluster(1).seeds(Seeds.of("shop"));
+        pool.isolate(2).failLookups(1, true).run(MINUTE);
+        addFourth().run(MINUTE);
+
+        assertTrue(reportsLossAfter(MINUTE, 3, 0, 1));
+    }
+
+    @Test
+    void nobodyIsReplacedWhileAnUnknownSeedIsSilent() {
+        pool = SimulatedClusters.of(5).seed(1).start().isolate(4);
+        pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of("n0,n4")));
+        pool.run(MINUTE).partition(List.of(0, 1, 3), List.of(2, 4)).run(MINUTE);
+        addFourth();
+
+        assertTrue(reportsLossAfter(MINUTE, 3, 0, 1));
+    }
+
+    @Test
     void newMembersPassOnThatTheirSideIsTooSmall() {
         leaveFourthAlone();
         pool.restart(0).seeds(Seeds.of("n3"));
