@@ -358,6 +358,11 @@ public final class SharedState {
         handoff.begin(limitNanos, now, out);
     }
 
+    /** See {@link StateHandoff#prepare}. */
+    public void prepareHandoff() {
+        handoff.prepare();
+    }
+
     /** See {@link StateHandoff#passOver}. */
     public void passOverHeir(String name, long now, Outbox out) {
         handoff.passOver(name, now, out);

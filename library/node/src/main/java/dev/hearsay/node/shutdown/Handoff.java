@@ -105,6 +105,7 @@ final class Handoff {
             context.lifecycle().depart(Phase.HANDING_OFF);
         }
         if (graceful || needed) {
+            loop.turn((node, now, out) -> node.state().prepareHandoff());
             absenteesPassedOn = conditions.passOnAbsentees();
         }
     }

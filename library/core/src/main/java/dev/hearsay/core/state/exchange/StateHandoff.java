@@ -47,6 +47,8 @@ public final class StateHandoff {
     private enum Step {
         /** The node is not leaving. */
         STAYING,
+        /** The node is leaving, and has yet to look for an heir. */
+        PREPARING,
         /** A comparison with the heir is under way, or the next tick begins one. */
         COMPARING,
         /** An offer is on its way to the heir. */
@@ -111,6 +113,13 @@ public final class StateHandoff {
     /** Returns whether this node is leaving, and so cannot be another's heir. */
     boolean begun() {
         return step != Step.STAYING;
+    }
+
+    /** Stops this node from becoming another's heir, ahead of {@link #begin}. */
+    public void prepare() {
+        if (step == Step.STAYING) {
+            step = Step.PREPARING;
+        }
     }
 
     /**
