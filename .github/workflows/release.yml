@@ -125,7 +125,7 @@ jobs:
           server-password: CENTRAL_PASSWORD
           gpg-private-key: ${{ secrets.GPG_PRIVATE_KEY }}
           gpg-passphrase: MAVEN_GPG_PASSPHRASE
-      # The plugin uploads only what its own run has built. The build is reproducible.
+      # The plugin uploads only what its own run has built. The libraries are reproducible.
       - run: deploy/release -Psigned -DskipUpload=false
         env:
           CENTRAL_USERNAME: ${{ secrets.CENTRAL_USERNAME }}
