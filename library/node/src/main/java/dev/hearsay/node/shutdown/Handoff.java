@@ -71,6 +71,7 @@ final class Handoff {
     /** Whether this member may have the only copy of some writes: its own, or those that it has just taken over. */
     private boolean needed;
 
+    private boolean skipped;
     private boolean attempted;
     private boolean offering;
     private @Nullable CompletableFuture<Void> seedsAsked;
@@ -104,7 +105,9 @@ final class Handoff {
         if (needed) {
             context.lifecycle().depart(Phase.HANDING_OFF);
         }
-        if (graceful || needed) {
+        // Only the search for a successor shows whether discarded partitions are a loss, or the end of the cluster.
+        skipped = !graceful && !needed && context.feature(Losses.class).lostStates() == 0;
+        if (!skipped) {
             loop.turn((node, now, out) -> node.state().prepareHandoff());
             absenteesPassedOn = conditions.passOnAbsentees();
         }
@@ -117,7 +120,7 @@ final class Handoff {
 
     private boolean advanceState() {
         long now = loop.nanoTime();
-        if (!graceful && !needed) {
+        if (skipped) {
             return true;
         }
         if (!attempted) {

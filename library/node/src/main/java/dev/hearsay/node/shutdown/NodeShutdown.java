@@ -16,6 +16,7 @@ import dev.hearsay.wire.Trailer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -176,7 +177,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         }
         request(Stage.GONE, () -> {
             context.promises().refuseCalls();
-            loop.execute(this::stopNode);
+            loop.execute(() -> stopNode(deadlines.lastCallbacks()));
         });
     }
 
@@ -185,12 +186,14 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         leaveCancelled = true;
         long nanos = Math.min(CLOSE_NANOS, Math.max(0, deadlines.hard(Stage.GONE) - sequence.elapsed()));
         sequence.start(new Steps(context, this, sequence, deadlines, servers).close(nanos), Runnable::run);
-        sequence.runThrough(report().isPresent() ? Stage.DRAIN : Stage.REPORT, this::stopNode);
+        sequence.runThrough(
+                report().isPresent() ? Stage.DRAIN : Stage.REPORT,
+                () -> stopNode(OptionalLong.of(deadlines.afterDrain(Stage.GONE, nanos))));
     }
 
-    private void stopNode() {
+    private void stopNode(OptionalLong callbacksDeadline) {
         long began = loop.nanoTime() - sequence.elapsed();
-        deadlines.lastCallbacks().ifPresent(end -> features().forEach(feature -> feature.stopBy(began + end)));
+        callbacksDeadline.ifPresent(end -> features().forEach(feature -> feature.stopBy(began + end)));
         context.promises().refuseCalls();
         loop.stop(null);
     }

@@ -11,6 +11,7 @@ import dev.hearsay.wire.Trailer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,12 +72,8 @@ final class Steps {
                         () -> running.isFinished(),
                         () -> workDeadline(Stage.FINISH_WORK, false),
                         this::deferWork),
-                new Step(
-                        Stage.MOVE_PARTITIONS,
-                        this::movePartitions,
-                        () -> moved.isDone(),
-                        this::moveDeadline,
-                        () -> shutdown.features().forEach(HandsOver::abandonHandover)),
+                movePartitions(() -> deadlines.of(
+                        Stage.MOVE_PARTITIONS, shutdown.features().anyMatch(HandsOver::hasExplicitTimeout))),
                 // A partition's holder needs topics to the end, and an abandoned move still calls onRelease.
                 new Step(
                         Stage.FINISH_LISTENERS,
@@ -111,7 +108,7 @@ final class Steps {
                 }));
     }
 
-    /** Finishes only what would be lost in silence: the member's own calls and its unconfirmed writes. */
+    /** Saves only what would be lost: the states of partitions, the member's own calls and its unconfirmed writes. */
     List<Step> close(long nanos) {
         // Partitions that the application has closed have their own timeout.
         awaitFeatures(HandsOver::closing);
@@ -122,11 +119,15 @@ final class Steps {
                         servers::stop,
                         servers::isEmpty,
                         () -> deadlines.afterDrain(Stage.STOP_SERVERS, nanos)),
+                Step.of(Stage.FINISH_WORK, work::close),
+                movePartitions(() -> deadlines.afterDrain(Stage.MOVE_PARTITIONS, nanos)),
                 new Step(
-                        Stage.FINISH_WORK,
+                        Stage.FINISH_LISTENERS,
                         this::stopDelivery,
                         () -> running.withoutCallbacks().isFinished(),
-                        () -> deadlines.afterDrain(Stage.FINISH_WORK, nanos),
+                        () -> Math.min(
+                                snapshotAt + Stage.FINISH_WORK.deadline(nanos),
+                                deadlines.afterDrain(Stage.FINISH_LISTENERS, nanos)),
                         this::abandonWork),
                 Step.of(Stage.LAST_WRITES, () -> shutdown.features().forEach(HandsOver::lastWrites)),
                 new Step(
@@ -204,13 +205,18 @@ final class Steps {
         return shutdown.features().anyMatch(HandsOver::holdsLock);
     }
 
-    private void movePartitions() {
-        losses.onHandoverBegun();
-        awaitFeatures(feature -> feature.beginHandover(Math.max(0, moveDeadline() - sequence.elapsed())));
+    private Step movePartitions(LongSupplier deadline) {
+        return new Step(
+                Stage.MOVE_PARTITIONS,
+                () -> beginHandover(Math.max(0, deadline.getAsLong() - sequence.elapsed())),
+                () -> moved.isDone(),
+                deadline,
+                () -> shutdown.features().forEach(HandsOver::abandonHandover));
     }
 
-    private long moveDeadline() {
-        return deadlines.of(Stage.MOVE_PARTITIONS, shutdown.features().anyMatch(HandsOver::hasExplicitTimeout));
+    private void beginHandover(long budgetNanos) {
+        losses.onHandoverBegun();
+        awaitFeatures(feature -> feature.beginHandover(budgetNanos));
     }
 
     private void awaitFeatures(Function<HandsOver, CompletableFuture<Void>> move) {

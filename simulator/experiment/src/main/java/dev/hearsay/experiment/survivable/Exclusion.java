@@ -66,7 +66,7 @@ enum Exclusion {
             new Limit("docs/build/topics.md#slow-links"),
             script -> script.setup().megabits() > 0 && script.setup().megabits() < Exclusion.LEAST_MEGABITS),
 
-    /** A plain {@code close()} acts like a crash, so it may clear the caches in a run without a fault. */
+    /** A plain {@code close()} looks like a crash, so it may clear the caches in a run without a fault. */
     PLAIN_CLOSE_WITH_CACHE(
             new Limit("docs/internals/lifecycle-reference.md#java-methods"),
             script -> script.isFaultless()

@@ -80,12 +80,14 @@ class PartitionConflictTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
-    void aLeaveDiscardsNothingAndAPlainCloseCountsWhatItDiscards(SimulatedClustersBuilder builder) {
+    void aLeaveDiscardsNothingAndACloseWithoutASuccessorCountsWhatItDiscards(SimulatedClustersBuilder builder) {
         begin(builder);
         clusters.await(clusters.cluster(1).leave(), ofSeconds(30));
         assertEquals(0, sum("discarded"));
         int lost = held.get(2).size();
-        clusters.cluster(2).close();
+        clusters.pause(0).cluster(2).close();
+        clusters.await(clusters.cluster(2).closed(), ofSeconds(10));
+        clusters.resume(0).run(ofSeconds(20));
         assertSettlesOn(Map.of("first", COUNT - lost, "second", lost));
         assertEquals(lost, sum("discarded"));
     }

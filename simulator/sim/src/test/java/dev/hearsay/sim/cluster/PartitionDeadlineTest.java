@@ -104,6 +104,30 @@ class PartitionDeadlineTest {
         assertEquals(List.of(true, 1, 1), List.of(report.lostData(), report.lostPartitionStates(), begunEmpty));
     }
 
+    @Test
+    void plainCloseHasSixSecondsForTheReleases() {
+        begin(settings -> settings);
+        spreadReleasesOver(ofSeconds(6));
+        assertFalse(closePlainly().lostData());
+        assertEquals(0, begunEmpty);
+    }
+
+    @Test
+    void plainCloseEndsInTimeAndReportsTheSlowerReleases() {
+        begin(settings -> settings);
+        spreadReleasesOver(ofSeconds(30));
+        ShutdownReport report = closePlainly();
+        assertTrue(report.lostData());
+        assertTrue(report.lostPartitionStates() >= begunEmpty, report + ", but " + begunEmpty + " began empty");
+    }
+
+    private ShutdownReport closePlainly() {
+        clusters.cluster(0).close();
+        clusters.await(clusters.cluster(0).closed(), ofSeconds(10));
+        clusters.run(ofMinutes(1));
+        return clusters.cluster(0).gracefulLeave().report().orElseThrow();
+    }
+
     private void begin(UnaryOperator<Partitions.Builder> settings) {
         maps = clusters.clusters().stream()
                 .map(cluster -> settings.apply(cluster.partitions())

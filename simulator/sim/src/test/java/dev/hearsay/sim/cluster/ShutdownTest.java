@@ -325,21 +325,6 @@ class ShutdownTest {
         }
     }
 
-    @Test
-    void plainCloseReportsItsPartitionStates() {
-        start(2, 1);
-        pool.clusters()
-                .forEach(each -> each.partitions()
-                        .count(8)
-                        .onRelease(partition -> new byte[1])
-                        .build());
-        pool.run(ofSeconds(5));
-
-        close(1);
-
-        assertTrue(report(1).lostData(), report(1)::toString);
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 50, 500})
     void stoppingAllOwnersOfPartitionsIsNoError(int millisApart) {
