@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.topic.TopicMessage;
@@ -83,8 +82,9 @@ class GracefulShutdownTest {
                         orders.running.await();
 
                         CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+                        // A member that is only draining still accepts requests.
                         await().atMost(Duration.ofSeconds(30))
-                                .until(() -> Lifecycle.of(node).phase().departing());
+                                .until(() -> !node.gracefulLeave().admit(CompletableFuture.completedFuture(null)));
                         Throwable refusal = caller.request("a", "order", new byte[0])
                                 .handle((reply, failure) -> failure)
                                 .get();
