@@ -220,9 +220,7 @@ final class LivePartitions implements Partitions {
      * members may have bootstrapped without meeting this one, as a restarted sole seed does.
      */
     private boolean seeksHeir() {
-        if (heirSearch == null
-                && map.members().isEmpty()
-                && host.context().lifecycle().phase().departing()) {
+        if (heirSearch == null && leaving && map.members().isEmpty()) {
             heirSearch = host.context().askSeeds(HEIR_SEARCH_NANOS);
             var unused = heirSearch.thenRun(this::onMembersChanged);
         }

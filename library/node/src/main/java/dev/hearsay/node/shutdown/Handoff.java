@@ -96,21 +96,29 @@ final class Handoff {
         this.onProgress = onProgress;
     }
 
-    /** A plain close hands off only if needed, and does not wait for members to return. */
+    /** A plain close hands off only if data is at risk, and does not wait for members to return. */
     void begin(boolean gracefully) {
         began = loop.nanoTime();
         dialedAt = began;
         graceful = gracefully;
         needed = unconfirmedWrites() > 0 || readAt(SharedState::hasInheritedRecently);
-        if (needed) {
-            context.lifecycle().depart(Phase.HANDING_OFF);
-        }
-        // Only the search for a successor shows whether discarded partitions are a loss, or the end of the cluster.
-        skipped = !graceful && !needed && context.feature(Losses.class).lostStates() == 0;
+        skipped = !graceful && !mayLoseData();
         if (!skipped) {
+            context.lifecycle().depart(Phase.HANDING_OFF);
             loop.turn((node, now, out) -> node.state().prepareHandoff());
             absenteesPassedOn = conditions.passOnAbsentees();
         }
+    }
+
+    /** Silent members may be the other side of a split, and lack even the writes that this side has confirmed. */
+    private boolean mayLoseData() {
+        return needed
+                || context.feature(Losses.class).lostStates() > 0
+                || (hasData() && !silentMembers().isEmpty());
+    }
+
+    boolean isGraceful() {
+        return graceful;
     }
 
     /** Does what is due, and returns whether the handoff is over. The caller polls, and has the deadline. */

@@ -107,6 +107,11 @@ public final class Losses implements Feature {
         if (outcome.lostData) {
             logLoss(outcome);
             logSilent(handoff.silentMembers());
+            if (!handoff.isGraceful()) {
+                log.warn(
+                        "member '{}' was closed without a graceful shutdown, so timeouts above 10 s had no effect. Start the member with open(), or wait for shutdown()",
+                        context.name());
+            }
             shutdown.announce(Trailer.LOST_DATA);
         } else if (stored && writes > 0 && !last) {
             log.warn(

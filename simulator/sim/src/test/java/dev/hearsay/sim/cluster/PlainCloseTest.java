@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
-/** A {@code close()} after {@code start()} sends no leave message, but hands the partitions over within its 10 s. */
+/** A {@code close()} after {@code start()} sends no leave message, but within its 10 s hands the data over or reports the loss. */
 class PlainCloseTest {
     private static final Duration PROMISED = ofSeconds(10);
 
@@ -21,11 +23,11 @@ class PlainCloseTest {
         Cluster cluster = shards.clusters.cluster(node);
         shards.maps.remove(node);
         cluster.close();
-        return awaitReport(shards, cluster, within);
+        return awaitReport(shards.clusters, cluster, within);
     }
 
-    private static ShutdownReport awaitReport(Shards shards, Cluster cluster, Duration within) {
-        shards.clusters.await(cluster.closed(), within);
+    private static ShutdownReport awaitReport(SimulatedClusters clusters, Cluster cluster, Duration within) {
+        clusters.await(cluster.closed(), within);
         return cluster.gracefulLeave().report().orElseThrow();
     }
 
@@ -65,7 +67,7 @@ class PlainCloseTest {
         all.forEach(Cluster::close);
 
         for (Cluster each : all) {
-            assertFalse(awaitReport(shards, each, ofSeconds(3)).lostData());
+            assertFalse(awaitReport(shards.clusters, each, ofSeconds(3)).lostData());
         }
     }
 
@@ -93,5 +95,64 @@ class PlainCloseTest {
         assertEquals(
                 "paid",
                 shards.clusters.cluster(0).state().map("orders", Codec.TEXT).get("last"));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void theLastOwnerAsksItsSeedsBeforeItDiscardsAState(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(1);
+        SimulatedClusters clusters = shards.clusters;
+        List<Integer> listed = new ArrayList<>(List.of(0));
+        clusters.dns(name -> listed);
+        clusters.cluster(0).seeds(Seeds.of("shop"));
+        clusters.run(ofSeconds(425));
+        listed.set(0, 1);
+        clusters.cluster(1)
+                .partitions()
+                .count(Shards.COUNT)
+                .onAcquire((partition, state) -> {})
+                .build();
+        clusters.run(ofSeconds(1));
+        assertEquals(1, clusters.cluster(0).members().size());
+
+        ShutdownReport report = close(shards, 0, PROMISED);
+
+        assertFalse(report.lastMember());
+        assertEquals(0, report.lostPartitionStates());
+    }
+
+    @SimulatedTest(nodes = 5, seeds = 6)
+    void oneSideOfASplitReportsTheWritesThatItTakesWithIt(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1, 2, 3, 4).start().run(ofSeconds(30));
+        clusters.partition(List.of(0, 1), List.of(2, 3, 4)).run(ofSeconds(60));
+        clusters.cluster(0)
+                .state()
+                .map("orders", Codec.TEXT)
+                .put("last", "paid")
+                .join();
+        List<Cluster> side = clusters.run(ofSeconds(10)).clusters().subList(0, 2);
+
+        side.get(0).close();
+        clusters.run(ofSeconds(clusters.seed() % 2 == 0 ? 0 : 30));
+        side.get(1).close();
+
+        assertTrue(awaitReport(clusters, side.get(1), PROMISED).lostData());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void aCrashedMemberIsNoReasonForAnAlarm(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1, 2).start().run(ofSeconds(10));
+        clusters.cluster(0)
+                .state()
+                .map("orders", Codec.TEXT)
+                .put("last", "paid")
+                .join();
+        List<Cluster> rest = clusters.clusters().subList(0, 2);
+        clusters.crash(2);
+
+        for (Cluster each : rest) {
+            clusters.run(ofSeconds(30));
+            each.close();
+            assertFalse(awaitReport(clusters, each, ofSeconds(2)).lostData());
+        }
     }
 }
