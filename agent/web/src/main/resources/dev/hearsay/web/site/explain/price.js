@@ -4,7 +4,7 @@ import { number, span, text } from "./language.js";
 import { lastArrival } from "./tally.js";
 
 const N = 1000;
-/** Bytes of heap that a JVM keeps for each known member: 264 for the record, 20 in the table (docs/reference/performance.md, `bench/run table`). */
+/** Bytes of heap that a JVM keeps for each known member: 264 for the record, 20 in the table (`bench/run table`). */
 const MEMBER_BYTES = 284;
 
 const chosen = { fanout: 3, seed: 1 };
