@@ -284,7 +284,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     /**
      * Waits until ports and files are free, so that another node can use them: at most {@value #CLOSE_SECONDS} s,
-     * besides the time for leaving. On a thread that runs nodes it returns at once, because waiting could deadlock.
+     * besides the time for leaving or for moving partitions. On a thread that runs nodes it returns at once, because
+     * waiting could deadlock.
      */
     @Override
     public final void close() {

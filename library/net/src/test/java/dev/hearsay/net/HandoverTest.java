@@ -2,6 +2,7 @@ package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -90,6 +92,33 @@ class HandoverTest {
                 partitions(heir, second).build();
                 assertEquals(List.of(0), owned.mine());
             }
+            assertEquals(7, second.get().length);
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void aPlainCloseReturnsOnlyWhenASlowReleaseHasMoved() throws Exception {
+        CompletableFuture<byte[]> first = new CompletableFuture<>();
+        CompletableFuture<byte[]> second = new CompletableFuture<>();
+        try (Cluster heir = node("heir").start()) {
+            Cluster owner = node("owner").tag("weight", "1000000").start();
+            try (owner) {
+                owner.join("127.0.0.1:" + heir.self().address().getPort()).get().orThrow();
+                Await.until("the heir knows the owner", () -> heir.members().size() == 2);
+                partitions(owner, first)
+                        .onRelease(partition -> {
+                            // Longer than the close of a member without partitions may take.
+                            new CompletableFuture<>()
+                                    .completeOnTimeout("saved", 12, TimeUnit.SECONDS)
+                                    .join();
+                            return new byte[7];
+                        })
+                        .build();
+                partitions(heir, second).build();
+                first.get();
+            }
+            assertFalse(owner.gracefulLeave().report().orElseThrow().lostData());
             assertEquals(7, second.get().length);
         }
     }

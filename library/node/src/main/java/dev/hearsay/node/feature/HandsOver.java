@@ -73,8 +73,12 @@ public interface HandsOver extends Feature {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Returns how long {@link #closing} may still take, in nanoseconds. Any thread. */
-    default long closingNanos() {
+    /**
+     * Any thread: returns how many nanoseconds {@link #closing} and {@link #beginHandover} may still take together.
+     *
+     * @param budgetNanos the time that the application has set for the shutdown, or 0
+     */
+    default long handoverNanos(long budgetNanos) {
         return 0;
     }
 }

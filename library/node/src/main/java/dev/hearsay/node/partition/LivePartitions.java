@@ -149,9 +149,9 @@ final class LivePartitions implements Partitions {
         return closed ? ended : CompletableFuture.completedFuture(null);
     }
 
-    /** Returns the longest time for {@link #closing}, in nanoseconds. Any thread. */
-    long closingNanos() {
-        return closed && !ended.isDone() ? leaveNanos : 0;
+    /** Returns the longest time for {@link #closing} or {@link #leave}, in nanoseconds. Any thread. */
+    long handoverNanos(long budgetNanos) {
+        return handover == null || ended.isDone() ? 0 : Math.max(leaveNanos, budgetNanos);
     }
 
     /** On the loop: the others cannot be told that this node hands over. */

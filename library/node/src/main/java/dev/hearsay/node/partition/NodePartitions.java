@@ -238,8 +238,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     @Override
-    public long closingNanos() {
-        return open.stream().mapToLong(LivePartitions::closingNanos).max().orElse(0);
+    public long handoverNanos(long budgetNanos) {
+        return open.stream().mapToLong(map -> map.handoverNanos(budgetNanos)).sum();
     }
 
     private CompletableFuture<Void> all(Function<LivePartitions, CompletableFuture<Void>> step) {

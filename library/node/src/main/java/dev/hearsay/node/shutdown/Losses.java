@@ -107,9 +107,9 @@ public final class Losses implements Feature {
         if (outcome.lostData) {
             logLoss(outcome);
             logSilent(handoff.silentMembers());
-            if (!handoff.isGraceful()) {
+            if (!handoff.isGraceful() && lostState) {
                 log.warn(
-                        "member '{}' was closed without a graceful shutdown, so timeouts above 10 s had no effect. Start the member with open(), or wait for shutdown()",
+                        "member '{}' was closed without a graceful shutdown, so its shared state had only a few seconds to move, whatever the timeouts. Start the member with open(), or wait for shutdown()",
                         context.name());
             }
             shutdown.announce(Trailer.LOST_DATA);

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * run on any thread and the others on the loop, unless stated otherwise.
  */
 public final class NodeShutdown implements GracefulLeave, Feature {
-    /** The time of a close without a leave. The API promises 10 s, including the closing of files. */
+    /** The time of a close without a leave. The API promises 10 s, including the closing of files, besides the partitions' time. */
     private static final long CLOSE_NANOS = 9_000_000_000L;
 
     private final FeatureContext context;
@@ -188,7 +188,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         sequence.start(new Steps(context, this, sequence, deadlines, servers).close(nanos), Runnable::run);
         sequence.runThrough(
                 report().isPresent() ? Stage.DRAIN : Stage.REPORT,
-                () -> stopNode(OptionalLong.of(deadlines.afterDrain(Stage.GONE, nanos))));
+                () -> stopNode(OptionalLong.of(deadlines.ofClose(Stage.GONE, nanos))));
     }
 
     private void stopNode(OptionalLong callbacksDeadline) {
@@ -278,7 +278,8 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     /** Returns how long a caller of {@link #close} should wait for the leave. The default deadlines can be postponed. */
     public long goodbyeNanos() {
         long nanos = closesGracefully && leaveOnCloseNanos == 0 ? TimeUnit.DAYS.toNanos(1) : leaveOnCloseNanos;
-        return features().mapToLong(HandsOver::closingNanos).reduce(nanos, Math::max);
+        long budget = deadlines.longestSetting();
+        return features().mapToLong(feature -> feature.handoverNanos(budget)).reduce(nanos, Math::max);
     }
 
     @Override

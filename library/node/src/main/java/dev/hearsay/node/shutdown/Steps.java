@@ -72,8 +72,7 @@ final class Steps {
                         () -> running.isFinished(),
                         () -> workDeadline(Stage.FINISH_WORK, false),
                         this::deferWork),
-                movePartitions(() -> deadlines.of(
-                        Stage.MOVE_PARTITIONS, shutdown.features().anyMatch(HandsOver::hasExplicitTimeout))),
+                movePartitions(),
                 // A partition's holder needs topics to the end, and an abandoned move still calls onRelease.
                 new Step(
                         Stage.FINISH_LISTENERS,
@@ -118,23 +117,23 @@ final class Steps {
                         Stage.STOP_SERVERS,
                         servers::stop,
                         servers::isEmpty,
-                        () -> deadlines.afterDrain(Stage.STOP_SERVERS, nanos)),
+                        () -> deadlines.ofClose(Stage.STOP_SERVERS, nanos)),
                 Step.of(Stage.FINISH_WORK, work::close),
-                movePartitions(() -> deadlines.afterDrain(Stage.MOVE_PARTITIONS, nanos)),
+                movePartitions(),
                 new Step(
                         Stage.FINISH_LISTENERS,
                         this::stopDelivery,
                         () -> running.withoutCallbacks().isFinished(),
                         () -> Math.min(
                                 snapshotAt + Stage.FINISH_WORK.deadline(nanos),
-                                deadlines.afterDrain(Stage.FINISH_LISTENERS, nanos)),
+                                deadlines.ofClose(Stage.FINISH_LISTENERS, nanos)),
                         this::abandonWork),
                 Step.of(Stage.LAST_WRITES, () -> shutdown.features().forEach(HandsOver::lastWrites)),
                 new Step(
                         Stage.HAND_OFF,
                         () -> handoff.begin(false),
                         handoff::advance,
-                        () -> deadlines.afterDrain(Stage.HAND_OFF, nanos)),
+                        () -> deadlines.ofClose(Stage.HAND_OFF, nanos)),
                 Step.of(Stage.REPORT, () -> losses.conclude(handoff)));
     }
 
@@ -205,7 +204,9 @@ final class Steps {
         return shutdown.features().anyMatch(HandsOver::holdsLock);
     }
 
-    private Step movePartitions(LongSupplier deadline) {
+    private Step movePartitions() {
+        LongSupplier deadline =
+                () -> deadlines.of(Stage.MOVE_PARTITIONS, shutdown.features().anyMatch(HandsOver::hasExplicitTimeout));
         return new Step(
                 Stage.MOVE_PARTITIONS,
                 () -> beginHandover(Math.max(0, deadline.getAsLong() - sequence.elapsed())),

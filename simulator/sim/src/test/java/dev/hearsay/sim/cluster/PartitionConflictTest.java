@@ -86,7 +86,7 @@ class PartitionConflictTest {
         assertEquals(0, sum("discarded"));
         int lost = held.get(2).size();
         clusters.pause(0).cluster(2).close();
-        clusters.await(clusters.cluster(2).closed(), ofSeconds(10));
+        clusters.await(clusters.cluster(2).closed(), ofSeconds(25));
         clusters.resume(0).run(ofSeconds(20));
         assertSettlesOn(Map.of("first", COUNT - lost, "second", lost));
         assertEquals(lost, sum("discarded"));

@@ -105,25 +105,54 @@ class PartitionDeadlineTest {
     }
 
     @Test
-    void plainCloseHasSixSecondsForTheReleases() {
+    void plainCloseGivesTheReleasesAsMuchTimeAsAShutdown() {
         begin(settings -> settings);
-        spreadReleasesOver(ofSeconds(6));
-        assertFalse(closePlainly().lostData());
-        assertEquals(0, begunEmpty);
+        spreadReleasesOver(ofSeconds(19));
+        assertPlainCloseLosesNothing(ofSeconds(20));
+    }
+
+    @Test
+    void plainCloseFollowsALongerShutdownTimeout() {
+        begin(settings -> settings);
+        spreadReleasesOver(ofSeconds(40));
+        clusters.cluster(0).gracefulLeave().timeout(ofMinutes(1));
+        assertPlainCloseLosesNothing(ofSeconds(41));
+    }
+
+    @Test
+    void plainCloseDuringAShutdownLetsTheReleasesFinish() {
+        begin(settings -> settings);
+        spreadReleasesOver(ofSeconds(17));
+        var unused = clusters.cluster(0).shutdown();
+        clusters.run(ofSeconds(3));
+        assertPlainCloseLosesNothing(ofSeconds(18));
+    }
+
+    @Test
+    void plainCloseKeepsAShorterShutdownTimeout() {
+        begin(settings -> settings);
+        spreadReleasesOver(ofSeconds(19));
+        clusters.cluster(0).gracefulLeave().timeout(ofSeconds(10));
+        assertTrue(closePlainly(ofSeconds(10)).lostData());
     }
 
     @Test
     void plainCloseEndsInTimeAndReportsTheSlowerReleases() {
         begin(settings -> settings);
         spreadReleasesOver(ofSeconds(30));
-        ShutdownReport report = closePlainly();
+        ShutdownReport report = closePlainly(ofSeconds(25));
         assertTrue(report.lostData());
         assertTrue(report.lostPartitionStates() >= begunEmpty, report + ", but " + begunEmpty + " began empty");
     }
 
-    private ShutdownReport closePlainly() {
+    private void assertPlainCloseLosesNothing(Duration within) {
+        assertFalse(closePlainly(within).lostData());
+        assertEquals(0, begunEmpty, "partitions that began without their state");
+    }
+
+    private ShutdownReport closePlainly(Duration within) {
         clusters.cluster(0).close();
-        clusters.await(clusters.cluster(0).closed(), ofSeconds(10));
+        clusters.await(clusters.cluster(0).closed(), within);
         clusters.run(ofMinutes(1));
         return clusters.cluster(0).gracefulLeave().report().orElseThrow();
     }

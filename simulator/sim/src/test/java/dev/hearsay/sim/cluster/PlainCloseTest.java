@@ -15,9 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@code close()} after {@code start()} sends no leave message, but within its 10 s hands the data over or reports the loss. */
+/** A {@code close()} after {@code start()} sends no leave message, but hands the data over or reports the loss. */
 class PlainCloseTest {
     private static final Duration PROMISED = ofSeconds(10);
+
+    /** The limit if partitions need all their time. */
+    private static final Duration WITH_PARTITIONS = ofSeconds(25);
 
     private static ShutdownReport close(Shards shards, int node, Duration within) {
         Cluster cluster = shards.clusters.cluster(node);
@@ -77,10 +80,32 @@ class PlainCloseTest {
         int held = shards.held.get(1).size();
         shards.clusters.pause(0);
 
-        ShutdownReport report = close(shards, 1, PROMISED);
+        ShutdownReport report = close(shards, 1, WITH_PARTITIONS);
 
         assertTrue(report.lostData());
         assertEquals(held, report.lostPartitionStates());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 10)
+    void theStatesGoAroundABrokenLink(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(3);
+        shards.clusters.cutLink(1, 2);
+
+        assertFalse(close(shards, 2, WITH_PARTITIONS).lostData());
+
+        shards.assertSettlesWithoutFaults(ofSeconds(5));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void aShutdownTimeoutDoesNotLengthenTheCloseOfAMemberWithoutPartitions(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
+        Cluster cluster = clusters.pause(0).cluster(1);
+        cluster.gracefulLeave().timeout(ofSeconds(60));
+        var unused = cluster.state().map("orders", Codec.TEXT).put("last", "paid");
+
+        cluster.close();
+
+        assertTrue(awaitReport(clusters, cluster, PROMISED).lostData());
     }
 
     @SimulatedTest(nodes = 3, seeds = 10)
@@ -90,7 +115,7 @@ class PlainCloseTest {
         var unused =
                 shards.clusters.cluster(2).state().map("orders", Codec.TEXT).put("last", "paid");
 
-        assertEquals(0, close(shards, 2, PROMISED).unconfirmedWrites());
+        assertEquals(0, close(shards, 2, WITH_PARTITIONS).unconfirmedWrites());
 
         assertEquals(
                 "paid",
