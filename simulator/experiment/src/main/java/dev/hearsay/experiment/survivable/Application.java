@@ -339,6 +339,11 @@ final class Application {
     /** A replica's shutdown hook. */
     CompletableFuture<?> shutDown() {
         stopping = true;
+        if (script.setup().plainClose()) {
+            writeLast();
+            // The supervisor closes the cluster.
+            return CompletableFuture.completedFuture(null);
+        }
         if (!script.has(Trait.OWN_SHUTDOWN_SEQUENCE)) {
             cluster.onShutdown(this::writeLast);
             return cluster.shutdown().thenAccept(report -> {
@@ -381,9 +386,12 @@ final class Application {
     }
 
     void onEnded() {
-        if (cluster.gracefulLeave().report().filter(ShutdownReport::lostData).isPresent()) {
+        cluster.gracefulLeave().report().filter(ShutdownReport::lostData).ifPresent(report -> {
             account.onLossReported();
-        }
+            if (replica && stopping && script.setup().plainClose()) {
+                ledger.onLossReported(machine, report);
+            }
+        });
     }
 
     boolean isStopping() {

@@ -79,6 +79,15 @@ class SurvivableRunTest {
                 && !script.machines(Action.RUN_JOB).isEmpty());
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"KILL", "DROP_CONNECTIONS", "PACKET_LOSS"})
+    void replicasThatOnlyCloseKeepTheirPartitions(Fault.Kind kind) {
+        passFirst(script -> script.hasFault(kind)
+                && script.setup().plainClose()
+                && script.partitions() == 8
+                && !script.machines(Action.STOP).isEmpty());
+    }
+
     @Test
     void shutdownHandsOverPartitionsWithSlowConcurrentCallbacks() {
         passFirst(script -> script.isFaultless()
