@@ -68,13 +68,8 @@ public interface HandsOver extends Feature {
         return false;
     }
 
-    /** On the loop: completes when all that the application has closed by itself is handed over. */
-    default CompletableFuture<Void> closing() {
-        return CompletableFuture.completedFuture(null);
-    }
-
     /**
-     * Any thread: returns how many nanoseconds {@link #closing} and {@link #beginHandover} may still take together.
+     * Any thread: returns how many nanoseconds {@link #beginHandover} may still take.
      *
      * @param budgetNanos the time that the application has set for the shutdown, or 0
      */

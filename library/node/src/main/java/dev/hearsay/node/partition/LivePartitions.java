@@ -144,12 +144,7 @@ final class LivePartitions implements Partitions {
         return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(budgetNanos);
     }
 
-    /** On the loop: completes when this map is open, or has handed over. */
-    CompletableFuture<Void> closing() {
-        return closed ? ended : CompletableFuture.completedFuture(null);
-    }
-
-    /** Returns the longest time for {@link #closing} or {@link #leave}, in nanoseconds. Any thread. */
+    /** Returns the longest time for {@link #leave}, in nanoseconds. Any thread. */
     long handoverNanos(long budgetNanos) {
         return handover == null || ended.isDone() ? 0 : Math.max(leaveNanos, budgetNanos);
     }

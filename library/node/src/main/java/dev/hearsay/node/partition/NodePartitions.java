@@ -233,13 +233,11 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     @Override
-    public CompletableFuture<Void> closing() {
-        return all(LivePartitions::closing);
-    }
-
-    @Override
     public long handoverNanos(long budgetNanos) {
-        return open.stream().mapToLong(map -> map.handoverNanos(budgetNanos)).sum();
+        return open.stream()
+                .mapToLong(map -> map.handoverNanos(budgetNanos))
+                .max()
+                .orElse(0);
     }
 
     private CompletableFuture<Void> all(Function<LivePartitions, CompletableFuture<Void>> step) {

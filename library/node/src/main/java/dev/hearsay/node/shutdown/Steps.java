@@ -10,7 +10,6 @@ import dev.hearsay.node.shutdown.Sequence.Step;
 import dev.hearsay.wire.Trailer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,10 +108,8 @@ final class Steps {
 
     /** Saves only what would be lost: the states of partitions, the member's own calls and its unconfirmed writes. */
     List<Step> close(long nanos) {
-        // Partitions that the application has closed have their own timeout.
-        awaitFeatures(HandsOver::closing);
         return List.of(
-                new Step(Stage.DRAIN, context.links()::onStopping, moved::isDone, () -> Long.MAX_VALUE),
+                Step.of(Stage.DRAIN, context.links()::onStopping),
                 new Step(
                         Stage.STOP_SERVERS,
                         servers::stop,
@@ -217,11 +214,9 @@ final class Steps {
 
     private void beginHandover(long budgetNanos) {
         losses.onHandoverBegun();
-        awaitFeatures(feature -> feature.beginHandover(budgetNanos));
-    }
-
-    private void awaitFeatures(Function<HandsOver, CompletableFuture<Void>> move) {
-        moved = CompletableFuture.allOf(shutdown.features().map(move).toArray(CompletableFuture<?>[]::new));
+        moved = CompletableFuture.allOf(shutdown.features()
+                .map(feature -> feature.beginHandover(budgetNanos))
+                .toArray(CompletableFuture<?>[]::new));
         var unused = moved.thenRun(sequence::wake);
     }
 

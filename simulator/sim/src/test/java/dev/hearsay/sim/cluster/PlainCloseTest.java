@@ -86,6 +86,19 @@ class PlainCloseTest {
         assertEquals(held, report.lostPartitionStates());
     }
 
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void partitionsThatWereClosedFirstKeepTheTimeoutAndCountInTheReport(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(2);
+        int held = shards.held.get(1).size();
+        shards.clusters.pause(0).cluster(1).gracefulLeave().timeout(PROMISED);
+        shards.maps.get(1).close();
+
+        ShutdownReport report = close(shards, 1, PROMISED);
+
+        assertTrue(report.lostData());
+        assertEquals(held, report.lostPartitionStates());
+    }
+
     @SimulatedTest(nodes = 3, seeds = 10)
     void theStatesGoAroundABrokenLink(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder).begin(3);
