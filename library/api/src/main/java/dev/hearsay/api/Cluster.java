@@ -563,9 +563,10 @@ public interface Cluster extends AutoCloseable {
      * other member hands its partitions over, finishes its own requests and publishes, and hands its
      * unconfirmed writes over. The others then see it as failed, unless it has left or {@linkplain #announceRestart
      * announced a restart}, and may clear their caches. {@link #shutdown} avoids that.
-     * Returns when the member's ports and files are free, so that another member can use them. It waits at most 10 seconds
-     * for that, besides the time for leaving or for moving partitions. On a thread that runs members, such as in a listener on a direct executor,
-     * it returns at once. Repeating the call has no effect.
+     * Returns when the member's ports and files are free, so that another member can use them. It waits at most 10
+     * seconds for that, besides the time for leaving or for moving partitions. On a thread that runs members, such as
+     * in a listener on a direct executor, it returns at once. An interrupt from the application does not end the wait,
+     * and stays set. Repeating the call has no effect.
      */
     @Override
     void close();

@@ -15,6 +15,7 @@ import dev.hearsay.net.tls.Credentials;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.InterruptibleTask;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
@@ -291,21 +292,30 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     public final void close() {
         super.close();
         if (!TrackedThreads.isNodes()) {
-            // A thread that stops because it was interrupted still needs the handoff.
-            boolean interrupted = Thread.interrupted();
+            awaitFree(System.nanoTime() + goodbyeNanos() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS));
+        }
+    }
+
+    /** A thread that stops because it was interrupted still needs the handoff, unless the handoff waits for that thread. */
+    private void awaitFree(long deadline) {
+        boolean interrupted = Thread.interrupted();
+        boolean waiting = true;
+        while (waiting) {
+            waiting = false;
             try {
-                free.get(goodbyeNanos() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS), TimeUnit.NANOSECONDS);
+                free.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 interrupted = true;
+                waiting = !InterruptibleTask.isCurrentInterrupted();
             } catch (TimeoutException | ExecutionException e) {
                 log.warn(
                         "member '{}' still has its ports and files {} s after it was closed",
                         nodeName(),
                         CLOSE_SECONDS);
             }
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

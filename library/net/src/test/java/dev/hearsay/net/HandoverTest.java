@@ -3,6 +3,7 @@ package dev.hearsay.net;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
@@ -94,6 +95,28 @@ class HandoverTest {
             }
             assertEquals(7, second.get().length);
         }
+    }
+
+    @Test
+    void anInterruptDoesNotEndTheWaitOfAClose() throws Exception {
+        CompletableFuture<byte[]> acquired = new CompletableFuture<>();
+        Thread closer = Thread.currentThread();
+        Cluster owner = node("owner").start();
+        try (owner) {
+            partitions(owner, acquired)
+                    .onRelease(partition -> {
+                        Await.until("the close waits", () -> closer.getState() == Thread.State.TIMED_WAITING);
+                        closer.interrupt();
+                        Await.until(
+                                "the close waits again",
+                                () -> !closer.isInterrupted() && closer.getState() == Thread.State.TIMED_WAITING);
+                        return new byte[0];
+                    })
+                    .build();
+            acquired.get();
+        }
+        assertTrue(Thread.interrupted());
+        assertTrue(owner.gracefulLeave().report().isPresent());
     }
 
     @Tag("slow")
