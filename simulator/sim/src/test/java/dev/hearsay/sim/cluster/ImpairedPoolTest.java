@@ -73,6 +73,10 @@ class ImpairedPoolTest {
         pool.await(pool.cluster(1).services().register(Service.of("web", 80)), MINUTE);
         pool.crash(2).restart(2);
         awaitAll(pool, 500);
+        pool.cluster(1).topic("news", Codec.TEXT).subscribe(message -> {});
+        pool.run(Duration.ofSeconds(5));
+        String refusal = refusal(pool);
+        assertFalse(refusal.contains("Room returns"), refusal);
 
         for (int i = 0; i < 500; i++) {
             pool.await(map(writer).remove("k" + i), MINUTE);

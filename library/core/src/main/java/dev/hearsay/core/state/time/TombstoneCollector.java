@@ -8,6 +8,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.merge.Merging;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.table.StateTable;
@@ -200,7 +201,9 @@ public final class TombstoneCollector {
         boolean stored = receipts.anyStore();
         String rule = "A deleted entry frees its place after " + minutes(minAgeMillis)
                 + (stored ? "" : ", or after " + minutes(marginMillis) + " if all members confirm the deletion");
-        if (table.firstEndStamp() == Long.MAX_VALUE) {
+        Entry first = table.firstEnding();
+        // Running members renew their facts, so the end of a fact promises no room.
+        if (first == null || (first.id().kind() == StateKind.FACT && table.size() == table.live())) {
             return rule;
         }
         long untilEnd = HybridClock.millis(table.firstEndStamp()) - clock.wallMillis(now);
