@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: hearsay
     app.kubernetes.io/instance: "hearsay"
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0-SNAPSHOT"
 spec:
   maxUnavailable: 1
   selector:
@@ -23,7 +23,7 @@ metadata:
   labels:
     app.kubernetes.io/name: hearsay
     app.kubernetes.io/instance: "hearsay"
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0-SNAPSHOT"
 spec:
   # The name resolves to all pods, also those that are not ready: they must find each other first.
   clusterIP: None
@@ -43,7 +43,7 @@ metadata:
   labels:
     app.kubernetes.io/name: hearsay
     app.kubernetes.io/instance: "hearsay"
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0-SNAPSHOT"
 spec:
   replicas: 3
   serviceName: hearsay
@@ -58,7 +58,7 @@ spec:
       labels:
         app.kubernetes.io/name: hearsay
         app.kubernetes.io/instance: "hearsay"
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0-SNAPSHOT"
     spec:
       # Covers the drain, the leave's budget (35s), and the end of the process.
       terminationGracePeriodSeconds: 45
@@ -73,7 +73,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: hearsay
-          image: "registry.example.com/hearsay:0.7.0"
+          image: "registry.example.com/hearsay:0.8.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args:
             - agent
