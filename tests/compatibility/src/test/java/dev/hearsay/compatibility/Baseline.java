@@ -3,6 +3,7 @@ package dev.hearsay.compatibility;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /** What a release offered, as data: a folder written once, from a checkout of that release, and then never changed. */
 final class Baseline {
@@ -61,13 +63,23 @@ final class Baseline {
         }
     }
 
-    /** Copies the files that a release has stored, because whoever opens a store writes to it. Returns the copy's folder. */
+    /**
+     * Copies the files that a release has stored, because whoever opens a store writes to it. Files that end in {@code .gz} are
+     * unpacked. Returns the copy's folder.
+     */
     static Path copyStored(Path release, Path scratch) throws IOException {
         Path stored = release.resolve("stored");
         Path copy = scratch.resolve(release.getFileName());
         try (Stream<Path> files = Files.walk(stored)) {
             for (Path file : (Iterable<Path>) files::iterator) {
-                Files.copy(file, copy.resolve(stored.relativize(file)));
+                String name = stored.relativize(file).toString();
+                if (name.endsWith(".gz")) {
+                    try (InputStream unpacked = new GZIPInputStream(Files.newInputStream(file))) {
+                        Files.copy(unpacked, copy.resolve(name.substring(0, name.lastIndexOf('.'))));
+                    }
+                } else {
+                    Files.copy(file, copy.resolve(name));
+                }
             }
         }
         return copy;

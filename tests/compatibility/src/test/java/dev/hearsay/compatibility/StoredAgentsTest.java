@@ -302,17 +302,28 @@ class StoredAgentsTest {
                 .bind("127.0.0.1", 0)
                 .voters("jobs")
                 .stateStore(stored("9b5ff45b").resolve(store));
+        try (Cluster cluster = (group == null ? builder : builder.leaseGroup(group)).start()) {
+            assertEquals(
+                    Set.of("hourly", neverRun),
+                    dueJobs((name, period, job) -> cluster.leases().every(name, period, lease -> job.run())));
+        }
+    }
+
+    private interface Scheduler {
+        void every(String name, Duration period, Runnable job);
+    }
+
+    /** Schedules the jobs that the stores know, and returns those that run. */
+    private static Set<String> dueJobs(Scheduler scheduler) throws Exception {
         Set<String> ran = ConcurrentHashMap.newKeySet();
         AtomicInteger ticks = new AtomicInteger();
-        try (Cluster cluster = (group == null ? builder : builder.leaseGroup(group)).start()) {
-            for (String job : List.of("report", "invoice")) {
-                cluster.leases().every(job, Duration.ofDays(52 * 365), lease -> ran.add(job));
-            }
-            cluster.leases().every("hourly", Duration.ofHours(1), lease -> ran.add("hourly"));
-            cluster.leases().every("tick", Duration.ofSeconds(1), lease -> ticks.incrementAndGet());
-            Await.until("all jobs have had their turn", BOUND, () -> ran.size() >= 2 && ticks.get() >= 3);
+        for (String job : List.of("report", "invoice")) {
+            scheduler.every(job, Duration.ofDays(52 * 365), () -> ran.add(job));
         }
-        assertEquals(Set.of("hourly", neverRun), ran);
+        scheduler.every("hourly", Duration.ofHours(1), () -> ran.add("hourly"));
+        scheduler.every("tick", Duration.ofSeconds(1), () -> ticks.incrementAndGet());
+        Await.until("all jobs have had their turn", BOUND, () -> ran.size() >= 2 && ticks.get() >= 3);
+        return ran;
     }
 
     /** The seed in {@code never.yaml} is the address of the other agent. */
@@ -327,6 +338,43 @@ class StoredAgentsTest {
             try (AgentRun always = start(files, "always", "127.94.84.4", "-config-file=always.json")) {
                 Await.until(
                         "both are ready", BOUND, () -> always.get("/readyz") != null && never.get("/readyz") != null);
+            }
+        }
+    }
+
+    @Test
+    void backupWithCountersThatExpireOpens() throws Exception {
+        Path files = stored("f2a87876");
+        try (AgentRun agent = start(files, "empty", "127.94.85.3", "-state-file=restored.db")) {
+            agent.upload("/v1/state/backup", files.resolve("state.backup"));
+        }
+        assertEquals(Files.readAllLines(files.resolve("closed.txt")), StoredState.read(files.resolve("restored.db")));
+    }
+
+    @Test
+    void jobThatRanUnderAClaimWithinItsPeriodIsNotDue() throws Exception {
+        try (Cluster cluster = StoredState.open("jobs", stored("f2a87876").resolve("killed.db"))) {
+            var jobs = cluster.leases().withClaims();
+            assertEquals(
+                    Set.of("hourly", "invoice"),
+                    dueJobs((name, period, job) -> jobs.every(name, period, claim -> job.run())));
+        }
+    }
+
+    /** {@code majority.yaml} has three seeds. */
+    @Test
+    void configurationWithAMajorityIsAccepted() throws Exception {
+        Path files = stored("f2a87876");
+        String config = "-config-file=majority.yaml";
+        try (AgentRun first =
+                start(files, "first", "127.94.85.4", config, "-retry-interval=1s", "-state-file=killed.db")) {
+            String refusal =
+                    assertThrows(IOException.class, () -> first.get("/readyz")).getMessage();
+            assertTrue(refusal.contains(" answers 503"), refusal);
+            try (AgentRun second = start(files, "second", "127.94.85.5", config, "-retry-interval=1s")) {
+                Await.until(
+                        "both are ready", BOUND, () -> first.get("/readyz") != null && second.get("/readyz") != null);
+                assertHas("{\"value\": \"just before the halt\"}", second.json("/v1/state/maps/plan/last-3"));
             }
         }
     }

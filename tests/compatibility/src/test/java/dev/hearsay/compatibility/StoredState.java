@@ -20,15 +20,16 @@ import java.util.stream.Collectors;
 /** What is in the file of a {@code stateStore}, as text that people can compare. */
 final class StoredState {
     private static final int LONG = 100;
+    /** A power cut has torn the last commit of the first two stores, and the third has a flipped bit. */
+    private static final List<String> DAMAGED = List.of("aa49342b/torn.db", "f2a87876/torn.db", "f2a87876/damaged.db");
 
     private StoredState() {}
 
     /** Starts a node with the file, alone on a loopback address, and lists what its application finds. */
     static List<String> read(Path store) throws Exception {
         try (Cluster cluster = open("reader", store)) {
-            // A power cut has torn the last commit of this one.
             assertEquals(
-                    store.endsWith("torn.db") ? "1" : "0",
+                    DAMAGED.stream().anyMatch(store::endsWith) ? "1" : "0",
                     cluster.state().stats().get("store_damaged"),
                     "damaged records");
             return lines(cluster.state().snapshot());
