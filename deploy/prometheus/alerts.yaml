@@ -43,10 +43,17 @@ groups:
           summary: "{{ $labels.instance }} could not renew a lease"
           description: "Its log names the lease. Check whether the job has finished, and consider a longer term."
 
+      - alert: HearsayWorkSkipped
+        expr: hearsay_condition{name=~"job_incomplete|callback_failed|messages_missed|values_unreadable"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The application at {{ $labels.instance }} has skipped work: {{ $labels.name }}"
+          description: "`hearsay doctor` gives the remedy, and the member's log has the cause."
+
       # All conditions that have no rule of their own.
       - alert: HearsayCondition
         expr: |
-          hearsay_condition{name!~"cut_off|no_majority|lease_lost|unreachable|no_udp|clock_off|writes_unreplicated|state_.*full|store_(missing|failing|damaged)"} == 1
+          hearsay_condition{name!~"cut_off|no_majority|lease_lost|job_incomplete|callback_failed|messages_missed|values_unreadable|unreachable|no_udp|clock_off|writes_unreplicated|state_.*full|store_(missing|failing|damaged)"} == 1
         for: 10m
         labels: {severity: warning}
         annotations:

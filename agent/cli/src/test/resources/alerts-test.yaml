@@ -20,6 +20,7 @@ tests:
       - {series: 'hearsay_state_store_damaged_total{job="shop", instance="damaged"}', values: _x21 1x20}
       - {series: 'hearsay_state_clocks_apart_total{job="shop", instance="ahead"}', values: 0x20 1+1x20}
       - {series: 'hearsay_services_down{job="shop", instance="well"}', values: 0x20 1x20}
+      - {series: 'hearsay_condition{job="shop", instance="throwing", name="job_incomplete"}', values: 0x20 1x20}
     promql_expr_test:
       - expr: ALERTS
         eval_time: 19m
@@ -39,3 +40,4 @@ tests:
           - {labels: '{alertname="HearsayStoreDamaged"}', value: 1}
           - {labels: '{alertname="HearsayClocksApart"}', value: 1}
           - {labels: '{alertname="HearsayServiceDown"}', value: 1}
+          - {labels: '{alertname="HearsayWorkSkipped"}', value: 1}

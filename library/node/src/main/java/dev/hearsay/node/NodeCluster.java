@@ -116,7 +116,8 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         Callbacks given = setup.callbacks();
         FallbackExecutor following = new FallbackExecutor(setup.name(), given.following(), setup.fallback());
         this.rejected = new RejectedCalls(setup.name(), driver);
-        this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected)
+        this.callbacks = new Callbacks(
+                        following.listeners(given.executor()), following, this::onCallbackFailed, rejected)
                 .withHandlers(following.listeners(given.handlers()));
         this.promises = new Promises(setup.name(), driver, following, setup.fallback());
         this.lifecycle = new NodeLifecycle(
@@ -131,6 +132,17 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         features.add(NodeShutdown.class, node -> new NodeShutdown(node, features::handing, this::onLeave));
         this.shutdown = features.get(NodeShutdown.class);
         features.get(Losses.class);
+    }
+
+    /** No caller gets this exception, so the doctor must. A condition omits the event, which may hold the user's data. */
+    private void onCallbackFailed(Object event, Throwable failure) {
+        driver.conditions()
+                .observeQuietly(
+                        ConditionKind.CALLBACK_FAILED,
+                        "a listener, job or other callback has thrown "
+                                + failure.getClass().getName() + ", and that call is not repeated",
+                        "find the stack trace in the log. Let the callback catch the exception, and retry or reload");
+        setup.callbacks().failures().failed(event, failure);
     }
 
     @Override

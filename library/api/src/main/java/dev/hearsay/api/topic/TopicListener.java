@@ -13,7 +13,7 @@ public interface TopicListener<T> {
     /** Receives the next message. */
     void onMessage(TopicMessage<T> message);
 
-    /** Is called in place of lost messages. The default logs a warning. */
+    /** Is called in place of lost messages. The default logs a warning. The member also reports the condition {@code messages_missed}. */
     default void onGap(Gap gap) {
         LoggerFactory.getLogger(TopicListener.class)
                 .warn("a topic's listener missed {} messages of '{}'", gap.count(), gap.publisher());

@@ -9,6 +9,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.LogLimit;
 import java.time.Duration;
@@ -116,10 +117,13 @@ final class PeriodicJob implements Contender {
     private void start(JobRun run) {
         run.onOutcome(outcome -> {
             outcomes.add(outcome, 1);
+            if (outcome == JobRun.Outcome.FINISHED) {
+                succeededMillis = context.loop().wallMillis();
+            } else {
+                reportIncomplete();
+            }
             if (outcome == JobRun.Outcome.INTERRUPTED) {
                 reportInterruption(run);
-            } else if (outcome == JobRun.Outcome.FINISHED) {
-                succeededMillis = context.loop().wallMillis();
             }
         });
         run.start(job, this::release);
@@ -131,6 +135,18 @@ final class PeriodicJob implements Contender {
                 "hearsay.job_last_success_ms." + name,
                 succeededMillis,
                 (one, other) -> Math.max((long) one, (long) other));
+    }
+
+    /** Any thread. */
+    private void reportIncomplete() {
+        context.loop()
+                .conditions()
+                .observeQuietly(
+                        ConditionKind.JOB_INCOMPLETE,
+                        "a run of the job '" + name
+                                + "' has thrown or was interrupted, and no member repeats the run until the next period",
+                        "find the cause in the log. To run the job again at once, delete its name from the map "
+                                + cooldown.collection());
     }
 
     /** Any thread. */

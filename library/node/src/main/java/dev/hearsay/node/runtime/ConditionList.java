@@ -81,6 +81,11 @@ public final class ConditionList {
         }
     }
 
+    /** Lists an incident for three minutes without a warning, because the caller logs more than a condition can say. */
+    public synchronized void observeQuietly(ConditionKind kind, String detail, String remedy) {
+        put(kind, detail, remedy).expires = clock.getAsLong() + INCIDENT_NANOS;
+    }
+
     /** Ends a condition, if the node has it. */
     public synchronized void clear(ConditionKind kind) {
         Slot slot = slots.get(kind);

@@ -3,6 +3,7 @@ package dev.hearsay.node.state;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.text.ControlCharacters;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,7 +37,7 @@ final class UnreadableValues {
             }
             return value;
         } catch (IllegalArgumentException e) {
-            count.incrementAndGet();
+            report(what.get());
             warn(what, e);
             return null;
         }
@@ -47,13 +48,23 @@ final class UnreadableValues {
         try {
             return change.after(codec);
         } catch (RuntimeException e) {
-            count.incrementAndGet();
+            report("a change of map '" + change.collection() + "'");
             throw e;
         }
     }
 
     long count() {
         return count.get();
+    }
+
+    private void report(String what) {
+        count.incrementAndGet();
+        context.loop()
+                .conditions()
+                .observeQuietly(
+                        ConditionKind.VALUES_UNREADABLE,
+                        "the application does not get " + what + ", because the codec cannot decode the value",
+                        "correct the class or codec, or replace the value. The data is still stored, and Codec.BYTES reads it");
     }
 
     private synchronized void warn(Supplier<String> what, Throwable cause) {

@@ -17,6 +17,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.wire.Capability;
 import java.util.List;
@@ -51,6 +52,16 @@ public final class NodeTopics implements HandsOver {
                 new SessionEnds(context.loop(), topics, context.setup().state().maxValueBytes());
         this.maxSubscriptions = TopicTable.maxSubscriptions(context.loop().maxHeapBytes());
         this.subscriptions = new Semaphore(maxSubscriptions);
+    }
+
+    private void reportGap(String topic, Gap gap) {
+        context.loop()
+                .conditions()
+                .observeQuietly(
+                        ConditionKind.MESSAGES_MISSED,
+                        "a listener of topic '" + topic + "' has missed " + gap.count() + " messages of '"
+                                + gap.publisher() + "'",
+                        "let the listener reload its data in onGap. Check whether the listener is too slow, its codec fails, or the member was cut off");
     }
 
     /** Returns the receiver of the frames of topics. */
@@ -206,7 +217,7 @@ public final class NodeTopics implements HandsOver {
                         payload = decode(raw.payload());
                     } catch (RuntimeException | Error e) {
                         onUnreadable(name, raw, e);
-                        listener.onGap(new Gap(raw.publisher(), raw.session(), raw.sequence(), raw.sequence()));
+                        onGap(new Gap(raw.publisher(), raw.session(), raw.sequence(), raw.sequence()));
                         return;
                     }
                     listener.onMessage(new TopicMessage<>(raw.publisher(), raw.session(), raw.sequence(), payload));
@@ -214,6 +225,7 @@ public final class NodeTopics implements HandsOver {
 
                 @Override
                 public void onGap(Gap gap) {
+                    reportGap(name, gap);
                     listener.onGap(gap);
                 }
             };
