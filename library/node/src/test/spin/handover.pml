@@ -7,6 +7,8 @@
  *
  * A partition moves by an offer, which may arrive at any later time, or after a survey.
  *
+ * A holder may release by itself, as after a conflict or an outage, and then acquires its own copy after a survey.
+ *
  * With REPLACEMENT, member 1 joins during that pause, and member 0 may leave once it has nothing left. Members 1 and 2 do
  * not know each other until they meet, which they do before their waits end (UnseenHolders and Outages).
  *
@@ -165,6 +167,7 @@ end:
         ) -> give(source[me]); granted[me] = true
        }
     :: d_step { me == 0 && !met && warned && slot[0] == NONE -> left = true }
+    :: d_step { changes < CHANGES && owner[me] == me && slot[me] == ACTIVE -> changes++; slot[me] = DRAINING }
     :: d_step { slot[me] == DRAINING -> slot[me] = RELEASED }
     :: d_step {
         slot[me] == TAKING && (best[me] <= copy[me] || (granted[me]

@@ -50,11 +50,12 @@ final class Accounts {
                 .build();
     }
 
+    /** Hearsay repeats a load that throws, and loads again after a pause or a split. */
     private void acquire(int partition) {
         try {
             shards.put(partition, database.load(partition));
         } catch (SQLException e) {
-            throw new IllegalStateException("cannot load partition " + partition + "; its next request tries again", e);
+            throw new IllegalStateException("cannot load partition " + partition, e);
         }
     }
 

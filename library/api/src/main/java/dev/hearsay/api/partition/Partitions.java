@@ -104,7 +104,7 @@ public interface Partitions extends AutoCloseable {
      * {@link #mine}. Each call returns a new future, which follows the map until it completes. A member that owns nothing,
      * or has no callbacks, has nothing to load: with {@link Builder#amongService}, await the registration first. Fails with
      * {@link IllegalStateException} if the partitions are closed, the member shuts down, or {@code onAcquire} has
-     * thrown for a partition that arrived without data.
+     * kept throwing for 10 s for a partition that arrived without data. The member goes on trying.
      */
     default CompletableFuture<Void> loaded() {
         throw new UnsupportedOperationException("these partitions do not report their loads");
@@ -180,10 +180,13 @@ public interface Partitions extends AutoCloseable {
 
         /**
          * Sets what starts work on a partition that this node owns. It gets the partition and the state that the former
-         * owner's {@link #onRelease} returned. The state is empty at first and after a crash. An exception is logged,
-         * and the partition counts as acquired. If the state is not empty, the node keeps it: requests to the partition
-         * fail, both callbacks are repeated every 10 s, and the next owner gets that state instead of the result of
-         * {@link #onRelease}.
+         * owner's {@link #onRelease} returned. The state is empty at first and after a crash. A member that may not have
+         * been the only holder, as after a split or a long pause, releases the partition and acquires it again.
+         *
+         * <p>No handler runs until the action has returned. If the action throws, the partition's requests fail, and the
+         * member raises the condition {@code acquire_failing}. It calls {@link #onRelease}, ignores the outcome, and
+         * repeats the action with the same state: after 100 ms at first, then at most 10 s apart, and sooner for a
+         * request. If the partition moves meanwhile, the next owner gets that state.
          *
          * <p>Either callback turns the handover on. They alternate for each partition; see {@link #concurrency}. A
          * partition that moves on before its turn gets neither call. The first call may come before {@link #build} returns.
@@ -192,8 +195,8 @@ public interface Partitions extends AutoCloseable {
 
         /**
          * Sets what ends work on a partition. It returns the state for the next owner: at most
-         * {@value Partitions#MAX_STATE_BYTES} bytes, which must not change afterwards. An exception, null or a larger
-         * state is logged and counted, and the next owner gets an empty state.
+         * {@value Partitions#MAX_STATE_BYTES} bytes, which must not change afterwards. After an exception, null or a
+         * larger state, the member raises the condition {@code release_failed}, and the next owner gets an empty state.
          */
         Builder onRelease(IntFunction<byte[]> action);
 
@@ -214,8 +217,8 @@ public interface Partitions extends AutoCloseable {
 
         /**
          * Merges two states of one partition, as after a split, and turns the handover on. Without it the older state
-         * survives, and the other is discarded with a warning. Both holders release the partition. The owner then calls
-         * {@code merge(ours, theirs)} on the executor of {@link #onAcquire}, which gets the result.
+         * survives, and the other is discarded with a warning. Either way, both holders release the partition. The
+         * owner then calls {@code merge(ours, theirs)} on the executor of {@link #onAcquire}, which gets the result.
          *
          * @param merge gets the older state first, and never an empty one. The two may share a past, so prefer a union
          *     to a sum. If it throws or returns null, the older state survives

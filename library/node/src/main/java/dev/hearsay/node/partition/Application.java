@@ -3,7 +3,6 @@ package dev.hearsay.node.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.message.Request;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.InterruptibleTask;
 import dev.hearsay.node.partition.HandoverLog.Gauge;
 import dev.hearsay.node.partition.HandoverOutbox.Discard;
@@ -18,15 +17,21 @@ import java.util.function.BinaryOperator;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns the steps of a handover into calls of the application. Runs on the loop, unless stated otherwise. */
 final class Application {
-    /** The pause before a failed {@code onAcquire} gets its state again. A guess. */
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Logger log = LoggerFactory.getLogger(PartitionHandover.class);
+
+    /** The pause before a failed {@code onAcquire} is repeated doubles from the first time to the last. Guesses. */
+    private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long LAST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Host host;
     private final HandoverSettings settings;
-    private final HandoverLog log;
+    private final HandoverLog reports;
     private final IntConsumer onLoadEnded;
 
     /** The partitions from their arrival until {@code onRelease} has returned. */
@@ -51,6 +56,15 @@ final class Application {
 
         int unanswered;
 
+        /** The pause after the last failed load; 0 before the first failure. */
+        long retryNanos;
+
+        long firstFailedAt;
+        long failedAt;
+
+        /** Cancels the timer of the next load. Null unless that timer runs. */
+        @Nullable Runnable cancelRetry;
+
         // The partition's calls write the remaining fields.
 
         /** The state until {@code onAcquire} has returned from it. The next owner gets it in place of a release's result. */
@@ -63,13 +77,13 @@ final class Application {
         volatile boolean loaded;
         volatile @Nullable RunningHandler handler;
 
-        /** Whether {@code onAcquire} has returned. A partition without data is served even after an exception. */
-        volatile boolean acquired;
+        /** What the last load has thrown. */
+        volatile String failure = "";
     }
 
     /** @param onLoadEnded gets each partition whose {@code onAcquire} has returned or failed, on the loop */
-    Application(Host host, HandoverSettings settings, HandoverLog log, IntConsumer onLoadEnded) {
-        this.log = log;
+    Application(Host host, HandoverSettings settings, HandoverLog reports, IntConsumer onLoadEnded) {
+        this.reports = reports;
         this.host = host;
         this.settings = settings;
         this.onLoadEnded = onLoadEnded;
@@ -96,6 +110,10 @@ final class Application {
     }
 
     private void submitLoad(int partition, Work held) {
+        if (held.cancelRetry != null) {
+            held.cancelRetry.run();
+            held.cancelRetry = null;
+        }
         if (held.state == null) {
             submit(Call.Kind.LOAD, partition, () -> load(partition, held), () -> {});
         }
@@ -111,9 +129,11 @@ final class Application {
             held.needsRelease = true;
             settings.onAcquire().accept(partition, held.unread);
             held.unread = Slot.NO_STATE;
-            held.acquired = true;
+            held.loaded = true;
+        } catch (RuntimeException | Error e) {
+            held.failure = e.toString();
+            throw e;
         } finally {
-            held.loaded = held.unread.length == 0;
             host.loop().execute(() -> afterLoad(partition, held));
         }
     }
@@ -123,16 +143,33 @@ final class Application {
         try {
             var unused = settings.onRelease().apply(partition);
         } catch (RuntimeException | Error e) {
-            host.callbacks().failures().failed("onRelease of partition " + partition, e);
+            // Usual: the callback has found no data. The load's own exception is the one to report.
+            log.debug("{}: onRelease of partition {} has failed after a failed onAcquire", host.name(), partition, e);
         }
     }
 
     private void afterLoad(int partition, Work held) {
-        if (!held.loaded) {
-            log.acquireFailed(partition);
-            host.loop().schedule(() -> submitLoad(partition, held), RETRY_NANOS);
+        if (held.loaded) {
+            reports.acquireEnded(partition);
+        } else if (held.state == null) {
+            reports.acquireFailed(partition, held.failure);
+            held.failedAt = host.loop().nanoTime();
+            if (held.retryNanos == 0) {
+                held.firstFailedAt = held.failedAt;
+            }
+            held.retryNanos = Math.min(Math.max(FIRST_RETRY_NANOS, 2 * held.retryNanos), LAST_RETRY_NANOS);
+            held.cancelRetry = host.loop().schedule(() -> submitLoad(partition, held), held.retryNanos);
         }
         onLoadEnded.accept(partition);
+    }
+
+    /** Returns whether the load of a partition without data has been failing for as long as the longest pause. */
+    boolean keepsFailingWithoutData(int partition) {
+        Work held = work.get(partition);
+        return held != null
+                && held.failedAt - held.firstFailedAt >= LAST_RETRY_NANOS
+                && held.unread.length == 0
+                && !held.loaded;
     }
 
     /** Runs on the executor. */
@@ -151,7 +188,7 @@ final class Application {
             byte[] merged = ours.length == 0
                     ? theirs
                     : requireNonNull(onConflict.apply(ours, theirs), "onConflict returned null");
-            log.merged();
+            reports.merged();
             return merged;
         } catch (RuntimeException | Error e) {
             reportDiscard(partition, Discard.MERGE_FAILED);
@@ -162,7 +199,7 @@ final class Application {
 
     /** Any thread. */
     private void reportDiscard(int partition, Discard why) {
-        host.loop().execute(() -> log.discarded(partition, why));
+        host.loop().execute(() -> reports.discarded(partition, why));
     }
 
     // ---- requests
@@ -170,6 +207,10 @@ final class Application {
     /** Runs the handler of a request for an active partition. A release waits for the result. */
     CompletableFuture<byte[]> serve(int partition, Request<?> request, Supplier<CompletableFuture<byte[]>> handler) {
         Work held = requireNonNull(work.get(partition));
+        if (held.cancelRetry != null && host.loop().nanoTime() - held.failedAt >= FIRST_RETRY_NANOS) {
+            // The database may be back, so the request gets a load of its own.
+            submitLoad(partition, held);
+        }
         CompletableFuture<CompletableFuture<byte[]>> begun = new CompletableFuture<>();
         CompletableFuture<byte[]> reply = begun.thenCompose(stage -> stage);
         held.unanswered++;
@@ -183,7 +224,7 @@ final class Application {
             InterruptibleTask task = new InterruptibleTask();
             task.run(() -> {
                 held.handler = new RunningHandler(request, task);
-                begun.complete(refusesRequests ? redirect() : answer(partition, held, handler));
+                begun.complete(refusesRequests ? redirect() : answer(held, handler));
                 held.handler = null;
             });
         };
@@ -199,12 +240,11 @@ final class Application {
         return reply;
     }
 
-    private static CompletableFuture<byte[]> answer(
-            int partition, Work held, Supplier<CompletableFuture<byte[]>> handler) {
+    private static CompletableFuture<byte[]> answer(Work held, Supplier<CompletableFuture<byte[]>> handler) {
         return held.loaded
                 ? handler.get()
-                : CompletableFuture.completedFuture(
-                        KeyCall.Outcome.FAILED.reply("onAcquire has failed on the state of partition " + partition));
+                : CompletableFuture.completedFuture(KeyCall.Outcome.FAILED.reply(
+                        "onAcquire has thrown " + held.failure + ", so no handler has run"));
     }
 
     /** Returns the reply that makes the sender ask the owner again. */
@@ -253,6 +293,7 @@ final class Application {
         CompletableFuture<byte[]> returned = new CompletableFuture<>();
         CompletableFuture<byte[]> state = host.onLoop(returned);
         held.state = state;
+        reports.acquireEnded(partition);
         if (hasHeir || held.unanswered == 0) {
             queue.withdraw(partition).forEach(call -> call.otherwise().run());
         }
@@ -281,7 +322,9 @@ final class Application {
             try {
                 mergeRivals(partition, held);
                 if (held.loaded) {
-                    returned.complete(check(settings.onRelease().apply(partition)));
+                    returned.complete(requireNonNull(
+                            settings.onRelease().apply(partition),
+                            "onRelease returned null: return an empty array for no state"));
                 } else if (held.needsRelease) {
                     undoFailedLoad(partition);
                 }
@@ -290,15 +333,6 @@ final class Application {
             }
         };
         submit(Call.Kind.RELEASE, partition, call, passOnUnread);
-    }
-
-    private static byte[] check(byte[] state) {
-        requireNonNull(state, "onRelease returned null: return an empty array for no state");
-        if (state.length > Partitions.MAX_STATE_BYTES) {
-            throw new IllegalArgumentException("onRelease returned " + state.length + " bytes: must be at most "
-                    + Partitions.MAX_STATE_BYTES + ". The next owner starts without state");
-        }
-        return state;
     }
 
     /** Takes over the releases that an earlier handover on this node has begun. */
@@ -320,11 +354,6 @@ final class Application {
     boolean isLoaded(int partition) {
         Work held = work.get(partition);
         return held != null && held.loaded;
-    }
-
-    boolean isServedDespiteFailure(int partition) {
-        Work held = work.get(partition);
-        return held != null && held.loaded && !held.acquired;
     }
 
     void addGauges(Counters<Gauge> gauges, List<Integer> owned) {

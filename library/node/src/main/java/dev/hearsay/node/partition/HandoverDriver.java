@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.runtime.Counters;
@@ -95,7 +96,7 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     boolean hasFailedToLoad(int partition) {
-        return application.isServedDespiteFailure(partition);
+        return application.keepsFailingWithoutData(partition);
     }
 
     private void onLoadEnded(int partition) {
@@ -311,9 +312,13 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     @Override
-    public void give(long request, byte[] state, boolean repeated) {
+    public void give(long request, int partition, byte[] state, boolean repeated) {
         Take take = requireNonNull(takes.remove(request));
-        byte[] grant = grant(state, take.allowance);
+        boolean fits = state.length <= Partitions.MAX_STATE_BYTES;
+        if (!fits && !repeated) {
+            log.discarded(partition, Discard.TOO_LARGE);
+        }
+        byte[] grant = grant(fits ? state : Slot.NO_STATE, take.allowance);
         var unused = (repeated ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
                 .thenAccept(take.reply::complete);
     }

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -44,6 +46,7 @@ final class HandoverLog {
     private final Counters<Count> counters;
     private final LogLimit obstacles = new LogLimit();
     private final Map<Discard, List<Integer>> discards = new EnumMap<>(Discard.class);
+    private final Set<Integer> failing = new TreeSet<>();
     private volatile List<String> warnings = List.of();
     private String lastObstacle = "";
     private long stalledAt;
@@ -66,6 +69,16 @@ final class HandoverLog {
 
     void discarded(int partition, Discard why) {
         counters.add(Count.PARTITION_STATES_DISCARDED, 1);
+        if (why == Discard.RELEASE_FAILED || why == Discard.TOO_LARGE) {
+            host.loop()
+                    .conditions()
+                    .observe(
+                            ConditionKind.RELEASE_FAILED,
+                            "partition " + partition + " of '" + settings.name() + "' has lost its data: " + why.reason,
+                            why == Discard.TOO_LARGE
+                                    ? "raise count(n), so that each partition has less data, or keep the data in a database"
+                                    : "see the exception in the log. Let onRelease catch what it can, and return the data for the next holder");
+        }
         if (discards.isEmpty()) {
             host.loop().schedule(this::flush, BATCH_NANOS);
         }
@@ -83,13 +96,23 @@ final class HandoverLog {
         discards.clear();
     }
 
-    void acquireFailed(int partition) {
+    void acquireFailed(int partition, String failure) {
+        failing.add(partition);
         host.loop()
                 .conditions()
-                .observe(
+                .raise(
                         ConditionKind.ACQUIRE_FAILING,
-                        "onAcquire has failed on the state of partition " + partition + " of '" + settings.name() + "'",
-                        "see the exception in the log. Stop this member with a leave, which passes the state on unchanged");
+                        "onAcquire fails for " + failing.size() + " partitions of '" + settings.name()
+                                + "', and so do their requests. Partition " + partition + " has thrown " + failure,
+                        "fix the cause, and the next attempt loads them. A graceful shutdown passes their data on unchanged");
+    }
+
+    /** The partition has loaded, or moves on. */
+    void acquireEnded(int partition) {
+        if (failing.remove(partition) && failing.isEmpty()) {
+            // Another map whose loads fail raises it again at its next attempt.
+            host.loop().conditions().clear(ConditionKind.ACQUIRE_FAILING);
+        }
     }
 
     void failedOver(String member) {

@@ -1,6 +1,7 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.util.List;
@@ -36,6 +37,7 @@ interface HandoverOutbox {
         CONFLICT("another member had an older state, as after a split. Set onConflict on all members to merge them"),
         MERGE_FAILED("onConflict has failed"),
         RELEASE_FAILED("onRelease has failed"),
+        TOO_LARGE("onRelease has returned more than " + Partitions.MAX_STATE_BYTES + " bytes"),
         NO_HEIR("no other member takes part"),
         LEAVE_TIMEOUT(
                 "the graceful shutdown ran out of time. Check for slow callbacks and unreachable members, or raise the shutdown timeout and any leaveTimeout"),
@@ -63,8 +65,8 @@ interface HandoverOutbox {
     /** Has membership join a member that it does not list, if whoever answers at the address belongs to this cluster. */
     void contact(Address address);
 
-    /** Answers a take. A repeated answer must wait until the links are free. */
-    void give(long request, byte[] state, boolean repeated);
+    /** Answers a take, without the state if that is too large to travel. A repeated answer must wait until the links are free. */
+    void give(long request, int partition, byte[] state, boolean repeated);
 
     /**
      * Calls {@code onAcquire} with the first state, after {@code onConflict} has merged any others into it. Leads to

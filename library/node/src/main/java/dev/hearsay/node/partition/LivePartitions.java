@@ -270,10 +270,10 @@ final class LivePartitions implements Partitions {
     private void checkLoads() {
         if (closed || leaving) {
             failLoads("are closed, or their member is shutting down");
-        } else if (!isLoaded()) {
-            host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
         } else if (handover != null && mine().stream().anyMatch(handover::hasFailedToLoad)) {
             failLoads("have not all loaded, because onAcquire has thrown an exception: see the log");
+        } else if (!isLoaded()) {
+            host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
         } else {
             awaitingLoads.forEach(future -> host.promises().complete(future, null));
             awaitingLoads.clear();

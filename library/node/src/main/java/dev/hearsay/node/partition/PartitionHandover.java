@@ -51,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Some members cannot be asked: a silent one, or those that a starting node has not met. A partition still moves then
  * if a peer is found working on it, because nobody else can be. {@link UnseenHolders} and {@link Outages} cover the
  * members that miss each other because one joins while the other is unresponsive.
+ *
+ * <p>A holder that may not have been the only one releases the partition and acquires it again: when it meets a rival copy,
+ * and when it returns from an outage beyond the failover delay, because its successor may be gone by then.
  */
 final class PartitionHandover {
     /** The pause after a setback doubles from the first time to the last. Guesses, like the other times. */
@@ -112,6 +115,9 @@ final class PartitionHandover {
     private @Nullable Survey survey;
     private @Nullable Discard stoppedFor;
     private boolean awaitsReceipts;
+
+    /** Whether the failover delay has passed while this node was out of touch with at least half of the members. */
+    private boolean cutOff;
 
     /** Once stopped: whom a member must ask that has missed the leave. */
     private List<Holder> successors = List.of();
@@ -202,8 +208,13 @@ final class PartitionHandover {
             // work.
             members.forEach(member -> roster.add(member.name()));
         }
+        boolean returns = cutOff && !map.members().containsAll(next.members());
         map = next;
         arrival = stage;
+        if (returns) {
+            cutOff = false;
+            reacquire();
+        }
         List<String> stillSilent = roster.in(Roster.State.SILENT);
         stillSilent.stream().filter(member -> !silent.contains(member)).forEach(out::checkGone);
         if (changed || !stillSilent.equals(silent)) {
@@ -239,6 +250,7 @@ final class PartitionHandover {
     private void check() {
         for (String member : roster.inSince(
                 Roster.State.SILENT, now.nanos - settings.failoverDelay().toNanos())) {
+            cutOff |= roster.in(Roster.State.SILENT).size() > roster.running().size();
             out.failedOver(member);
             roster.endSilence(member, Roster.State.EXPIRED);
             restart();
@@ -303,6 +315,14 @@ final class PartitionHandover {
     /** This process has just resumed after a pause. */
     void onPause(long nanos) {
         roster.onPause(nanos, now.nanos);
+        if (nanos - Outages.SHORTEST_NANOS >= settings.failoverDelay().toNanos() && roster.hasPeers()) {
+            reacquire();
+        }
+    }
+
+    /** Releases the partitions that stay here. The survey that follows acquires them again. */
+    private void reacquire() {
+        slots.values().stream().filter(slot -> wants(slot.partition)).forEach(slot -> slot.release(out));
     }
 
     // ---- attempts
@@ -690,7 +710,7 @@ final class PartitionHandover {
                 slot.release(out);
             }
         } else if (slot.is(State.ACTIVE)) {
-            slot.meet(theirs, settings.onConflict() != null, out);
+            slot.meet(theirs, out);
         } else if (theirs.history().exists() && !slot.is(State.TAKING)) {
             // The last survey may have missed this copy.
             wake(Timer.Kind.RETRY, now.nanos + retryNanos);

@@ -116,6 +116,10 @@ final class Roster {
         return select(peer -> peer.state == State.SILENT || peer.state == State.EXPIRED);
     }
 
+    boolean hasPeers() {
+        return !peers.isEmpty();
+    }
+
     List<String> running() {
         return select(peer -> peer.state.isRunning());
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   TAKING             ACTIVE             all copies are released and have arrived: onAcquire
  *   TAKING             RELEASED           the same, but this node is no longer the owner, and passes the state on
  *   ASKING, TAKING     NONE or RELEASED   a peer has refused or not answered, or the map has changed and no sole copy is on its way
- *   ACTIVE             DRAINING           another member takes it, its state is in conflict, or the work ends: onRelease
+ *   ACTIVE             DRAINING           another member takes it, another may have held it too, or the work ends: onRelease
  *   DRAINING           RELEASED           onRelease has returned
  *   RELEASED           NONE               the owner works on a copy that replaces this one, or the handover has stopped
  * </pre>
@@ -260,18 +260,13 @@ final class Slot {
     }
 
     /**
-     * Settles a conflict with a copy that is shown to the working owner. If this state simply wins, the work goes on,
-     * and the other member drops its copy when it sees the new history. Otherwise a survey brings both together.
+     * Ends the owner's work if the shown copy is in conflict, so that a survey brings both together. Even the winning
+     * copy is acquired again, because the other holder may have written to a database.
      */
-    void meet(Item theirs, boolean merges, HandoverOutbox out) {
+    void meet(Item theirs, HandoverOutbox out) {
         History other = theirs.history();
-        if (!other.exists() || history.replaces(other)) {
-            return;
-        }
-        if (merges || theirs.given() || other.replaces(history) || other.beganNanos() - history.beganNanos() < 0) {
+        if (other.exists() && !history.replaces(other)) {
             release(out);
-        } else {
-            history = history.next(List.of(other), 0);
         }
     }
 
@@ -297,7 +292,7 @@ final class Slot {
         move(State.RELEASED, State.DRAINING);
         released = bytes;
         for (int i = 0; i < takes.size(); i++) {
-            out.give(takes.get(i), bytes, i > 0);
+            out.give(takes.get(i), partition, bytes, i > 0);
         }
         takes.clear();
     }
@@ -311,7 +306,7 @@ final class Slot {
             return false;
         }
         if (is(State.RELEASED)) {
-            out.give(request, released, taker != null);
+            out.give(request, partition, released, taker != null);
         } else {
             takes.add(request);
             release(out);

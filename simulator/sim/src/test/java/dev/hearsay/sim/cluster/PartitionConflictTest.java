@@ -52,6 +52,14 @@ class PartitionConflictTest {
         assertEquals(paused, sum("discarded"));
     }
 
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void aHolderThatReturnsToNobodyKeepsItsState(SimulatedClustersBuilder builder) {
+        int paused = begin(builder);
+        clusters.pause(2).run(ofHours(1)).crash(0).crash(1).resume(2).run(ofSeconds(60));
+        held.subList(0, 2).clear();
+        assertSettlesOn(Map.of("first", paused, "second", COUNT - paused));
+    }
+
     @SimulatedTest(nodes = 3, seeds = 5)
     void onConflictMergesEachPairOnceWithTheOlderFirst(SimulatedClustersBuilder builder) {
         settings = each -> each.onConflict(Codec.TEXT, (ours, theirs) -> ours + "+" + theirs);

@@ -55,7 +55,9 @@ class PartitionDeployTest {
     void aCanaryThatCannotReadStatesPassesThemOnAtTheRollback(SimulatedClustersBuilder builder) {
         startCanary(builder);
         assertEquals("1", clusters.cluster(1).stats().get("hearsay.condition_acquire_failing"));
-        clusters.await(clusters.cluster(1).leave(), ofSeconds(10));
+        CompletableFuture<Void> left = clusters.cluster(1).leave();
+        runPastCodecFailures();
+        clusters.await(left, ofSeconds(7));
         assertAllHeld();
     }
 
@@ -68,9 +70,9 @@ class PartitionDeployTest {
                 .findFirst()
                 .orElseThrow();
         CompletableFuture<byte[]> refused = maps.get(0).request(key, "echo", new byte[1]);
-        unreadableAt = -1;
-        clusters.run(ofSeconds(1));
+        runPastCodecFailures();
         assertTrue(refused.isCompletedExceptionally());
+        unreadableAt = -1;
         clusters.run(ofSeconds(10)).await(maps.get(0).request(key, "echo", new byte[1]), ofSeconds(1));
         assertAllHeld();
     }
@@ -82,6 +84,7 @@ class PartitionDeployTest {
         runPastCodecFailures();
         assertTrue(begunEmpty > 0);
         assertEquals(begunEmpty, discarded());
+        assertEquals("1", clusters.cluster(0).stats().get("hearsay.condition_release_failed"));
     }
 
     private void startCanary(SimulatedClustersBuilder builder) {

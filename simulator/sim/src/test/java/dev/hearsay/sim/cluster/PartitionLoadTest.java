@@ -149,6 +149,20 @@ class PartitionLoadTest {
     }
 
     @Test
+    void oversizedStateSurvivesAReloadButNotAMove() {
+        loadMillis = 0;
+        begin(2);
+        int large = maps.get(1).mine().get(0);
+        stateBytes = partition -> partition == large ? Partitions.MAX_STATE_BYTES + 1 : 100;
+        clusters.pause(1).run(ofSeconds(17)).resume(1).run(ofSeconds(10));
+        assertEquals(0, begunEmpty);
+
+        clusters.await(clusters.cluster(1).leave(), ofSeconds(5));
+        assertEquals(1, begunEmpty);
+        assertEquals(1, figure(1, "condition_release_failed"));
+    }
+
+    @Test
     void wrongConcurrencyIsRefused() {
         Partitions.Builder builder = Partitions.of(clusters.cluster(0));
         assertThrows(IllegalArgumentException.class, () -> builder.concurrency(0));

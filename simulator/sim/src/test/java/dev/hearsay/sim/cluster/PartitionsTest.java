@@ -142,6 +142,7 @@ class PartitionsTest {
         clusters.await(() -> states.size() == count, LONG);
         clusters.joinAll(LONG).run(Duration.ofSeconds(5));
         assertEquals(late.mine(), List.copyOf(states.keySet()));
+        tokens.keySet().retainAll(late.mine());
         assertEquals(tokens, states);
     }
 
@@ -168,17 +169,6 @@ class PartitionsTest {
                 .toList();
         left.forEach(leave -> clusters.await(leave, Duration.ofSeconds(10)));
         assertTrue(held.values().stream().allMatch(Set::isEmpty));
-    }
-
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void aStateAboveTheLimitIsReported(SimulatedClustersBuilder builder) {
-        clusters = builder.tags(node -> ORDERS).start();
-        Partitions large =
-                orders(0).count(1).onRelease(partition -> new byte[17_000_000]).build();
-        clusters.run(Duration.ofSeconds(1));
-        large.close();
-        Throwable failure = assertThrows(Throwable.class, () -> clusters.run(Duration.ofSeconds(1)));
-        assertTrue(failure.toString().contains("must be at most 16000000"), failure::toString);
     }
 
     @SimulatedTest(nodes = 2, seeds = 1)
