@@ -140,8 +140,8 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                 .observeQuietly(
                         ConditionKind.CALLBACK_FAILED,
                         "a listener, job or other callback has thrown "
-                                + failure.getClass().getName() + ", and that call is not repeated",
-                        "find the stack trace in the log. Let the callback catch the exception, and retry or reload");
+                                + failure.getClass().getName(),
+                        "find the stack trace in the log. A listener is not called again for the same event, so let it catch the exception, and retry");
         setup.callbacks().failures().failed(event, failure);
     }
 
