@@ -1,12 +1,8 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.SeedSource;
-import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.spring.join.FirstJoin;
-import java.util.List;
-import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -41,13 +37,16 @@ public final class HearsayAutoConfiguration {
             ConfigurableEnvironment environment,
             ObjectProvider<HearsayCustomizer> customizers,
             ObjectProvider<SslBundles> bundles,
-            ObjectProvider<FirstJoin> join) {
+            JoinHold hold) {
         Cluster cluster = new ClusterFactory(properties, environment)
                 .start(customizers.orderedStream().toList(), bundles.getIfAvailable());
-        cluster.feature(DeferredJoin.class).beforeReady(() -> {
-            var unused = join.getObject().begin();
-        });
+        hold.onStarted(cluster, "hearsayCluster");
         return cluster;
+    }
+
+    @Bean
+    static JoinHold hearsayJoinHold(ConfigurableListableBeanFactory beans) {
+        return new JoinHold(beans);
     }
 
     @Bean
@@ -62,28 +61,16 @@ public final class HearsayAutoConfiguration {
 
     @Bean
     FirstJoin hearsayFirstJoin(
-            Cluster cluster,
-            HearsayProperties properties,
-            ConfigurableListableBeanFactory beans,
-            ConfigurableEnvironment environment) {
+            Cluster cluster, HearsayProperties properties, JoinHold hold, ConfigurableEnvironment environment) {
         FirstJoin join = new FirstJoin(
                 cluster,
                 properties.checkedSeeds(),
-                () -> seedSources(beans),
+                hold,
                 InvalidPropertyException.requireWait("hearsay.join-timeout", properties.joinTimeout()));
         boolean timeoutIsSet = Binder.get(environment)
                 .bind("hearsay.join-timeout", String.class)
                 .isBound();
         return TestContexts.isTest(environment) && !timeoutIsSet ? join.forTest() : join;
-    }
-
-    /** Finds the sources at the join, so that they may depend on the cluster. The cluster leaves before they are destroyed. */
-    private static List<SeedSource> seedSources(ConfigurableListableBeanFactory beans) {
-        Map<String, SeedSource> sources = beans.getBeansOfType(SeedSource.class);
-        for (String cluster : beans.getBeanNamesForType(Cluster.class)) {
-            sources.keySet().forEach(source -> beans.registerDependentBean(source, cluster));
-        }
-        return List.copyOf(sources.values());
     }
 
     @Bean
@@ -93,8 +80,8 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    SeedJoin hearsayJoin(FirstJoin join, PartitionsHandover partitions) {
-        return new SeedJoin(join, partitions);
+    SeedJoin hearsayJoin(FirstJoin join, JoinHold hold) {
+        return new SeedJoin(join, hold);
     }
 
     @Bean

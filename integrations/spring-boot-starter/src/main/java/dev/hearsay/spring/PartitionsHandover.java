@@ -1,7 +1,6 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.spring.join.Waiting;
 import java.util.List;
@@ -11,17 +10,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/**
- * Keeps partitions from being acquired before the join, and hands them over while the beans that {@code onRelease} uses
- * still work. It post-processes the {@link Cluster} bean to come before every bean that builds partitions.
- */
+/** Hands the partitions of each {@link Cluster} bean over while the beans that {@code onRelease} uses still work. */
 final class PartitionsHandover extends LifecycleStep implements BeanPostProcessor {
     private static final Logger log = LoggerFactory.getLogger(PartitionsHandover.class);
 
     private final ConfigurableApplicationContext context;
     private final List<Partitions.Lifecycle> nodes = new CopyOnWriteArrayList<>();
-    private final List<Cluster.Subscription> holds = new CopyOnWriteArrayList<>();
-    private volatile boolean joined;
 
     PartitionsHandover(ConfigurableApplicationContext context) {
         super(HAND_OVER);
@@ -36,22 +30,8 @@ final class PartitionsHandover extends LifecycleStep implements BeanPostProcesso
             } catch (UnsupportedOperationException | IllegalStateException noPartitions) {
                 return bean;
             }
-            if (!joined && hasSeeds()) {
-                holds.add(Partitions.lifecycle(cluster).hold());
-            }
         }
         return bean;
-    }
-
-    private boolean hasSeeds() {
-        return !context.getBean(HearsayProperties.class).checkedSeeds().isEmpty()
-                || context.getBeanNamesForType(SeedSource.class, true, false).length > 0;
-    }
-
-    void allowAcquiring() {
-        joined = true;
-        holds.forEach(Cluster.Subscription::close);
-        holds.clear();
     }
 
     @Override

@@ -6,18 +6,18 @@ import dev.hearsay.spring.join.Waiting;
 /** Holds the start until the catalog is there, so that the first call finds its instances. */
 final class SeedJoin extends LifecycleStep {
     private final FirstJoin join;
-    private final PartitionsHandover partitions;
+    private final JoinHold hold;
 
-    SeedJoin(FirstJoin join, PartitionsHandover partitions) {
+    SeedJoin(FirstJoin join, JoinHold hold) {
         super(JOIN);
         this.join = join;
-        this.partitions = partitions;
+        this.hold = hold;
     }
 
     @Override
     void onStart() {
         Waiting.join(InvalidPropertyException.naming("hearsay.seeds", join::start));
-        partitions.allowAcquiring();
+        hold.close();
     }
 
     @Override

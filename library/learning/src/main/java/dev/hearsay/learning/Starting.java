@@ -45,6 +45,8 @@ final class Starting extends WaitingCall<InitialModel> {
     }
 
     void start() {
+        // Begins a join that a framework has deferred.
+        var unused = cluster.ready();
         begin(this::look, () -> {
             if (result.isCompletedExceptionally() && own.placeholder()) {
                 models.withdrawPlaceholder(model, own);

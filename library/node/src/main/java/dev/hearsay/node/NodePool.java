@@ -40,6 +40,7 @@ final class NodePool implements Pool, Feature {
 
     @Override
     public CompletableFuture<Void> joined() {
+        context.lifecycle().beginJoin();
         CompletableFuture<Void> result = context.promises().make(context.lifecycle()::notifySubscribers);
         context.loop().command(() -> {
             if (firstSync == null) {

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,20 +38,29 @@ public final class FirstJoin {
     private final @Nullable Lifecycle lifecycle;
 
     private final List<String> seeds;
-    private final Supplier<List<SeedSource>> findSeedSources;
+    private final Sources sources;
     private final Duration timeout;
     private final CompletableFuture<Void> waited = new CompletableFuture<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile long progressNanos;
     private volatile boolean test;
-    private boolean begun;
+    private @Nullable Seeds search;
+    private int sourcesGiven;
+
+    /** The application's seed sources. */
+    public interface Sources {
+        /** Returns those that exist or can be created at this point of the start. */
+        List<SeedSource> find();
+
+        /** The member has got its seeds and sources, or has turned out to have nothing to search for. */
+        void onBegun(boolean searches);
+    }
 
     /** Prepares a join that waits at most the timeout for each sign of progress. */
-    public FirstJoin(
-            Cluster cluster, List<String> seeds, Supplier<List<SeedSource>> findSeedSources, Duration timeout) {
+    public FirstJoin(Cluster cluster, List<String> seeds, Sources sources, Duration timeout) {
         this.cluster = cluster;
         this.seeds = List.copyOf(seeds);
-        this.findSeedSources = findSeedSources;
+        this.sources = sources;
         this.timeout = timeout;
         this.lifecycle = lifecycleOf(cluster);
     }
@@ -73,7 +81,7 @@ public final class FirstJoin {
      */
     public CompletableFuture<Void> begin() {
         if (!waited.isDone()) {
-            beginOnce(findSeedSources.get());
+            beginOnce(sources.find());
             // Begins a voter's wait, so that the result is there when Boot asks.
             var unused = readiness();
         }
@@ -86,9 +94,13 @@ public final class FirstJoin {
         return this;
     }
 
-    /** Like {@link #begin}, but in a test it also completes if no seed answers promptly. */
+    /**
+     * Like {@link #begin}, but it adds the sources that an earlier call could not create. In a test it also completes if no
+     * seed answers promptly.
+     */
     public CompletableFuture<Void> start() {
         CompletableFuture<Void> started = begin();
+        addSources(sources.find());
         if (test) {
             CompletableFuture.delayedExecutor(TEST_PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> {
@@ -132,11 +144,21 @@ public final class FirstJoin {
         }
     }
 
+    private synchronized void addSources(List<SeedSource> found) {
+        if (search == null) {
+            beginOnce(found);
+        } else if (found.size() > sourcesGiven) {
+            Pool.of(cluster).seeds(search, found);
+            sourcesGiven = found.size();
+        }
+    }
+
     private synchronized void beginOnce(List<SeedSource> found) {
-        if (begun) {
+        if (search != null) {
             return;
         }
         if (seeds.isEmpty() && found.isEmpty() && !mustJoin()) {
+            sources.onBegun(false);
             ready.complete(null);
             waited.complete(null);
             return;
@@ -144,17 +166,19 @@ public final class FirstJoin {
         // Without a life cycle: completes when waiting longer for a seed has no use.
         CompletableFuture<Void> searched = new CompletableFuture<>();
         setWaits();
-        Seeds search = new Seeds(seeds, RETRY, false, result -> {
+        Seeds given = new Seeds(seeds, RETRY, false, result -> {
             if (test || liveMembers() > 1 || result.seeds().stream().allMatch(JoinResult.Seed::self)) {
                 searched.complete(null);
             }
         });
         if (found.isEmpty()) {
-            cluster.seeds(search);
+            cluster.seeds(given);
         } else {
-            Pool.of(cluster).seeds(search, found);
+            Pool.of(cluster).seeds(given, found);
         }
-        begun = true;
+        search = given;
+        sourcesGiven = found.size();
+        sources.onBegun(true);
         follow(searched);
         progressNanos = System.nanoTime();
         Cluster.Subscription progress = cluster.state().watch(new StateListener() {

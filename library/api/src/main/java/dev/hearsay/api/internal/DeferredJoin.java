@@ -1,7 +1,19 @@
 package dev.hearsay.api.internal;
 
-/** Lets a framework that gives the member its seeds late keep {@code ready()} from completing before the join. */
+import dev.hearsay.api.Cluster;
+import java.util.Optional;
+
+/** Lets a framework that gives the member its seeds late do so at once when the application needs the cluster. */
 public interface DeferredJoin {
-    /** Runs the action at the next call of {@code ready()}, on the caller's thread. The action gives the member its seeds. */
-    void beforeReady(Runnable join);
+    /** Tells the framework of such calls until the result is closed. */
+    Cluster.Subscription defer(Framework framework);
+
+    /** Is called on the application's threads, and never on the member's loop. */
+    interface Framework {
+        /** Gives the member its seeds, unless it has them. Returns why that is impossible for now, with the remedy. */
+        Optional<String> beginJoin();
+
+        /** Comes before a read of the cluster's data at a member that is not ready. It may block for a limited time. */
+        void beforeRead();
+    }
 }

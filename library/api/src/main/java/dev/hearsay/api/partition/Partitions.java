@@ -132,8 +132,8 @@ public interface Partitions extends AutoCloseable {
     /** Starts and ends all handovers of a node, for a framework that does not see each of them. Thread-safe. */
     interface Lifecycle {
         /**
-         * Keeps the node from acquiring partitions until the result is closed. Use it if the node gets its seeds only after
-         * {@link Builder#build}, and close it after {@link Cluster#seeds}.
+         * Keeps the node from acquiring partitions until the result is closed. For a node that gets its seeds late, prefer
+         * {@link dev.hearsay.api.Lifecycle#hold}, which also covers claims and jobs.
          */
         Cluster.Subscription hold();
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeArrival implements Feature, BootstrapWaits.Target {
     private final FeatureContext context;
     private final Joins joins;
-    private volatile @Nullable Search search;
+    private @Nullable Search search;
     private volatile BootstrapWaits waits = BootstrapWaits.DEFAULT;
 
     /** A member that searches again does not repeat its waits. */
@@ -85,12 +85,13 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
         waits = next;
     }
 
-    /** Returns whether the member has reason to think that there is a pool which it has not met. Any thread. */
+    /**
+     * Returns whether there may be a pool which the member has not met. Company proves nothing while the member searches,
+     * because the others may be starting too. Any thread.
+     */
     public boolean isApart() {
-        Search running = search;
-        return context.loop().snapshot().live() <= 1
-                ? joins.underWay() || context.lifecycle().phase() == Phase.SEARCHING
-                : running != null && running.isApart();
+        return context.lifecycle().phase() == Phase.SEARCHING
+                || (context.loop().snapshot().live() <= 1 && joins.underWay());
     }
 
     /** Returns whether the member has never joined, because a live member has its name. */

@@ -63,8 +63,8 @@ final class Search {
     private Readiness readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
     private boolean over;
 
-    /** Whether a cluster may exist, or this member knows starting members and no ready one. Any thread. */
-    private volatile boolean apart;
+    /** Whether a cluster may exist, or this member knows starting members and no ready one. */
+    private boolean apart;
 
     Search(FeatureContext context, Joins joins, Supplier<BootstrapWaits> waits, long firstBegan) {
         this.waits = waits;
@@ -89,10 +89,6 @@ final class Search {
 
     boolean isOver() {
         return over;
-    }
-
-    boolean isApart() {
-        return apart;
     }
 
     /** Other members do not announce their status, so they are asked again. */
@@ -140,7 +136,6 @@ final class Search {
         }
         if (!lifecycle.isSearching()) {
             over = true;
-            apart = false;
             waiting.close();
             loop.conditions().clear(ConditionKind.JOIN_REFUSED);
         }

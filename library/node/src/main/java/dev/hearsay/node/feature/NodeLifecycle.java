@@ -14,11 +14,11 @@ import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *     +------------- gets seeds, joins, or is held -----------+
  * </pre>
  *
- * <p>A member begins ready, as a cluster of one. A departure can begin in any phase, and is final. The package {@code arrival}
+ * <p>A member begins ready, as a cluster of one. Whoever has seeds for it gives them or takes a hold before the application
+ * can use the member. A departure can begin in any phase, and is final. The package {@code arrival}
  * drives the left half, and {@code shutdown} the right.
  */
 public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
@@ -60,8 +61,8 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private final List<ListenerQueue<Phase>> watchers = new CopyOnWriteArrayList<>();
     private final List<Consumer<Phase>> observers = new CopyOnWriteArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
-    private final AtomicReference<@Nullable Runnable> deferredJoin = new AtomicReference<>();
 
+    private volatile @Nullable Framework framework;
     private volatile Phase phase = Phase.READY;
     private String reason = "";
     private @Nullable Obstacle obstacle;
@@ -105,16 +106,8 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     }
 
     @Override
-    public void beforeReady(Runnable join) {
-        deferredJoin.set(join);
-    }
-
-    @Override
     public CompletableFuture<Void> ready() {
-        Runnable join = deferredJoin.getAndSet(null);
-        if (join != null) {
-            join.run();
-        }
+        requireJoin();
         if (context.setup().voters().names().contains(context.name())) {
             awaitVote(context.feature(Leases.class));
         }
@@ -166,6 +159,45 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     @Override
     public void addFigures(Map<String, Object> figures) {
         figures.put("hearsay.phase", (long) phase.ordinal());
+    }
+
+    // ---- a join that a framework has deferred
+
+    @Override
+    public Subscription defer(Framework next) {
+        framework = next;
+        return () -> framework = null;
+    }
+
+    /** Comes before each call whose result waits for the join, because the caller may block the thread that would begin it. */
+    public void beginJoin() {
+        if (phase.arriving()) {
+            var unused = askFramework();
+        }
+    }
+
+    /**
+     * Like {@link #beginJoin}, for a call that may wait without a timeout.
+     *
+     * @throws IllegalStateException if the join cannot begin
+     */
+    public void requireJoin() {
+        askFramework().ifPresent(obstacle -> {
+            throw new IllegalStateException(obstacle);
+        });
+    }
+
+    private Optional<String> askFramework() {
+        Framework deferring = framework;
+        return deferring == null || loop.onLoop() ? Optional.empty() : deferring.beginJoin();
+    }
+
+    /** Comes before each read that would answer "none" for lack of the cluster's data. May block. */
+    public void beforeRead() {
+        Framework deferring = framework;
+        if (deferring != null && phase.arriving() && !loop.onLoop()) {
+            deferring.beforeRead();
+        }
     }
 
     // ---- subscribers

@@ -243,6 +243,7 @@ public final class NodeLeases implements Leases, HandsOver {
             long timeout,
             Function<Optional<Handle>, T> outcome,
             LongConsumer begin) {
+        context.lifecycle().requireJoin();
         long id = driver.newId();
         CompletableFuture<T> result = context.promises().make(() -> loop.command(() -> driver.release(id)));
         Requester requester = new Requester() {
@@ -333,6 +334,7 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     private <T> CompletableFuture<T> survey(String name, BiConsumer<LeaseStatus, CompletableFuture<T>> then) {
+        context.lifecycle().beginJoin();
         CompletableFuture<T> result = context.promises().make();
         loop.command(() -> driver.beginSurvey(name, status -> then.accept(status, result)));
         return result;
@@ -350,6 +352,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public CompletableFuture<Void> ready() {
+        context.lifecycle().beginJoin();
         CompletableFuture<Void> result = context.promises().make();
         loop.command(() -> loop.schedule(() -> completeWhenJoined(result), driver.nanosUntilVoting()));
         return result;

@@ -130,7 +130,7 @@ final class LivePartitions implements Partitions {
             return members.toList();
         }
         NodeServices services = host.context().feature(NodeServices.class);
-        Set<String> listed = services.allInstances(service).stream()
+        Set<String> listed = services.knownInstances(service).stream()
                 .map(ServiceInstance::member)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         return members.filter(
@@ -257,6 +257,7 @@ final class LivePartitions implements Partitions {
 
     @Override
     public CompletableFuture<Void> loaded() {
+        host.context().lifecycle().beginJoin();
         CompletableFuture<Void> result = host.promises().make(() -> {});
         host.loop().command(() -> {
             awaitingLoads.add(result);
@@ -319,6 +320,7 @@ final class LivePartitions implements Partitions {
         requireNonNull(key, "key is null");
         requireNonNull(type, "type is null");
         requireNonNull(payload, "payload is null");
+        host.context().lifecycle().beginJoin();
         return closed
                 ? CompletableFuture.failedFuture(new IllegalStateException("partitions '" + name + "' are closed"))
                 : requests.start(key, type, payload);

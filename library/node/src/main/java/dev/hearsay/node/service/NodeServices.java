@@ -130,12 +130,19 @@ public final class NodeServices implements Services, HandsOver {
         return HandsOver.super.stop();
     }
 
+    /** Like {@link #allInstances}, but never waits for a deferred join. Any thread. */
+    public List<ServiceInstance> knownInstances(String name) {
+        return catalog.listing(name).all();
+    }
+
     private Listing listing(String name) {
+        context.lifecycle().beforeRead();
         return catalog.listing(requireNonNull(name, "name is null"));
     }
 
     @Override
     public List<String> names() {
+        context.lifecycle().beforeRead();
         return catalog.names();
     }
 

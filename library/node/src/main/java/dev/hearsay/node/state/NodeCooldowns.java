@@ -120,6 +120,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
 
     /** Runs the action once a quorum has confirmed the entry. Otherwise the result fails with that text and the reason. */
     private void confirm(EntryId id, CompletableFuture<?> result, String failure, Runnable onReached) {
+        context.lifecycle().beginJoin();
         Confirmations.Outcome outcome = problem -> {
             if (problem != null) {
                 context.promises().fail(result, new LeaseException(failure + problem));

@@ -494,7 +494,8 @@ public final class NodeSharedState implements State, Feature {
 
     @Override
     public StateView snapshot() {
-        return view();
+        // Never waits for a deferred join: the cache, for one, reads while its member is starting.
+        return entries.view(poolMillis(), factMillis());
     }
 
     @Override
@@ -509,12 +510,14 @@ public final class NodeSharedState implements State, Feature {
 
     /** Returns the published value under an id; null if there is none. It reads the clock only for a value that expires. */
     @Nullable Bytes value(EntryId id) {
+        context.lifecycle().beforeRead();
         Entry entry = published().get(id);
         return entry != null && entry.holds(entry.expires() == 0 ? 0 : poolMillis()) ? entry.value() : null;
     }
 
     /** Returns the published values at this moment. */
     EntriesView view() {
+        context.lifecycle().beforeRead();
         return entries.view(poolMillis(), factMillis());
     }
 
@@ -532,6 +535,7 @@ public final class NodeSharedState implements State, Feature {
 
     @Override
     public List<MemberFact> liveFacts(String prefix) {
+        context.lifecycle().beforeRead();
         return liveFacts.read(requireNonNull(prefix, "prefix is null"));
     }
 
@@ -542,6 +546,7 @@ public final class NodeSharedState implements State, Feature {
 
     @Override
     public CompletableFuture<Void> caughtUp() {
+        context.lifecycle().beginJoin();
         CompletableFuture<Void> promise = context.promises().make();
         // In a later turn: the one that brings the entries publishes them only at its end.
         var unused = firstSync.thenRun(() ->

@@ -140,6 +140,9 @@ final class StateWriter {
     }
 
     private <T> CompletableFuture<T> post(Supplier<Iterator<List<Write>>> slices, Result<T> result) {
+        if (confirmer != null) {
+            context.lifecycle().beginJoin();
+        }
         CompletableFuture<T> promise = context.promises().makeForWrite();
         try {
             context.loop().command(new Call<>(slices.get(), result, promise));

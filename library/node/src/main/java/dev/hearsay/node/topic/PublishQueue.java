@@ -32,6 +32,7 @@ final class PublishQueue {
 
     /** Publishes a payload, which must not change afterwards. */
     CompletableFuture<Void> publish(String topic, byte[] payload) {
+        context.lifecycle().beginJoin();
         CompletableFuture<Void> future;
         synchronized (this) {
             if (!window.reserve(topic, Batch.weight(payload))) {

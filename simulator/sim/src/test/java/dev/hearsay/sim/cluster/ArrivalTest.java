@@ -333,6 +333,20 @@ class ArrivalTest {
                         instanceof NoHandlerException);
     }
 
+    @Test
+    void aMemberThatAnotherStartingMemberFindsTakesNoClaim() {
+        List<CompletableFuture<?>> claims = new ArrayList<>();
+        var unusedHold = life(0).hold();
+        unusedHold = life(1).hold();
+        pool.cluster(0).listen(event -> claims.add(pool.cluster(0).leases().claim(List.of("job" + claims.size()))));
+        pool.await(pool.cluster(1).join("n0"), BOUND);
+        pool.run(ofSeconds(5));
+        assertFalse(claims.get(0).isDone());
+
+        pool.await(pool.cluster(0).join("n2"), BOUND);
+        pool.await(claims.get(0), BOUND);
+    }
+
     private byte[] ask(String request) {
         return pool.await(pool.cluster(1).request("n0", request, new byte[0]), BOUND);
     }

@@ -1,0 +1,161 @@
+package dev.hearsay.spring;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.SeedSource;
+import dev.hearsay.api.internal.DeferredJoin;
+import dev.hearsay.spring.join.FirstJoin;
+import dev.hearsay.spring.join.Waiting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Keeps a member with seeds or seed sources unready until its join, and begins the join early for a bean that needs the
+ * cluster. Otherwise the join waits for {@link SeedJoin}, so that other members get no work for beans that do not exist yet.
+ *
+ * <p>It post-processes the {@link Cluster} bean to come before every bean that uses the member. Thread-safe.
+ */
+final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, FirstJoin.Sources {
+    private static final Logger log = LoggerFactory.getLogger(JoinHold.class);
+
+    private final ConfigurableListableBeanFactory beans;
+    private final Thread starting = Thread.currentThread();
+    private volatile @Nullable Lifecycle held;
+    private volatile Cluster.Subscription hold = () -> {};
+    private volatile Cluster.@Nullable Subscription deferral;
+    private volatile boolean begun;
+    private volatile boolean warned;
+
+    /** Used by the starting thread only. */
+    private boolean waited;
+
+    /** The member's only way to its cluster is a bean that is waiting for the caller. */
+    private static final class SourceInCreation extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        SourceInCreation(String source) {
+            super(
+                    "The member cannot join its cluster yet, because the seed source '" + source
+                            + "' is or needs the bean that is being created. Use the cluster later, as in an ApplicationRunner");
+        }
+    }
+
+    JoinHold(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof Cluster cluster) {
+            onStarted(cluster, name);
+        }
+        return bean;
+    }
+
+    /** The starter calls this for its own member at once, because the port is open, and other post-processors may be slow. */
+    void onStarted(Cluster cluster, String name) {
+        if (deferral == null && getsSeeds(name)) {
+            hold(cluster);
+        }
+    }
+
+    private boolean getsSeeds(String name) {
+        return List.of(beans.getBeanNamesForType(Cluster.class, true, false)).equals(List.of(name))
+                || (beans.containsBeanDefinition(name)
+                        && beans.getMergedBeanDefinition(name).isPrimary());
+    }
+
+    private void hold(Cluster cluster) {
+        try {
+            deferral = cluster.feature(DeferredJoin.class).defer(this);
+        } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
+            return;
+        }
+        Lifecycle lifecycle = cluster.lifecycle();
+        // The application's own bean may have joined already.
+        if ((lifecycle.founded() || lifecycle.phase().arriving())
+                && (hasFixedSeeds() || beans.getBeanNamesForType(SeedSource.class, true, false).length > 0)) {
+            hold = lifecycle.hold();
+            held = lifecycle;
+        }
+    }
+
+    private boolean hasFixedSeeds() {
+        return !beans.getBean(HearsayProperties.class).checkedSeeds().isEmpty();
+    }
+
+    /** Finds the sources at the join, so that they may depend on the cluster. The cluster leaves before they are destroyed. */
+    @Override
+    public List<SeedSource> find() {
+        List<SeedSource> sources = new ArrayList<>();
+        String unfinished = null;
+        for (String name : beans.getBeanNamesForType(SeedSource.class)) {
+            try {
+                if (beans.getBean(name) instanceof SeedSource source) {
+                    sources.add(source);
+                    for (String cluster : beans.getBeanNamesForType(Cluster.class)) {
+                        beans.registerDependentBean(name, cluster);
+                    }
+                }
+            } catch (BeanCreationException e) {
+                if (!e.contains(BeanCurrentlyInCreationException.class)) {
+                    throw e;
+                }
+                unfinished = name;
+            }
+        }
+        if (unfinished != null && sources.isEmpty() && !hasFixedSeeds()) {
+            throw new SourceInCreation(unfinished);
+        }
+        return sources;
+    }
+
+    @Override
+    public void onBegun(boolean searches) {
+        begun = true;
+        Lifecycle lifecycle = held;
+        if (lifecycle != null && !searches) {
+            // A source's @Bean method has returned null, and no majority of no seeds will ever answer.
+            lifecycle.ignoreRefusals();
+        }
+        hold.close();
+    }
+
+    @Override
+    public Optional<String> beginJoin() {
+        try {
+            if (!begun) {
+                var unused = InvalidPropertyException.naming("hearsay.seeds", beans.getBean(FirstJoin.class)::begin);
+            }
+            return Optional.empty();
+        } catch (SourceInCreation e) {
+            if (!warned) {
+                warned = true;
+                log.warn("{}", e.getMessage());
+            }
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
+
+    /** Moves the start's wait forward. Other threads, such as a reactive client's, must not be blocked. */
+    @Override
+    public void beforeRead() {
+        if (Thread.currentThread().equals(starting) && !waited && beginJoin().isEmpty()) {
+            waited = true;
+            Waiting.join(beans.getBean(FirstJoin.class).start());
+        }
+    }
+
+    /** The starter's own turn to join is over. */
+    void close() {
+        Optional.ofNullable(deferral).ifPresent(Cluster.Subscription::close);
+    }
+}
