@@ -1,15 +1,21 @@
 package dev.hearsay.node.lease;
 
+import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.exchange.MissingEntries;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.lease.LeaseMessage.Fetch;
 import dev.hearsay.node.lease.LeaseMessage.Fetched;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.node.state.RecentEntries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** This member's shared state, as its locks use it. On the loop. */
 final class LocalState {
@@ -17,6 +23,7 @@ final class LocalState {
     private static final int MAX_SUMS = 256;
 
     private final NodeLoop loop;
+    private final NodeLifecycle lifecycle;
     private final NodeSharedState state;
 
     /** The sums of states that this member has had or fetched. Merging only advances entries, so it includes them all. */
@@ -27,6 +34,7 @@ final class LocalState {
 
     LocalState(FeatureContext context) {
         this.loop = context.loop();
+        this.lifecycle = context.lifecycle();
         this.state = context.feature(NodeSharedState.class);
         onTurnEnd();
     }
@@ -45,6 +53,18 @@ final class LocalState {
 
     Mark mark() {
         return state.sum() == 0 ? Mark.EMPTY : new Mark(process(), state.sum());
+    }
+
+    /**
+     * Returns the mark of a starting member's {@link RecentEntries}, or null if its whole state counts. The mark names another
+     * process, so that its fetch is told from a fetch of everything.
+     */
+    @Nullable Mark markOfRecent() {
+        RecentEntries recent = state.recentEntries();
+        if (!recent.isComplete() || !lifecycle.phase().arriving()) {
+            return null;
+        }
+        return recent.sum() == 0 ? Mark.EMPTY : new Mark(~process(), recent.sum());
     }
 
     private int process() {
@@ -75,14 +95,20 @@ final class LocalState {
 
     /** Answers a fetch, unless it is meant for an earlier process. */
     void answer(Fetch fetch, Consumer<Fetched> reply) {
-        if (fetch.process() == process()) {
+        if (fetch.process() == process() || fetch.process() == ~process()) {
             List<Fetched> answers = new ArrayList<>(1);
-            loop.turn((node, now, out) -> answers.add(new Fetched(
-                    fetch.id(),
-                    fetch.process(),
-                    state.missingEntries().page(fetch.cells(), fetch.after(), fetch.orAll(), out))));
+            loop.turn((node, now, out) -> answers.add(new Fetched(fetch.id(), fetch.process(), page(fetch, out))));
             answers.forEach(reply);
         }
+    }
+
+    private MissingEntries.@Nullable Page page(Fetch fetch, Outbox out) {
+        RecentEntries recent = state.recentEntries();
+        EntryId after = fetch.after();
+        return fetch.process() == process() || !recent.isComplete()
+                ? state.missingEntries().page(fetch.cells(), after, fetch.orAll(), out)
+                : state.missingEntries()
+                        .pageOf(after == null ? recent.ids() : recent.ids().tailSet(after, false), out);
     }
 
     /** Merges entries in one turn, after which readers see them. Returns false if this member has to refuse any. */

@@ -77,7 +77,10 @@ final class Visibility {
         if (message instanceof Vote vote && vote.verdict() == Verdict.AGREED) {
             mark = released.markVote(proposed, member, vote.attempt());
         } else if (message instanceof Answer answer && answer.verdict() == Verdict.AGREED) {
-            mark = released.markVote(Scope.CLAIMS, member, answer.attempt());
+            // A claim waits for every voter, and must not wait for a first fetch. The ready voters have the releasers'
+            // writes.
+            Mark recent = state.markOfRecent();
+            mark = recent != null ? recent : released.markVote(Scope.CLAIMS, member, answer.attempt());
         } else if (endsGrant || message instanceof Report) {
             mark = state.mark();
         }

@@ -84,6 +84,7 @@ final class EntryExchange {
         EntryId wanted = request.wanted();
         // A writer gossips its own entries, but a reader may bring a version that nobody else spreads.
         boolean merged = state.config().enabled() && merge(request.entries(), wanted != null);
+        request.entries().forEach(state.recentEntries()::add);
         Entry version = wanted == null ? null : state.entries().get(wanted);
         if (!merged) {
             then.accept(ConfirmReply.of(Standing.REFUSED, version));

@@ -118,6 +118,8 @@ public final class NodeSharedState implements State, Feature {
 
     private volatile boolean inFirstFetch;
 
+    private final RecentEntries recent = new RecentEntries();
+
     /**
      * Makes an empty state. {@link #begin} starts it.
      *
@@ -221,6 +223,9 @@ public final class NodeSharedState implements State, Feature {
             watchers.onChanged(change);
             entries.apply(change, entries());
             origin.onChanged(change.after());
+            if (recent.isComplete() && change.after() != null) {
+                noteIfRecent(change.after());
+            }
             if (!changed) {
                 changed = true;
                 turnMillis = poolMillis();
@@ -261,6 +266,20 @@ public final class NodeSharedState implements State, Feature {
             return true;
         }
         return stateLog.on(event, context.loop().nanoTime());
+    }
+
+    private void noteIfRecent(Entry entry) {
+        // A stored entry may be the last copy of a confirmed write, however old it is.
+        if (!begun || (firstSync.isDone() && !context.lifecycle().phase().arriving())) {
+            recent.end();
+        } else {
+            recent.onChanged(entry, poolMillis());
+        }
+    }
+
+    /** Returns what this member may have beyond the ready members, while it starts. */
+    public RecentEntries recentEntries() {
+        return recent;
     }
 
     /** A founder that turns out to lack much of the state is not ready until it has it. */

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.sim.Network;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -209,6 +211,47 @@ class LockedUpdatesTest {
         pool.await(take(0).thenCompose(grant -> map(0).putAll(values).thenRun(grant::close)), LIMIT);
         pool.await(take(4), ofSeconds(2));
         assertEquals(count, map(4).size());
+    }
+
+    @Test
+    void memberThatFetchesItsFirstStateDelaysNoClaim() {
+        CompletableFuture<Void> ready = startBesideLargeState();
+        int number = 0;
+        while (!ready.isDone()) {
+            assertDraws(++number, number % 3, ofSeconds(1));
+            pool.run(ofMillis(250));
+        }
+        assertTrue(number > 10);
+    }
+
+    @Test
+    void claimReadsAWriteThatOnlyAFetchingMemberHasConfirmed() {
+        CompletableFuture<Void> ready = startBesideLargeState();
+        pool.run(ofSeconds(1)).cutLink(2, 0).cutLink(2, 1);
+        pool.await(
+                pool.cluster(2).state().confirmedBy(1).map("stock", Codec.TEXT).put("tea", "1"), LIMIT);
+        pool.crash(2).await(pool.cluster(1).forceLeave("n2", false), LIMIT);
+        assertNull(map(1).get("tea"));
+        assertDraws(2, 1, LIMIT);
+        assertFalse(ready.isDone());
+    }
+
+    /** Starts machine 3, whose fetch from machine 0 takes about half a minute. */
+    private CompletableFuture<Void> startBesideLargeState() {
+        lock = Lock.CLAIM;
+        pool = SimulatedClusters.of(4).seed(1).state(NO_GOSSIP).start();
+        byte[] row = new byte[50_000];
+        new SplittableRandom(1).nextBytes(row);
+        for (int key = 0; key < 600; key++) {
+            pool.await(pool.cluster(0).state().map("rows", Codec.BYTES).put("row" + key, row), LIMIT);
+        }
+        for (int node = 1; node < 3; node++) {
+            pool.cluster(node).seeds(Seeds.of("n0"));
+            pool.await(pool.cluster(node).ready(), LIMIT);
+        }
+        pool.run(ofSeconds(10)).network(Network.lan().withBandwidth(1_000_000));
+        pool.cluster(3).seeds(Seeds.of("n0"));
+        return pool.cluster(3).ready();
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,11 @@ public final class MissingEntries {
         return orAll
                 ? firstPage((after == null ? table.entries() : table.entries().tailMap(after, false)).values(), out)
                 : null;
+    }
+
+    /** Returns the first page of the entries with these ids, which must be in order. */
+    public Page pageOf(Collection<EntryId> ids, Outbox out) {
+        return firstPage(ids.stream().map(table::find).filter(Objects::nonNull).toList(), out);
     }
 
     private Page firstPage(Collection<Entry> missing, Outbox out) {
