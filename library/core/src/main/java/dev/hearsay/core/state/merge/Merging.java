@@ -236,7 +236,13 @@ public final class Merging {
      * @param own whether this node is about to write it
      */
     public boolean full(Entry entry, @Nullable Entry known, boolean own) {
-        if (exceeds(entry, known, config.maxEntries() / RESERVE_DIVISOR, config.maxBytes() / RESERVE_DIVISOR)) {
+        // The application's facts leave half of the reserve to Hearsay's.
+        boolean ofApplication = own
+                && entry.id().kind() == StateKind.FACT
+                && !entry.deleted()
+                && OwnFacts.Group.of(entry.id().key()) == OwnFacts.Group.APPLICATION;
+        int divisor = ofApplication ? 2 * RESERVE_DIVISOR : RESERVE_DIVISOR;
+        if (exceeds(entry, known, config.maxEntries() / divisor, config.maxBytes() / divisor)) {
             return true;
         }
         // A tombstone can be a few bytes larger than the version that it deletes.

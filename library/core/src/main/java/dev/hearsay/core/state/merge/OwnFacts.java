@@ -9,7 +9,9 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +25,30 @@ import org.jspecify.annotations.Nullable;
  * member that is gone expire everywhere at the same time.
  */
 public final class OwnFacts {
-    /** The limit on a member's facts. Its subscriptions to topics have a limit of their own. */
-    static final int MAX_FACTS = 1024;
+    /** A member's facts are counted in groups, so that none takes the room of another. */
+    enum Group {
+        APPLICATION(1024, "facts"),
+        /** Those of services, caches and Hearsay's other capabilities. */
+        HEARSAY(1024, "services and other facts whose keys begin with 'hearsay.'"),
+        /** Their callers have no future that a refusal could fail. */
+        SUBSCRIPTIONS(StateKind.MAX_SUBSCRIPTION_FACTS, "subscriptions to topics");
 
-    /** Subscriptions are counted apart: their callers have no future that a refusal could fail. */
-    private static final String SUBSCRIPTION = "hearsay.topic/";
+        private final int most;
+        private final String text;
+
+        Group(int most, String text) {
+            this.most = most;
+            this.text = text;
+        }
+
+        static Group of(Bytes key) {
+            String name = key.text();
+            if (name.startsWith("hearsay.topic/")) {
+                return SUBSCRIPTIONS;
+            }
+            return name.isEmpty() || name.startsWith("hearsay.") ? HEARSAY : APPLICATION;
+        }
+    }
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -37,7 +58,7 @@ public final class OwnFacts {
     private final long replica;
     private final long leaseMillis;
     private final SortedMap<Bytes, Bytes> facts = new TreeMap<>(EntryId::compare);
-    private int subscriptions;
+    private final Map<Group, Integer> counts = new EnumMap<>(Group.class);
     private boolean told;
     private long renewedAt;
     /** The {@link HybridClock#steps} at the last renewal. */
@@ -65,9 +86,10 @@ public final class OwnFacts {
             Entry known = facts.containsKey(key) ? table.find(id) : null;
             return known == null ? entries : List.of(mutator.end(known));
         }
-        int most = isSubscription(key) ? StateKind.MAX_SUBSCRIPTION_FACTS : MAX_FACTS;
-        if (!facts.containsKey(key) && (isSubscription(key) ? subscriptions : facts.size() - subscriptions) == most) {
-            throw new IllegalArgumentException("this member has " + most + " facts: there may be no more");
+        Group group = Group.of(key);
+        if (!facts.containsKey(key) && counts.getOrDefault(group, 0) == group.most) {
+            throw new IllegalArgumentException(
+                    "this member has " + group.most + " " + group.text + ": there may be no more");
         }
         if (!told) {
             entries.add(boot(mutator));
@@ -86,11 +108,11 @@ public final class OwnFacts {
             tells(wallMillis);
             facts.put(write.key(), value);
         }
-        subscriptions += isSubscription(write.key()) ? facts.size() - before : 0;
+        counts.merge(Group.of(write.key()), facts.size() - before, Integer::sum);
     }
 
     static boolean isSubscription(Bytes key) {
-        return key.text().startsWith(SUBSCRIPTION);
+        return Group.of(key) == Group.SUBSCRIPTIONS;
     }
 
     private void tells(long wallMillis) {
