@@ -472,7 +472,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
         @Override
         public boolean closed() {
-            return closed.isDone();
+            return promises.refusesCalls();
         }
     }
 

@@ -197,6 +197,11 @@ public final class Promises {
         closing = true;
     }
 
+    /** Returns whether new futures fail at once. */
+    public boolean refusesCalls() {
+        return closing;
+    }
+
     /** Sets a sentence for the failures that the shutdown causes. */
     public void setClosingAdvice(String advice) {
         closingAdvice = advice;

@@ -73,6 +73,6 @@ public interface FeatureContext {
      */
     CompletableFuture<Void> askSeeds(long nanos);
 
-    /** Returns whether the node has stopped and released all that it had. */
+    /** Returns whether the node refuses calls, because it has stopped or is about to. */
     boolean closed();
 }
