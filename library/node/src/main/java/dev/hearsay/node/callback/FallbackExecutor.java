@@ -154,8 +154,15 @@ public final class FallbackExecutor implements Executor {
         return inside.stream().anyMatch(thread -> thread.getState() != Thread.State.RUNNABLE);
     }
 
+    /** Virtual threads do not run out, and start late only while the processors are busy. Java 17 has no {@code isVirtual}. */
+    private static boolean isVirtual(Thread thread) {
+        return thread.getClass().getName().equals("java.lang.VirtualThread");
+    }
+
     private void useSpare() {
-        if (!hasTerminated() && told.compareAndSet(false, true)) {
+        if (!hasTerminated()
+                && inside.stream().noneMatch(FallbackExecutor::isVirtual)
+                && told.compareAndSet(false, true)) {
             log.warn(
                     "member '{}': a callback waits, and the application's executor has no other thread for functions chained to futures. They run on another "
                             + "executor meanwhile. To avoid that, give the executor more threads, or use the default one",

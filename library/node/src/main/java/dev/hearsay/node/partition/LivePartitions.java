@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionChange;
 import dev.hearsay.api.partition.PartitionMap;
@@ -40,8 +41,8 @@ final class LivePartitions implements Partitions {
 
     private static final long MIN_PAUSE_NANOS = 10_000_000;
 
-    /** A map is empty for a moment at many starts, until the node has joined or registered its service. */
-    private static final long EMPTY_WARNING_NANOS = TimeUnit.SECONDS.toNanos(15);
+    /** A map lacks members at many starts and stops, so a warning is logged once it has lasted so long at a ready member. */
+    private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     /** How often the loads are checked while a future waits for them. A guess that adds little to a start. */
     private static final long LOADED_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -66,10 +67,14 @@ final class LivePartitions implements Partitions {
     private volatile PartitionMap map;
     private volatile boolean closed;
     private volatile Cluster.Subscription following = () -> {};
-    private Set<String> warned = new TreeSet<>();
+    private final Set<String> warned = new TreeSet<>();
+
+    /** The map's warnings that have lasted since the last look, at which the member was ready. */
+    private final Set<String> lasting = new TreeSet<>();
+
     private @Nullable CompletableFuture<Void> heirSearch;
     private boolean scheduled;
-    private boolean emptyCheckDue;
+    private boolean lookDue;
     private boolean leaving;
     private long nextRefresh;
 
@@ -199,11 +204,10 @@ final class LivePartitions implements Partitions {
             watches.forEach(watch -> watch.queue.offer(after));
         }
         nextRefresh = host.loop().nanoTime() + pause;
-        if (!after.members().isEmpty()) {
-            warn(after.warnings());
-        } else if (!emptyCheckDue) {
-            emptyCheckDue = true;
-            host.loop().schedule(this::warnIfEmpty, EMPTY_WARNING_NANOS);
+        warned.retainAll(mapWarnings(after));
+        lasting.retainAll(mapWarnings(after));
+        if (!lookDue) {
+            logLastingWarnings();
         }
         if (handover != null && !handover.hasEnded()) {
             handover.follow(after, seeksHeir() ? Arrival.Stage.SEEKING_HEIR : node.arrival());
@@ -222,21 +226,33 @@ final class LivePartitions implements Partitions {
         return heirSearch != null && !heirSearch.isDone();
     }
 
-    private void warnIfEmpty() {
-        emptyCheckDue = false;
-        if (map.members().isEmpty() && !closed) {
-            warn(warnings());
+    private void logLastingWarnings() {
+        boolean ready = host.context().lifecycle().phase() == Phase.READY && !leaving && !closed;
+        List<String> fresh = mapWarnings(map);
+        fresh.removeAll(warned);
+        List<String> due = fresh.stream().filter(lasting::contains).toList();
+        if (ready && !due.isEmpty()) {
+            String more = due.size() == 1 ? "" : " (and " + (due.size() - 1) + " more in map().warnings())";
+            log.warn("{}: partitions: {}{}", host.name(), due.get(0), more);
+            warned.addAll(due);
+            fresh.removeAll(due);
+        }
+        lasting.clear();
+        if (ready) {
+            lasting.addAll(fresh);
+        }
+        lookDue = !fresh.isEmpty() && !closed;
+        if (lookDue) {
+            host.loop().schedule(this::logLastingWarnings, WARNING_NANOS);
         }
     }
 
-    private void warn(List<String> warnings) {
-        List<String> fresh =
-                warnings.stream().filter(warning -> !warned.contains(warning)).toList();
-        if (!fresh.isEmpty() && !leaving) {
-            String more = fresh.size() == 1 ? "" : " (and " + (fresh.size() - 1) + " more in map().warnings())";
-            log.warn("{}: partitions: {}{}", host.name(), fresh.get(0), more);
+    private List<String> mapWarnings(PartitionMap current) {
+        List<String> all = new ArrayList<>(current.warnings());
+        if (service != null && current.members().isEmpty()) {
+            all.set(0, all.get(0) + ". It must also have an instance of the service '" + service + "'");
         }
-        warned = new TreeSet<>(warnings);
+        return all;
     }
 
     @Override
@@ -304,11 +320,7 @@ final class LivePartitions implements Partitions {
 
     @Override
     public List<String> warnings() {
-        PartitionMap current = map;
-        List<String> all = new ArrayList<>(current.warnings());
-        if (service != null && current.members().isEmpty()) {
-            all.set(0, all.get(0) + ". It must also have an instance of the service '" + service + "'");
-        }
+        List<String> all = mapWarnings(map);
         if (handover != null) {
             all.addAll(handover.warnings());
         }
