@@ -18,6 +18,9 @@ import java.util.function.Consumer;
  * services.roundRobin("orders").ifPresent(instance -> System.out.println(instance.authority()));
  * }</pre>
  *
+ * <p>A member that loses all other members at once, and at least two, is probably the one that is cut off. Unless it has a healthy
+ * instance of a service itself, {@link #instances} and all that chooses among them then keep the last known instances.
+ *
  * <p>Any thread may call any method, and none blocks. Returned collections are immutable. Names match in any letter case.
  *
  * <p>The future of a change completes when this member's look-ups show it. It fails with {@link IllegalArgumentException} above a limit or
@@ -42,7 +45,7 @@ public interface Services {
     /** Returns the instances that are not critical, ordered by member and id. The list is the same object until the service changes. */
     List<ServiceInstance> instances(String name);
 
-    /** Returns the instances as {@link #instances} does, including the critical ones. */
+    /** Returns the instances on live members, including the critical ones, ordered by member and id. */
     List<ServiceInstance> allInstances(String name);
 
     /** Returns all instances on a member, ordered by id. */
@@ -97,8 +100,8 @@ public interface Services {
     // ---- offer
 
     /**
-     * Offers a service. It replaces this member's service with the same id, and that service's checks. A check with the same id and target
-     * keeps its status, and maintenance goes on.
+     * Offers a service. It replaces this member's service with the same id, and that service's checks. A check with the same id keeps its
+     * status until its next result, unless it becomes a TTL check. Maintenance goes on.
      */
     CompletableFuture<Void> register(Registration registration);
 

@@ -8,6 +8,7 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -38,10 +40,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The services of all members: their facts, joined with the member list and indexed by name. The loop marks what has changed and calls
  * {@link #refresh} once a turn. Any thread reads.
+ *
+ * <p>The instances of a failed member are kept apart until it returns, leaves or is removed: see {@link Outage}.
  */
 public final class Catalog {
     private static final Logger log = LoggerFactory.getLogger(Catalog.class);
     private static final Listing NONE = new Listing(0);
+
+    static final String NOT_LIVE = "Agent not live or unreachable";
 
     /** What all instances on a member have in common. */
     private record Host(String address, Map<String, String> tags, List<CheckState> checks) {
@@ -60,6 +66,15 @@ public final class Catalog {
     private final LogLimit malformedLines = new LogLimit();
     private final Map<String, Listing> listings = new ConcurrentHashMap<>();
     private final Map<String, Provider> providers = new ConcurrentHashMap<>();
+
+    /** The failed members as they were last listed. */
+    private final Map<String, Provider> failedProviders = new ConcurrentHashMap<>();
+
+    /** Their instances by name. */
+    private final Map<String, Listing> failedListings = new TreeMap<>();
+
+    private volatile Isolation.Doubt doubt = Isolation.none("");
+    private boolean doubtChanged;
 
     /** The folded names of the services of each damped member, which runs them although they are not listed. */
     private final Map<String, Set<String>> unlisted = new ConcurrentHashMap<>();
@@ -97,7 +112,29 @@ public final class Catalog {
     }
 
     public List<String> names() {
-        return new TreeMap<>(listings).values().stream().map(Listing::name).toList();
+        return names(Listing::usable);
+    }
+
+    /** Returns the names of the services that have an instance in that view of their listing. */
+    List<String> names(UnaryOperator<Listing> view) {
+        return new TreeMap<>(listings)
+                .values().stream()
+                        .map(view)
+                        .filter(listing -> !listing.isEmpty())
+                        .map(Listing::name)
+                        .toList();
+    }
+
+    /** Returns the instances of a failed member, which are critical. */
+    List<ServiceInstance> failedInstancesOn(String member) {
+        Provider provider = failedProviders.get(member);
+        return provider == null
+                ? List.of()
+                : provider.instances.values().stream().map(Outage::critical).toList();
+    }
+
+    Isolation.Doubt doubt() {
+        return doubt;
     }
 
     public List<ServiceInstance> instancesOn(String member) {
@@ -132,9 +169,17 @@ public final class Catalog {
 
     /** A member has another status, address or tags. */
     public void memberChanged(String member, NavigableMap<EntryId, Entry> entries) {
-        if (entries.containsKey(EntryId.first(StateKind.FACT, member))) {
+        if (entries.containsKey(EntryId.first(StateKind.FACT, member)) || failedProviders.containsKey(member)) {
             stale(member);
         }
+    }
+
+    void doubtChanged(Isolation.Doubt next) {
+        if (next.members().isEmpty()) {
+            doubt.members().forEach(this::stale);
+        }
+        doubt = next;
+        doubtChanged = true;
     }
 
     private Set<String> stale(String member) {
@@ -143,7 +188,7 @@ public final class Catalog {
 
     /** Publishes what has changed. */
     public void refresh(NavigableMap<EntryId, Entry> entries) {
-        if (stale.isEmpty()) {
+        if (stale.isEmpty() && !doubtChanged) {
             return;
         }
         Map<String, Listing> changed = new TreeMap<>();
@@ -154,7 +199,15 @@ public final class Catalog {
             refreshUnlisted(each.getKey(), entries, changedUnlisted);
         }
         stale.clear();
-        changed.forEach((name, listing) -> listings.compute(name, (key, before) -> listing.isEmpty() ? null : listing));
+        if (doubtChanged) {
+            doubtChanged = false;
+            failedListings.keySet().forEach(name -> changed.computeIfAbsent(name, this::published));
+        }
+        changed.forEach((name, listing) -> {
+            Listing failed = failedListings.get(name);
+            listings.compute(
+                    name, (key, before) -> listing.isEmpty() && failed == null ? null : listing.beside(failed, doubt));
+        });
         if (any || !changed.isEmpty()) {
             onChange.accept(changed.keySet());
         }
@@ -186,6 +239,7 @@ public final class Catalog {
         Provider before = providers.get(member);
         TreePMap<String, ServiceInstance> instances = before == null ? TreePMap.empty() : before.instances;
         Host host = hostIfListed(member, entries);
+        refreshFailed(member, before, host != null, changed);
         if (before == null && host == null) {
             return false;
         }
@@ -212,20 +266,59 @@ public final class Catalog {
         return otherHost;
     }
 
+    /** Keeps the instances of a member that has failed. If that is in doubt, they stay until it has confirmed them. */
+    private void refreshFailed(String member, @Nullable Provider before, boolean listed, Map<String, Listing> changed) {
+        Member known = loop.member(member);
+        Provider kept = failedProviders.get(member);
+        boolean failed = known != null && known.state() == MemberState.DEAD;
+        if (failed && before != null) {
+            failedProviders.put(member, before);
+            before.instances.values().forEach(instance -> editFailed(changed, instance, Listing::with));
+        } else if (!failed && kept != null) {
+            boolean returning = !listed
+                    && known != null
+                    && known.state().live()
+                    && doubt.members().contains(member)
+                    && ApiConversion.process(known).mayBeReplica(kept.process);
+            if (!returning) {
+                failedProviders.remove(member);
+                kept.instances.values().forEach(instance -> editFailed(changed, instance, Listing::without));
+            }
+        }
+    }
+
+    private void editFailed(
+            Map<String, Listing> changed,
+            ServiceInstance instance,
+            BiFunction<Listing, ServiceInstance, Listing> change) {
+        String name = fold(instance.service().name());
+        failedListings.compute(name, (key, before) -> {
+            Listing after = change.apply(before == null ? empty() : before, instance);
+            return after.isEmpty() ? null : after;
+        });
+        changed.computeIfAbsent(name, this::published);
+    }
+
     private void edit(
             Map<String, Listing> changed,
             @Nullable ServiceInstance instance,
             BiFunction<Listing, ServiceInstance, Listing> change) {
         if (instance != null) {
             String name = fold(instance.service().name());
-            Listing listing = changed.containsKey(name) ? changed.get(name) : listings.get(name);
-            changed.put(
-                    name, change.apply(listing == null ? new Listing(Prng.mix(loop.nanoTime())) : listing, instance));
+            changed.put(name, change.apply(changed.computeIfAbsent(name, this::published), instance));
         }
     }
 
+    private Listing published(String name) {
+        return Objects.requireNonNullElseGet(listings.get(name), this::empty);
+    }
+
+    private Listing empty() {
+        return new Listing(Prng.mix(loop.nanoTime()));
+    }
+
     /**
-     * Decides whether a member's services are listed. Returns null, so that they vanish, if the member has failed or
+     * Decides whether a member's services are listed. Returns null if the member has failed or
      * left, if another process has registered them, or if it has come back and not yet confirmed them.
      * A suspect's services stay.
      */
@@ -284,11 +377,16 @@ public final class Catalog {
     }
 
     private static CheckState health(ClusterMember member) {
-        String trouble = switch (member.status()) {
-            case ALIVE, SUSPECT -> "";
-            case LEAVING -> member.restarting() ? "Agent is restarting" : "Agent is leaving";
-            case LEFT, FAILED -> "Agent not live or unreachable";
-        };
+        return health(
+                switch (member.status()) {
+                    case ALIVE, SUSPECT -> "";
+                    case LEAVING -> member.restarting() ? "Agent is restarting" : "Agent is leaving";
+                    case LEFT, FAILED -> NOT_LIVE;
+                });
+    }
+
+    /** Returns a member's own check, which passes if the text is empty. */
+    static CheckState health(String trouble) {
         return new CheckState(
                 CheckState.MEMBER_HEALTH,
                 "Serf Health Status",

@@ -6,6 +6,7 @@ import dev.hearsay.core.Prng;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -26,24 +27,48 @@ public final class Listing {
     /** Shared with later listings, so that a change does not send all callers to the first instance. */
     private final AtomicLong position;
 
+    private final @Nullable Outage outage;
+
     private volatile @Nullable Lists lists;
     private volatile @Nullable ZoneListings zones;
 
     Listing(long seed) {
-        this(TreePMap.empty(), new AtomicLong(seed >>> 2));
+        this(TreePMap.empty(), new AtomicLong(seed >>> 2), null);
     }
 
-    private Listing(TreePMap<String, ServiceInstance> instances, AtomicLong position) {
+    private Listing(TreePMap<String, ServiceInstance> instances, AtomicLong position, @Nullable Outage outage) {
         this.instances = instances;
         this.position = position;
+        this.outage = outage;
     }
 
     Listing with(ServiceInstance instance) {
-        return new Listing(instances.plus(key(instance), instance), position);
+        return new Listing(instances.plus(key(instance), instance), position, null);
     }
 
     Listing without(ServiceInstance instance) {
-        return new Listing(instances.minus(key(instance)), position);
+        return new Listing(instances.minus(key(instance)), position, null);
+    }
+
+    /** Returns this listing beside the service's instances on failed members, if there are any. */
+    Listing beside(@Nullable Listing failed, Isolation.Doubt doubt) {
+        Listing live = outage == null ? this : new Listing(instances, position, null);
+        return failed == null ? live : new Listing(instances, position, new Outage(live, failed, doubt));
+    }
+
+    /** See {@link Outage#usable}. */
+    Listing usable() {
+        return outage == null ? this : outage.usable();
+    }
+
+    /** Returns a listing that also has the instances on failed members, which are critical. */
+    Listing withFailed() {
+        return outage == null ? this : outage.withCritical();
+    }
+
+    /** See {@link Outage#discover}. */
+    Listing discover(Predicate<ServiceInstance> wanted) {
+        return outage == null ? this : outage.discover(wanted);
     }
 
     private static String key(ServiceInstance instance) {

@@ -33,6 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeServices implements Services, HandsOver {
     private final FeatureContext context;
     private final Catalog catalog;
+    private final Isolation isolation;
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final List<Consumer<Set<String>>> followers = new CopyOnWriteArrayList<>();
@@ -57,6 +59,11 @@ public final class NodeServices implements Services, HandsOver {
                     watches.forEach(watch -> watch.offer(names));
                 },
                 this::tellFollowers);
+        this.isolation = new Isolation(
+                context.loop(), context.name(), context.setup().config().protocolPeriodNanos(), doubt -> {
+                    catalog.doubtChanged(doubt);
+                    catalog.refresh(context.entries());
+                });
         this.registry =
                 new Registry(context.loop(), runner, context.setup().state().maxValueBytes());
         this.draws = new AtomicLong(
@@ -99,6 +106,7 @@ public final class NodeServices implements Services, HandsOver {
                 }
             }
         }
+        isolation.onEvents(events);
         onTurnEnd();
     }
 
@@ -148,7 +156,7 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public List<ServiceInstance> instances(String name) {
-        return listing(name).healthy();
+        return listing(name).usable().healthy();
     }
 
     @Override
@@ -159,6 +167,38 @@ public final class NodeServices implements Services, HandsOver {
     @Override
     public List<ServiceInstance> instancesOn(String member) {
         return catalog.instancesOn(requireNonNull(member, "member is null"));
+    }
+
+    /** Like {@link #names}, with the services that only failed members have. Any thread. */
+    public List<String> namesWithFailed() {
+        return catalog.names(Listing::withFailed);
+    }
+
+    /** Like {@link #allInstances}, with the instances on failed members, which are critical. Any thread. */
+    public List<ServiceInstance> instancesWithFailed(String name) {
+        return listing(name).withFailed().all();
+    }
+
+    /** Like {@link #instancesOn}, but the instances of a failed member are listed, and critical. Any thread. */
+    public List<ServiceInstance> instancesWithFailedOn(String member) {
+        List<ServiceInstance> listed = instancesOn(member);
+        return listed.isEmpty() ? catalog.failedInstancesOn(member) : listed;
+    }
+
+    /**
+     * Like {@link #instancesWithFailed}, for a client that routes calls. If this member is cut off and none of its own
+     * healthy instances is wanted, the other members' instances have their last known status. Any thread.
+     *
+     * @param wanted the client's selection, which the caller still has to apply
+     */
+    public List<ServiceInstance> discover(String name, Predicate<ServiceInstance> wanted) {
+        return listing(name).discover(wanted).all();
+    }
+
+    /** Returns whether this member has lost all others, and several at once. Any thread. */
+    public boolean isCutOffFromSeveral() {
+        Isolation.Doubt doubt = catalog.doubt();
+        return doubt.cutOff() && doubt.fromSeveral();
     }
 
     @Override
@@ -177,10 +217,8 @@ public final class NodeServices implements Services, HandsOver {
     @Override
     public Optional<ServiceInstance> roundRobin(String name) {
         ZonePreference preferred = preference.current();
-        return (preferred == null
-                        ? listing(name)
-                        : listing(name).zones(preferred).next())
-                .next();
+        Listing usable = listing(name).usable();
+        return (preferred == null ? usable : usable.zones(preferred).next()).next();
     }
 
     @Override
@@ -203,9 +241,8 @@ public final class NodeServices implements Services, HandsOver {
 
     private Listing drawZone(String name) {
         ZonePreference preferred = preference.current();
-        return preferred == null
-                ? listing(name)
-                : listing(name).zones(preferred).at(Prng.mix(draws.incrementAndGet()));
+        Listing usable = listing(name).usable();
+        return preferred == null ? usable : usable.zones(preferred).at(Prng.mix(draws.incrementAndGet()));
     }
 
     /** Returns the preferred ones of these instances, for a client that keeps one answer for many calls. Any thread. */
