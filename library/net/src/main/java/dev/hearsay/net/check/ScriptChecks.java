@@ -61,7 +61,14 @@ final class ScriptChecks {
             throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(script.args()).redirectErrorStream(true);
         UserLocale.restore(builder.environment());
-        Process process = builder.start();
+        // Only the member itself may report to systemd.
+        builder.environment().remove("NOTIFY_SOCKET");
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            return new Result(HealthStatus.CRITICAL, String.valueOf(e.getMessage()), false);
+        }
         try {
             process.getOutputStream().close();
             Output output = new Output();

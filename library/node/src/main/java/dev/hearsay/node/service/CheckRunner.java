@@ -13,8 +13,13 @@ public interface CheckRunner {
      *
      * @param status its verdict
      * @param output why, for people
+     * @param started false if the check's program could not be started, which says nothing about the service
      */
-    record Result(HealthStatus status, String output) {}
+    record Result(HealthStatus status, String output, boolean started) {
+        public Result(HealthStatus status, String output) {
+            this(status, output, true);
+        }
+    }
 
     /**
      * Decides whether a check may be registered.

@@ -9,6 +9,7 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -249,7 +250,7 @@ public final class Registry {
         }
         runner.admit(check.target());
         RunningCheck made = new RunningCheck(serviceId, check, loop, runner, owner);
-        if (former != null && former.check().target().equals(check.target())) {
+        if (former != null) {
             made.inherit(former);
         }
         return made;
@@ -327,6 +328,12 @@ public final class Registry {
         if (tryWrite(serviceId, offer, () -> unannounced.remove(serviceId))) {
             return true;
         }
+        loop.conditions()
+                .observeQuietly(
+                        ConditionKind.SERVICES_STALE,
+                        "shared state has no room for the status of " + subject(serviceId)
+                                + ", so other members see an earlier status or no instance",
+                        "clear collections that are not needed, write less, or raise state_max_entries and state_max_bytes");
         if (offer.service != null && offer.critical()) {
             // A full state still takes a deletion. The old status would keep the calls coming.
             tryWrite(serviceId, Offer.NONE, () -> {});

@@ -4,6 +4,7 @@ import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -55,9 +56,9 @@ final class RunningCheck {
         return announced;
     }
 
-    /** Takes over the status of the check that this one replaces. */
+    /** Takes over the status of the check that this one replaces. A TTL check does not run, so it trusts only reports. */
     void inherit(RunningCheck former) {
-        if (former.hasResult) {
+        if (former.hasResult && (!ttl() || former.ttl())) {
             hasResult = true;
             announced = state(latest.serviceId(), former.announced.status(), former.announced.output());
             latest = announced;
@@ -121,6 +122,13 @@ final class RunningCheck {
             return;
         }
         cancelNext = loop.schedule(this::run, check.interval().toNanos());
+        if (!result.started()) {
+            loop.conditions()
+                    .observe(
+                            ConditionKind.EXEC_FAILING,
+                            "cannot start the program of check '" + check.id() + "': " + result.output(),
+                            "check the program's path and permissions, and the limits on processes and memory. After an update of Java, restart this process");
+        }
         boolean failure = result.status() == HealthStatus.CRITICAL;
         // A check turns critical, or stops being so, only after enough results in a row. Its first result counts at
         // once.
