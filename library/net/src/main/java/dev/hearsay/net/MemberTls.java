@@ -94,7 +94,7 @@ final class MemberTls {
                 .observe(
                         ConditionKind.TLS_REFUSED,
                         "TLS with " + TcpTransport.peer(channel).host() + " failed: " + cause.getMessage(),
-                        "compare the certificates, CAs and TLS peers of both sides");
+                        "compare the clocks, certificates, CAs and TLS peers of both sides");
     }
 
     /** Returns by how many nanoseconds this node's own handshakes overrun a probe timeout. It must not blame peers for that. */

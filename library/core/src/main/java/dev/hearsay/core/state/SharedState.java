@@ -503,6 +503,11 @@ public final class SharedState {
         return time.offsetMillis();
     }
 
+    /** See {@link PoolTime#agreed}. */
+    public boolean clockAgreed() {
+        return time.agreed();
+    }
+
     /** Like {@link #clockOffsetMillis}, for an error of seconds that is within the skew, and so is not corrected. */
     public long smallClockErrorMillis() {
         return time.smallErrorMillis();

@@ -6,6 +6,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -104,7 +105,9 @@ record Trust(PeerRules rules, List<X509Certificate> authorities, NamePatterns de
                 throw new CertificateException(NamePatterns.describe(each)
                         + (Instant.now().isAfter(end(each))
                                 ? " expired at " + end(each)
-                                : " is not valid before " + each.getNotBefore().toInstant()));
+                                : " is not valid before " + each.getNotBefore().toInstant()
+                                        + ", and this machine's clock shows "
+                                        + Instant.now().truncatedTo(ChronoUnit.SECONDS)));
             }
         }
     }

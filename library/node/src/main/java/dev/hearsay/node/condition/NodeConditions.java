@@ -106,6 +106,7 @@ public final class NodeConditions implements Conditions, Feature {
     private MemberReport report() {
         MemberReport report = new MemberReport(version.get());
         report.problems.addAll(current());
+        list.onExamined();
         checks.forEach(check -> check.accept(report));
         return report;
     }

@@ -41,6 +41,8 @@ public final class ConditionList {
         @Nullable Long expires;
 
         boolean logged;
+
+        boolean awaitsDoctor;
     }
 
     /** The clock gives monotonic nanoseconds, on any thread. */
@@ -84,6 +86,21 @@ public final class ConditionList {
     /** Lists an incident for three minutes without a warning, because the caller logs more than a condition can say. */
     public synchronized void observeQuietly(ConditionKind kind, String detail, String remedy) {
         put(kind, detail, remedy).expires = clock.getAsLong() + INCIDENT_NANOS;
+    }
+
+    /** Lists lasting damage without a warning. It stays until {@link #onExamined}, and is an incident from then on. */
+    public synchronized void raiseUntilSeen(ConditionKind kind, String detail, String remedy) {
+        put(kind, detail, remedy).awaitsDoctor = true;
+    }
+
+    /** Notes that the doctor has asked for the conditions. */
+    public synchronized void onExamined() {
+        for (Slot slot : slots.values()) {
+            if (slot.awaitsDoctor) {
+                slot.awaitsDoctor = false;
+                slot.expires = clock.getAsLong() + INCIDENT_NANOS;
+            }
+        }
     }
 
     /** Ends a condition, if the node has it. */

@@ -19,6 +19,9 @@ final class PoolClock {
     private volatile long futureTombstones;
     private long smallError;
 
+    /** Whether the core no longer finds the clock wrong, which may only mean that it has no other clock to compare. */
+    private boolean unconfirmed;
+
     PoolClock(NodeLoop loop) {
         this.loop = loop;
     }
@@ -54,6 +57,12 @@ final class PoolClock {
             smallError = core.smallClockErrorMillis();
             reportSmallError();
         }
+        if (unconfirmed && (core.clockAgreed() || loop.snapshot().members().size() == 1)) {
+            unconfirmed = false;
+            if (smallError == 0 && offsetMillis == 0) {
+                loop.conditions().clear(ConditionKind.CLOCK_OFF);
+            }
+        }
         return before != null && core.factTime().minus(before) < -WallTime.STEP_MILLIS;
     }
 
@@ -65,7 +74,7 @@ final class PoolClock {
                             "its clock is " + text(smallError)
                                     + " those of at least half of the members, so entries with a time to live expire that much early or late",
                             "correct the wrong clocks");
-        } else if (offsetMillis == 0) {
+        } else if (offsetMillis == 0 && !unconfirmed) {
             loop.conditions().clear(ConditionKind.CLOCK_OFF);
         }
     }
@@ -78,8 +87,8 @@ final class PoolClock {
     void log(Event.StateClockApart apart, SharedState core) {
         long now = loop.nanoTime();
         Instant shown = Instant.ofEpochMilli(core.machineMillis(now));
-        if (apart.aheadMillis() == 0) {
-            loop.conditions().clear(ConditionKind.CLOCK_OFF);
+        unconfirmed = apart.aheadMillis() == 0;
+        if (unconfirmed) {
             return;
         }
         boolean follows = Math.abs(core.wallMillis(now) - shown.toEpochMilli()) > 1;

@@ -92,7 +92,7 @@ final class ReplicationWatch {
                                 + " s, although members are live (unconfirmed writes: " + writes + ")",
                         "check that the others can reach "
                                 + loop.snapshot().self().address()
-                                + " over TCP and UDP, and that their state is not full. Do not kill this member: stop it gracefully");
+                                + " over TCP and UDP, that the path's MTU is not below that of the network interface, and that their state is not full. Do not kill this member: stop it gracefully");
     }
 
     private void reset() {

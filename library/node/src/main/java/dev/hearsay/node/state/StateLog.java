@@ -50,6 +50,7 @@ public final class StateLog {
     private final LogLimit cutLines = new LogLimit();
 
     private final List<Entry> returned = new ArrayList<>();
+    private final ReturnedEntries returns;
     private final Set<String> warnedSets = new HashSet<>();
     private boolean nearlyFull;
     private double surveyedShare;
@@ -60,10 +61,15 @@ public final class StateLog {
         this.conditions = conditions;
         this.node = node;
         this.config = config;
+        this.returns = new ReturnedEntries(conditions);
     }
 
     /** Logs an event, and returns whether it is one of those that only the log needs. */
     public boolean on(Event event, long now) {
+        if (event instanceof Event.MemberJoined joined
+                && !joined.member().name().equals(node)) {
+            returns.onJoin(joined.member().name(), now);
+        }
         if (event instanceof Event.StateReturned back) {
             returned.add(back.entry());
         } else if (event instanceof Event.StateFull full) {
@@ -85,7 +91,7 @@ public final class StateLog {
                     "has failed " + failed.times() + " times in a row to fetch shared state, last from '"
                             + failed.member() + "' (" + failed.failure().name().toLowerCase(Locale.ROOT)
                             + "). It keeps trying",
-                    "check that TCP gets through");
+                    "check that TCP gets through, and that the path's MTU is not below that of the network interface");
         } else {
             return false;
         }
@@ -143,6 +149,7 @@ public final class StateLog {
                     node,
                     returned.size(),
                     names(returned));
+            returns.add(returned.stream().map(StateLog::name).toList());
             returned.clear();
         }
     }
