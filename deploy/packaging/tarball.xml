@@ -43,6 +43,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>debian/hearsay.service</source>
+      <outputDirectory>share/systemd</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${made}/completion</source>
       <outputDirectory>share/bash-completion/completions</outputDirectory>
       <destName>hearsay</destName>

@@ -85,6 +85,8 @@ has_huge_pages() {
 
 # Runs the program with the options that suit the command.
 launch() {
+    # HUP reloads an agent, so it must not end one that is starting. No file has been read yet.
+    [ "${1:-}" != agent ] || trap '' HUP
     find_java
     # A project's members have an archive of their own: every agent would hold their classes in memory.
     case ${1:-} in mcp | tasks) _hs_kind=-mcp ;; *) _hs_kind= ;; esac
@@ -185,8 +187,10 @@ launch() {
     set -- "$_hs_java" -XX:-UsePerfData -Xshare:auto -Dhearsay.command="$_hs_called" -Dhearsay.lc_all="${LC_ALL-}" "$@"
     export LC_ALL=C.UTF-8
     # A shell starts background jobs with SIGINT ignored, and Java then never hears it: "agent & ... kill -INT" would not leave.
+    # The same goes for HUP, which nohup ignores.
     case $_hs_command in
-        agent | lab | tasks) env --default-signal=INT true 2>/dev/null && set -- env --default-signal=INT "$@" ;;
+        agent) if env --default-signal=INT true 2>/dev/null; then set -- env --default-signal=INT,HUP "$@"; else trap - HUP; fi ;;
+        lab | tasks) env --default-signal=INT true 2>/dev/null && set -- env --default-signal=INT "$@" ;;
     esac
     exec "$@"
 }

@@ -9,6 +9,14 @@ public final class Main {
 
     /** Runs a command and exits with its code. */
     public static void main(String[] args) {
+        if (args.length > 0 && args[0].equals("agent")) {
+            // First of all, because HUP would end the JVM. No file has been read yet, so there is nothing to reload.
+            Signals.on("HUP", () -> {});
+        }
+        // By default Java starts programs through a helper, which refuses this JVM once an update has replaced it.
+        if (System.getProperty("os.name").equals("Linux")) {
+            System.getProperties().putIfAbsent("jdk.lang.Process.launchMechanism", "FORK");
+        }
         // From Java 24 on, the JVM prints a warning when a library uses sun.misc.Unsafe. Both libraries work without
         // it.
         if (Runtime.version().feature() >= 24) {

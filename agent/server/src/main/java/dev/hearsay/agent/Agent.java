@@ -35,7 +35,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,14 +62,21 @@ public final class Agent {
     private final PrintStream err;
     private final LogRing ring = new LogRing();
     private final Lifecycle lifecycle;
-    private final CompletableFuture<Reloading> reloadable = new CompletableFuture<>();
+    private final ReloadSignal hangUp;
     /** The running parts, the newest first. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     private volatile @Nullable DnsServer dnsServer;
     private volatile HttpSecurity security = HttpSecurity.NONE;
 
-    private Agent(AgentSettings settings, ConfigSource source, PrintStream console, PrintStream out, PrintStream err) {
+    private Agent(
+            AgentSettings settings,
+            ConfigSource source,
+            ReloadSignal hangUp,
+            PrintStream console,
+            PrintStream out,
+            PrintStream err) {
+        this.hangUp = hangUp;
         this.settings = settings;
         this.source = source;
         this.console = console;
@@ -85,10 +91,11 @@ public final class Agent {
      *
      * @param source where the settings came from; a reload reads it again
      */
-    public static int run(AgentSettings settings, ConfigSource source, PrintStream stdout, PrintStream stderr) {
+    public static int run(
+            AgentSettings settings, ConfigSource source, ReloadSignal hangUp, PrintStream stdout, PrintStream stderr) {
         try (PrintStream out = DetachedOutput.start(stdout, "stdout");
                 PrintStream err = DetachedOutput.start(stderr, "stderr")) {
-            return new Agent(settings, source, stdout, out, err).run();
+            return new Agent(settings, source, hangUp, stdout, out, err).run();
         }
     }
 
@@ -97,8 +104,6 @@ public final class Agent {
         started.push(VitalThreads.install(lifecycle, err));
         Signals.on("INT", lifecycle::interrupted);
         Signals.on("TERM", lifecycle::terminated);
-        // Each signal has a thread of its own, so one that comes during the start can wait.
-        Signals.on("HUP", () -> reloadable.join().run());
         settings.warnings().forEach(warning -> out.println("==> " + warning));
         out.println("==> Starting Hearsay agent...");
         try {
@@ -140,14 +145,16 @@ public final class Agent {
         listen(cluster);
         EventHandlers handlers = startHandlers(cluster);
         Reloading reloading = new Reloading(source, cluster, handlers, current);
-        reloadable.complete(reloading);
+        if (!hangUp.deliverTo(reloading::run)) {
+            LOG.warn("This process cannot hear SIGHUP, perhaps because of nohup. Reload it with 'hearsay reload'");
+        }
         StatsSender stats = StatsSender.start(
                 cluster, cluster::figures, addressOrNull(Setting.STATSD_ADDR), addressOrNull(Setting.STATSITE_ADDR));
         if (stats != null) {
             started.push(stats);
         }
         out.println("==> Starting Hearsay agent RPC...");
-        RpcServer rpc = startRpc(cluster, handlers, gate);
+        RpcServer rpc = startRpc(cluster, handlers, gate, reloading);
         dnsServer = ListenFailure.orWarning(settings, Setting.DNS_ADDR, "DNS", at -> startDns(at, cluster, gate));
         HttpHost host = new HttpHost(
                 cluster, settings, lifecycle, gate, current, security, () -> figures(cluster, handlers, rpc));
@@ -166,6 +173,9 @@ public final class Agent {
             showLog();
             joining.retry();
             gate.onSeeded();
+            SystemdNotifier systemd = new SystemdNotifier(gate, settings.time(Setting.JOIN_WAIT));
+            started.push(systemd);
+            systemd.start();
         }
         return lifecycle.end(cluster, settings.time(Setting.BROADCAST_TIMEOUT));
     }
@@ -211,13 +221,14 @@ public final class Agent {
                     "The agent is its container's first process, so background processes of event handlers will remain as "
                             + "zombies. Start the agent under an init, as with 'docker run --init'");
         }
-        EventHandlers handlers = EventHandlers.start(cluster, scripts, settings.time(Setting.HANDLER_TIMEOUT));
+        EventHandlers handlers =
+                EventHandlers.start(cluster, cluster.conditionList(), scripts, settings.time(Setting.HANDLER_TIMEOUT));
         started.push(handlers);
         Signals.on("USR1", () -> logFigures(cluster, handlers));
         return handlers;
     }
 
-    private RpcServer startRpc(AgentCluster cluster, EventHandlers handlers, JoinGate gate) {
+    private RpcServer startRpc(AgentCluster cluster, EventHandlers handlers, JoinGate gate, Reloading reloading) {
         InetSocketAddress at = settings.address(Setting.RPC_ADDR).resolved();
         RpcServer.Host host = new RpcServer.Host() {
             @Override
@@ -233,6 +244,11 @@ public final class Agent {
             @Override
             public boolean isCutOff() {
                 return cluster.conditionList().has(ConditionKind.CUT_OFF);
+            }
+
+            @Override
+            public List<String> reload() {
+                return reloading.run();
             }
 
             @Override
@@ -256,7 +272,8 @@ public final class Agent {
 
     private DnsServer startDns(InetSocketAddress at, Cluster cluster, JoinGate gate) throws IOException {
         Naming naming = new Naming(settings.text(Setting.DNS_DOMAIN), settings.text(Setting.DATACENTER));
-        DnsServer server = DnsServer.start(at, cluster, naming, gate::isOpen);
+        DnsServer server =
+                DnsServer.start(at, cluster, naming, () -> current.get().dnsOptions(), gate::isOpen);
         started.push(server);
         return server;
     }

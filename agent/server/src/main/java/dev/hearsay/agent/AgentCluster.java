@@ -131,7 +131,8 @@ final class AgentCluster implements Cluster {
 
     private synchronized AgentServices makeServices() {
         if (services == null) {
-            services = new AgentServices(node.services(), servicesFile(), settings.scriptChecks());
+            var unused = node.services(); // Explains why a member has none.
+            services = new AgentServices(node, servicesFile(), settings.scriptChecks());
         }
         return services;
     }

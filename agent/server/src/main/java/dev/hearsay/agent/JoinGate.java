@@ -71,7 +71,7 @@ final class JoinGate {
             return "";
         } else if (certificateExpired.getAsBoolean()) {
             return "this agent's certificate has expired";
-        } else if (node.phase().arriving() && node.obstacle() == null && state.isInFirstFetch()) {
+        } else if (isFetching()) {
             return "the agent is still fetching the shared state";
         } else if (opened || node.phase() == Phase.READY) {
             return "";
@@ -86,6 +86,15 @@ final class JoinGate {
     /** Returns why a rolling update must not go on; empty if it may. A voter answers requests before it votes. */
     String notReady() {
         return node.awaitsVote() ? "this voter does not vote for 5 s after its start" : reason();
+    }
+
+    /** Returns whether an agent that is not ready has found its cluster, or waits only for its vote. */
+    boolean needsOnlyTime() {
+        return isFetching() || (node.awaitsVote() && isOpen());
+    }
+
+    private boolean isFetching() {
+        return node.phase().arriving() && node.obstacle() == null && state.isInFirstFetch();
     }
 
     /** Returns whether the agent can answer for the cluster. Does not block. */

@@ -79,6 +79,9 @@ final class Reloading {
         if (!before.text(Setting.HTTP_TOKEN).equals(now.text(Setting.HTTP_TOKEN))) {
             changes.add("the token for HTTP");
         }
+        if (!before.dnsOptions().equals(now.dnsOptions())) {
+            changes.add("the choice of instances in DNS");
+        }
         List<HandlerSpec> scripts = now.list(Setting.EVENT_HANDLER);
         if (!scripts.equals(handlers.specs())) {
             changes.add("event handlers, now " + scripts.size());
@@ -86,12 +89,14 @@ final class Reloading {
         handlers.update(scripts, now.time(Setting.HANDLER_TIMEOUT));
         if (!cluster.self().tags().equals(now.tags())) {
             changes.add("tags, now " + now.tags());
-            changeTags(now.tags());
+            changeTags(now.tags(), refusals);
         }
         if (before.has(Setting.SERVICES) || now.has(Setting.SERVICES)) {
             List<Registration> offered = cluster.services().registrations();
-            refusals.addAll(cluster.services().reload(now.services()));
-            refusals.forEach(refusal -> LOG.error("Failed to reload {}", refusal));
+            for (String refusal : cluster.services().reload(now.services())) {
+                LOG.error("Failed to reload {}", refusal);
+                refusals.add(refusal);
+            }
             if (!before.services().equals(now.services())
                     || !offered.equals(cluster.services().registrations())) {
                 changes.add("services and checks");
@@ -101,7 +106,7 @@ final class Reloading {
         return refusals;
     }
 
-    private void changeTags(Map<String, String> tags) {
+    private void changeTags(Map<String, String> tags, List<String> refusals) {
         try {
             var unused = cluster.tags(tags).whenComplete((ok, error) -> {
                 if (error != null) {
@@ -110,6 +115,7 @@ final class Reloading {
             });
         } catch (IllegalArgumentException e) {
             LOG.error("Failed to update tags: {}", e.getMessage());
+            refusals.add("tags: " + e.getMessage());
         }
     }
 

@@ -21,8 +21,12 @@ public final class Signals {
         on("TERM", () -> handler.accept("terminated"));
     }
 
-    /** Runs the action for each signal of this name, such as {@code INT}, on a thread of the JVM. */
-    public static void on(String name, Runnable action) {
+    /**
+     * Runs the action for each signal of this name, such as {@code INT}, on a thread of the JVM.
+     *
+     * @return false if the JVM cannot hear the signal, as when the process was started with that signal ignored
+     */
+    public static boolean on(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
@@ -33,12 +37,14 @@ public final class Signals {
                         }
                         return null;
                     });
-            signal.getMethod("handle", signal, handler)
+            Object former = signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
+            return !handler.getField("SIG_IGN").get(null).equals(former);
         } catch (ReflectiveOperationException e) {
             Throwable why = e instanceof InvocationTargetException ? e.getCause() : e;
             // A short command has no other reason to load the logging library.
             LoggerFactory.getLogger(Signals.class).debug("cannot hear the signal {}", name, why);
+            return false;
         }
     }
 }

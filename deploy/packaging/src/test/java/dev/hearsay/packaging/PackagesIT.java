@@ -47,7 +47,8 @@ class PackagesIT {
             etc/agent.yaml
             lib/hearsay.jar
             lib/launch.sh
-            share/bash-completion/completions/hearsay\
+            share/bash-completion/completions/hearsay
+            share/systemd/hearsay.service\
             """, names(files, top));
         assertEquals(0755, files.get(top + "bin/hearsay").mode());
         assertPages(files, top + PAGES);

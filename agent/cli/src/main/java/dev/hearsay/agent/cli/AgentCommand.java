@@ -1,6 +1,7 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.Agent;
+import dev.hearsay.agent.ReloadSignal;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.command.CliCommand;
 import dev.hearsay.agent.config.AgentSettings;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Unmatched;
         description = {
             "",
             // One paragraph, one string: picocli breaks the lines.
-            "Runs an agent: one member of a cluster. It finds the others through any member given with -join, reports when they join, fail or leave, and serves the other commands. Ctrl-C shuts down gracefully and leaves the cluster. SIGTERM announces a restart and stops. SIGHUP reloads the log level, tags, services and event handlers from the configuration files.",
+            "Runs an agent: one member of a cluster. It finds the others through any member given with -join, reports when they join, fail or leave, and serves the other commands. Ctrl-C shuts down gracefully and leaves the cluster. SIGTERM announces a restart and stops. SIGHUP or 'hearsay reload' reloads the log level, tags, services and event handlers from the configuration files.",
             ""
         },
         footer = {
@@ -72,6 +73,7 @@ final class AgentCommand extends CliCommand {
         List<String> files = flags.getOrDefault(Setting.CONFIG, List.of());
         flags.remove(Setting.CONFIG);
         ConfigSource source = new ConfigSource(files, flags);
+        ReloadSignal hangUp = ReloadSignal.listen();
         AgentSettings settings;
         try {
             if (printConfig) {
@@ -82,7 +84,7 @@ final class AgentCommand extends CliCommand {
         } catch (ConfigException e) {
             throw new UsageException(e);
         }
-        return Agent.run(settings, source, out, err);
+        return Agent.run(settings, source, hangUp, out, err);
     }
 
     /** Returns the values of each flag, in the order in which they were given. */

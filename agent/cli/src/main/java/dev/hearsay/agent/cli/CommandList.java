@@ -95,6 +95,9 @@ final class CommandList {
         if (is("validate", "Checks an agent's configuration files")) {
             return new ValidateCommand(out, err);
         }
+        if (is("reload", "Makes the agent read its configuration files again")) {
+            return new ReloadCommand(out, err);
+        }
         if (is("members", "Lists the members of the cluster")) {
             return new MembersCommand(out, err);
         }

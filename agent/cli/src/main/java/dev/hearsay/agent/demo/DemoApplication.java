@@ -32,11 +32,15 @@ final class DemoApplication {
         }
     }
 
-    /** Returns the members whose instances the agent lists, healthy or not. */
+    /** Returns the members whose instances the agent lists as healthy. */
     static Set<String> providers(DemoAgent agent) throws IOException, RpcException {
         try (RpcClient client = agent.connect()) {
             Set<String> members = new TreeSet<>();
-            client.services().eachInstance(SERVICE, instance -> members.add(instance.text("Member")));
+            client.services().eachInstance(SERVICE, instance -> {
+                if (!instance.text("Status").equals("critical")) {
+                    members.add(instance.text("Member"));
+                }
+            });
             return members;
         }
     }

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.config;
 
+import dev.hearsay.agent.dns.DnsOptions;
 import dev.hearsay.agent.service.ConfiguredServices;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.core.Config;
@@ -157,6 +158,12 @@ public final class AgentSettings {
     /** Returns the services and checks that the files define. */
     public ConfiguredServices services() {
         return has(Setting.SERVICES) ? value(Setting.SERVICES, ConfiguredServices.class) : ConfiguredServices.NONE;
+    }
+
+    /** Returns which instances DNS answers with. */
+    public DnsOptions dnsOptions() {
+        return new DnsOptions(
+                on(Setting.DNS_ONLY_PASSING), number(Setting.DNS_A_RECORD_LIMIT), number(Setting.DNS_UDP_ANSWER_LIMIT));
     }
 
     /** Returns who may register a check that runs a program. */

@@ -39,6 +39,9 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
         add(Use.ALIAS, Setting.ALLOW_CIDR, "serf_lan_allowed_cidrs");
         add(Use.ALIAS, Setting.STATSD_ADDR, "telemetry.statsd_address");
         add(Use.ALIAS, Setting.STATSITE_ADDR, "telemetry.statsite_address");
+        add(Use.ALIAS, Setting.DNS_ONLY_PASSING, "dns_config.only_passing");
+        add(Use.ALIAS, Setting.DNS_A_RECORD_LIMIT, "dns_config.a_record_limit");
+        add(Use.ALIAS, Setting.DNS_UDP_ANSWER_LIMIT, "dns_config.udp_answer_limit");
         add(Use.HOST, Setting.BIND, "bind_addr serf_lan");
         add(Use.HOST, Setting.ADVERTISE, "advertise_addr");
         add(Use.HOST, Setting.CONSUL_ADDR, "client_addr addresses.http addresses.https");
@@ -90,6 +93,7 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
                 Use.REFUSED,
                 "DNS answers for one domain: have your resolver forward that",
                 "recursors recursor alt_domain");
+        add(Use.REFUSED, "Hearsay has no namespaces", "dns_config.prefer_namespace");
         add(Use.REFUSED, "put a proxy in front of the API", "http_config unix_sockets audit");
     }
 
@@ -111,7 +115,8 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
     static @Nullable ConsulKey find(String key) {
         String name = key.toLowerCase(Locale.ROOT);
         return ALL.getOrDefault(
-                name, name.matches("(telemetry|tls)\\..*") ? ALL.get(name.substring(0, name.indexOf('.'))) : null);
+                name,
+                name.matches("(dns_config|telemetry|tls)\\..*") ? ALL.get(name.substring(0, name.indexOf('.'))) : null);
     }
 
     /** Returns whether the key holds an object whose keys have meanings of their own. */

@@ -236,6 +236,17 @@ public enum Setting {
     DNS_ADDR(address("dns_addr", "off", 8600)
             .orOff()
             .flag("-dns-addr", "HOST:PORT|off", "Where to answer DNS for services, usually 127.0.0.1:8600.")),
+    DNS_ONLY_PASSING(onOff("dns_only_passing", false)
+            .reloaded()
+            .flag("-dns-only-passing", "Leaves instances with a warning out of DNS answers.")),
+    DNS_A_RECORD_LIMIT(number("dns_a_record_limit", "0", 0, Integer.MAX_VALUE)
+            .zeroCounts()
+            .reloaded()
+            .key("The most A or AAAA records of a service, chosen at random; 0 for no limit.")),
+    DNS_UDP_ANSWER_LIMIT(number("dns_udp_answer_limit", "0", 0, Integer.MAX_VALUE)
+            .zeroCounts()
+            .reloaded()
+            .key("The most records of a DNS answer over UDP without EDNS, chosen at random; 0 for as many as fit.")),
     DATACENTER(text("datacenter", "dc1")
             .as(DatacenterName::parse)
             .flag(

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Answers DNS queries over UDP and TCP on one port. It has a thread of its own, so queries never wait on the node's loop or delay it. */
 public final class DnsServer implements AutoCloseable {
@@ -37,13 +38,15 @@ public final class DnsServer implements AutoCloseable {
      * Starts to listen.
      *
      * @param at where; port 0 takes a free one, see {@link #address}
+     * @param options asked for each query, because a reload can change them
      * @param ready whether the node has the catalog. Until then, queries get SERVFAIL
      * @throws IOException if the address cannot be bound
      */
-    public static DnsServer start(InetSocketAddress at, Cluster cluster, Naming naming, BooleanSupplier ready)
+    public static DnsServer start(
+            InetSocketAddress at, Cluster cluster, Naming naming, Supplier<DnsOptions> options, BooleanSupplier ready)
             throws IOException {
         DnsFigures figures = new DnsFigures();
-        Responder responder = new Responder(new Zone(cluster, naming), ready, figures);
+        Responder responder = new Responder(new Zone(cluster, naming, options), ready, figures);
         AtomicBoolean closed = new AtomicBoolean();
         EventLoopGroup loop =
                 new MultiThreadIoEventLoopGroup(1, VitalThreads.named("dns", closed::get), NioIoHandler.newFactory());

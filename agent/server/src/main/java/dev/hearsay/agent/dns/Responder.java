@@ -14,6 +14,7 @@ final class Responder {
     /** The longest message that TCP can frame. */
     static final int MAX_TCP_BYTES = 65_535;
 
+    private static final int PLAIN_UDP_BYTES = 512;
     private static final int HEADER_BYTES = 12;
     private static final int OPT_BYTES = 11;
 
@@ -57,7 +58,11 @@ final class Responder {
         }
         figures.queries.incrementAndGet();
         Answer answer = standard ? answer(query) : Answer.error(DnsResponseCode.NOTIMP);
-        return write(flags, query, answer, maxBytes.applyAsInt(query)).setShort(0, id);
+        int room = maxBytes.applyAsInt(query);
+        if (room <= PLAIN_UDP_BYTES) {
+            answer = answer.sample(zone.options().udpAnswerLimit());
+        }
+        return write(flags, query, answer, room).setShort(0, id);
     }
 
     private Answer answer(Query query) {

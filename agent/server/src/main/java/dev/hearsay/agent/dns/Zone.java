@@ -6,6 +6,7 @@ import dev.hearsay.agent.dns.ResourceRecord.Reference;
 import dev.hearsay.agent.dns.ResourceRecord.Soa;
 import dev.hearsay.agent.dns.ResourceRecord.Srv;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.service.NodeServices;
@@ -20,7 +21,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +43,11 @@ final class Zone {
 
     private final Cluster cluster;
     private final Naming naming;
+    private final Supplier<DnsOptions> options;
     private final MemberIndex members = new MemberIndex();
 
-    Zone(Cluster cluster, Naming naming) {
+    Zone(Cluster cluster, Naming naming, Supplier<DnsOptions> options) {
+        this.options = options;
         this.cluster = cluster;
         this.naming = naming;
     }
@@ -57,6 +62,10 @@ final class Zone {
     Answer answer(String name, DnsRecordType type) {
         members.update(cluster.members());
         return answer(new Question(name, type, 0));
+    }
+
+    DnsOptions options() {
+        return options.get();
     }
 
     /** Answers for a name that nothing can have. */
@@ -96,11 +105,11 @@ final class Zone {
     }
 
     private Answer service(Question question, Subject subject) {
-        List<ServiceInstance> all = cluster.services().instances(subject.name());
-        List<ServiceInstance> instances = subject.tag().isEmpty() ? all : tagged(all, subject.tag()::equals);
+        List<ServiceInstance> instances =
+                healthy(subject.name(), subject.tag().isEmpty() ? instance -> true : tagged(subject.tag()::equals));
         if (instances.isEmpty()) {
-            return nothing(
-                    !tagged(all, tag -> tag.endsWith("." + subject.tag())).isEmpty());
+            return nothing(!healthy(subject.name(), tagged(tag -> tag.endsWith("." + subject.tag())))
+                    .isEmpty());
         }
         Answer preferred = records(question, cluster.feature(NodeServices.class).narrow(instances));
         // The preferred instances may all have addresses of the other family.
@@ -113,11 +122,18 @@ final class Zone {
                 : addresses(question, instances);
     }
 
-    private static List<ServiceInstance> tagged(List<ServiceInstance> instances, Predicate<String> wanted) {
-        return instances.stream()
-                .filter(instance ->
-                        instance.service().tags().stream().anyMatch(tag -> wanted.test(tag.toLowerCase(Locale.ROOT))))
+    private List<ServiceInstance> healthy(String service, Predicate<ServiceInstance> selected) {
+        boolean onlyPassing = options().onlyPassing();
+        Predicate<ServiceInstance> wanted = selected.and(instance ->
+                onlyPassing ? instance.status() == HealthStatus.PASSING : instance.status() != HealthStatus.CRITICAL);
+        return cluster.feature(NodeServices.class).discover(service, wanted).stream()
+                .filter(wanted)
                 .toList();
+    }
+
+    private static Predicate<ServiceInstance> tagged(Predicate<String> wanted) {
+        return instance ->
+                instance.service().tags().stream().anyMatch(tag -> wanted.test(tag.toLowerCase(Locale.ROOT)));
     }
 
     /** Keeps the catalog's order, so that a truncated answer always has the same instances. HAProxy drops those that it misses. */
@@ -146,7 +162,7 @@ final class Zone {
         return records.isEmpty() ? nothing(true) : Answer.of(List.copyOf(records), List.copyOf(additional));
     }
 
-    /** A name cannot have both addresses and a CNAME, nor two CNAMEs. As in Consul, addresses win. */
+    /** A name cannot have both addresses and a CNAME, nor two CNAMEs. As in Consul, addresses win, and chance picks the CNAME. */
     private Answer addresses(Question question, List<ServiceInstance> instances) {
         List<ResourceRecord> records = new ArrayList<>();
         for (ServiceInstance instance : instances) {
@@ -156,14 +172,15 @@ final class Zone {
             }
         }
         if (!records.isEmpty() || !ALIASED.contains(question.type())) {
-            return select(question, records);
+            return select(question, records).sample(options().addressLimit());
         }
-        return instances.stream()
+        List<String> hosts = instances.stream()
                 .map(instance -> DnsNames.canonical(instance.host()))
                 .filter(DnsNames::isHost)
-                .findFirst()
-                .map(target -> alias(question, target))
-                .orElseGet(() -> nothing(true));
+                .toList();
+        return hosts.isEmpty()
+                ? nothing(true)
+                : alias(question, hosts.get(ThreadLocalRandom.current().nextInt(hosts.size())));
     }
 
     private Answer alias(Question question, String target) {

@@ -7,6 +7,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.UserEvent;
+import dev.hearsay.node.runtime.ConditionList;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class EventHandlers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventHandlers.class);
 
     private final Cluster cluster;
+    private final ConditionList conditions;
     private final Coalescer coalescer = new Coalescer();
     private final HandlerFigures figures = new HandlerFigures();
     /** Each handler has at most one task in the pool's queue. */
@@ -52,7 +54,8 @@ public final class EventHandlers implements AutoCloseable {
     private boolean timed;
     private Cluster.@Nullable Subscription subscription;
 
-    private EventHandlers(Cluster cluster) {
+    private EventHandlers(Cluster cluster, ConditionList conditions) {
+        this.conditions = conditions;
         this.cluster = cluster;
         pool.allowCoreThreadTimeOut(true);
     }
@@ -62,8 +65,9 @@ public final class EventHandlers implements AutoCloseable {
      *
      * @param timeout after which a script is killed
      */
-    public static EventHandlers start(Cluster cluster, List<HandlerSpec> specs, Duration timeout) {
-        EventHandlers handlers = new EventHandlers(cluster);
+    public static EventHandlers start(
+            Cluster cluster, ConditionList conditions, List<HandlerSpec> specs, Duration timeout) {
+        EventHandlers handlers = new EventHandlers(cluster, conditions);
         handlers.update(specs, timeout);
         handlers.subscription = CatchUp.listen(cluster, new Cluster.Listener() {
             @Override
@@ -109,7 +113,9 @@ public final class EventHandlers implements AutoCloseable {
             HandlerQueue queue = handlers.get(spec);
             changed.put(
                     spec,
-                    queue == null ? new HandlerQueue(spec.script(), pool, this::self, () -> timeout, figures) : queue);
+                    queue == null
+                            ? new HandlerQueue(spec.script(), pool, this::self, () -> timeout, figures, conditions)
+                            : queue);
         }
         handlers = changed;
     }
@@ -127,6 +133,9 @@ public final class EventHandlers implements AutoCloseable {
         }
         timer.shutdownNow();
         pool.shutdown();
+        synchronized (this) {
+            handlers.values().forEach(HandlerQueue::onStop);
+        }
     }
 
     private HandlerQueue.Self self() {

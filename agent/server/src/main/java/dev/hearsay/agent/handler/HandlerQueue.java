@@ -1,5 +1,7 @@
 package dev.hearsay.agent.handler;
 
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.text.Durations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +27,11 @@ final class HandlerQueue {
     /** A script that runs longer is reported (Serf's {@code warnSlow}). */
     private static final Duration SLOW = Duration.ofSeconds(1);
 
+    /** The shell's exit codes for a program that it cannot start. */
+    private static final int NOT_EXECUTABLE = 126;
+
+    private static final int NOT_FOUND = 127;
+
     private static final Logger LOG = LoggerFactory.getLogger(HandlerQueue.class);
 
     private final String script;
@@ -32,6 +39,7 @@ final class HandlerQueue {
     private final Supplier<Self> self;
     private final Supplier<Duration> timeout;
     private final HandlerFigures figures;
+    private final ConditionList conditions;
     private final Queue<Run> waiting = new ArrayDeque<>();
     private boolean busy;
     private long dropped;
@@ -42,7 +50,13 @@ final class HandlerQueue {
     record Self(String name, Map<String, String> tags) {}
 
     HandlerQueue(
-            String script, Executor pool, Supplier<Self> self, Supplier<Duration> timeout, HandlerFigures figures) {
+            String script,
+            Executor pool,
+            Supplier<Self> self,
+            Supplier<Duration> timeout,
+            HandlerFigures figures,
+            ConditionList conditions) {
+        this.conditions = conditions;
         this.script = script;
         this.pool = pool;
         this.self = self;
@@ -58,12 +72,24 @@ final class HandlerQueue {
     /** Also runs the action when the script has ended. */
     synchronized void offer(HandlerEvent event, Runnable onEnd) {
         if (waiting.size() == MAX_WAITING) {
-            waiting.remove();
+            Run oldest = waiting.remove();
+            oldest.onEnd().run();
             dropped++;
             figures.dropped.incrementAndGet();
+            conditions.observeQuietly(
+                    ConditionKind.HANDLER_OVERRUN,
+                    "a handler is too slow, and has lost a " + oldest.event().kind() + " event",
+                    "make the script that the agent's log names faster, or give it fewer events. Then repeat the work that it has missed");
         }
         waiting.add(new Run(event, onEnd));
         next();
+    }
+
+    /** Reports the events that will not be handled, because the agent stops. */
+    synchronized void onStop() {
+        if (!waiting.isEmpty()) {
+            LOG.warn("The agent is stopping: script '{}' may miss {} waiting events", script, waiting.size());
+        }
     }
 
     private synchronized void next() {
@@ -93,6 +119,7 @@ final class HandlerQueue {
         } catch (IOException e) {
             figures.failed.incrementAndGet();
             LOG.error("Error invoking script '{}': {}", script, e.getMessage());
+            onNotStarted(due.event(), String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -123,12 +150,27 @@ final class HandlerQueue {
         if (ended.killed()) {
             figures.killed.incrementAndGet();
             LOG.error("Error invoking script '{}': killed after {}", script, Durations.text(limit));
+            conditions.observeQuietly(
+                    ConditionKind.HANDLER_OVERRUN,
+                    "a handler of a " + event.kind() + " event was killed after " + Durations.text(limit),
+                    "make the script that the agent's log names faster, or raise -handler-timeout. Then repeat the work that it has missed");
         } else if (ended.exitCode() != 0) {
             figures.failed.incrementAndGet();
             LOG.error("Error invoking script '{}': exit status {}{}", script, ended.exitCode(), lastLine(text));
+            if (ended.exitCode() == NOT_EXECUTABLE || ended.exitCode() == NOT_FOUND) {
+                onNotStarted(event, "exit status " + ended.exitCode());
+            }
         } else if (event instanceof HandlerEvent.Query asked && output.length > 0) {
             respond(asked, output);
         }
+    }
+
+    /** Every member can read a condition, so it does not quote the script. */
+    private void onNotStarted(HandlerEvent event, String cause) {
+        conditions.observeQuietly(
+                ConditionKind.EXEC_FAILING,
+                "cannot start a handler of a " + event.kind() + " event: " + cause,
+                "check the path and permissions of the script that the agent's log names, and the limits on processes and memory");
     }
 
     private static void respond(HandlerEvent.Query asked, byte[] output) {

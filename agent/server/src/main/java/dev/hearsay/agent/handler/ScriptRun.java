@@ -70,6 +70,8 @@ final class ScriptRun {
     Ended run(Duration timeout, Duration slowAfter, Runnable slow) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(List.of("/bin/sh", "-c", script)).redirectErrorStream(true);
         UserLocale.restore(builder.environment());
+        // Only the agent itself may report to systemd.
+        builder.environment().remove("NOTIFY_SOCKET");
         try {
             builder.environment().putAll(environment);
         } catch (IllegalArgumentException e) {

@@ -15,6 +15,7 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.wire.Capability;
 import java.time.Duration;
@@ -83,6 +84,7 @@ final class RpcActions {
             case TOPIC_SUBSCRIBERS -> done(new RpcMessages(cluster).subscribers(body));
             case DOCTOR ->
                 done(map("JSON", Json.bytes(await(Conditions.of(cluster).examinePool()))));
+            case RELOAD -> done(reload());
             case LEASES -> done(leases());
             case MODELS_LIST -> done(new RpcModels(cluster).list(body));
             case SERVICES_LIST -> done(new RpcServices(cluster.services()).list(body.text("Name")));
@@ -191,6 +193,19 @@ final class RpcActions {
                         "Vec", at.vector()))
                 .orElseGet(() -> map("Adjustment", 0.0, "Error", 0.0, "Height", 0.0, "Vec", null));
         return map("Coord", shown, "Ok", known.isPresent());
+    }
+
+    private Map<String, @Nullable Object> reload() throws RpcException {
+        List<String> mistakes = context.host().reload();
+        if (!mistakes.isEmpty()) {
+            throw new RpcException(String.join("\n", mistakes));
+        }
+        String unapplied = Conditions.of(cluster).current().stream()
+                .filter(condition -> condition.name().equals(ConditionKind.RESTART_NEEDED.text()))
+                .map(condition -> condition.detail() + ": " + condition.remedy())
+                .findAny()
+                .orElse("");
+        return map("Unapplied", unapplied);
     }
 
     private Map<String, @Nullable Object> leases() throws RpcException {

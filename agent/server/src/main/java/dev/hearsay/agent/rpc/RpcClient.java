@@ -152,6 +152,11 @@ public final class RpcClient implements AutoCloseable {
         return call(RpcCommand.DOCTOR, map()).bytes("JSON");
     }
 
+    /** Has the agent reload its configuration. Returns which changes need a restart; empty if none does. */
+    public String reload() throws IOException, RpcException {
+        return call(RpcCommand.RELOAD, map()).text("Unapplied");
+    }
+
     /** Returns the agent's metrics, as maps by section. */
     public RpcMap stats() throws IOException, RpcException {
         return call(RpcCommand.STATS, map());

@@ -50,6 +50,7 @@ enum RpcCommand {
     LOCK_PROBLEM("lock-problem", false, true),
     LEASES("leases", false, true),
     DOCTOR("doctor", false, true),
+    RELOAD("reload", false, true),
     MODELS_LIST("models-list", true, true),
     MODELS_FETCH("models-fetch", true, true),
     SERVICES_LIST("services-list", true, true),

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,6 +67,11 @@ public final class RpcServer implements AutoCloseable {
         /** Returns whether the agent is cut off from its cluster. */
         default boolean isCutOff() {
             return false;
+        }
+
+        /** Reloads the configuration, and returns its mistakes, one line each. */
+        default List<String> reload() {
+            return List.of();
         }
 
         /** Returns the agent's own metrics, by name. */

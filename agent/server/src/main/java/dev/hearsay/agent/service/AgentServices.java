@@ -12,6 +12,10 @@ import dev.hearsay.api.service.Prefer;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
+import dev.hearsay.node.service.NodeServices;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's services as the agent's clients see them. Look-ups go straight to the node. Changes go in order through the {@link Registrar}
+ * The node's services as the agent's clients see them. Look-ups go straight to the node, and those that include
+ * critical instances also list the instances of failed members, as Consul does. Changes go in order through the {@link Registrar}
  * on one thread, where their futures complete once they are saved. A change that cannot be saved stays in effect, and fails with
  * {@link IllegalStateException}. Thread-safe.
  */
@@ -39,12 +44,15 @@ public final class AgentServices implements Services, AutoCloseable {
     /** Collects the changes of the catalog, so that a burst costs one comparison with the saved services. */
     private static final long SWEEP_DELAY_MILLIS = 500;
 
+    private static final long RETRY_MILLIS = 2000;
+
     private static final long CLOSE_SECONDS = 5;
 
     /** Consul's least {@code deregister_critical_service_after}. Definitions with "5s" are common, and count on it. */
     private static final Duration MIN_DEREGISTER_AFTER = Duration.ofMinutes(1);
 
-    private final Services node;
+    private final NodeServices node;
+    private final ConditionList conditions;
     private final Duration minDeregisterAfter;
     private final @Nullable Path file;
     private final ScriptChecks scripts;
@@ -62,13 +70,14 @@ public final class AgentServices implements Services, AutoCloseable {
     private Runnable release = () -> {};
 
     /** Wraps the node's services. With a null file, nothing survives a restart. */
-    public AgentServices(Services node, @Nullable Path file, ScriptChecks scripts) {
-        this(node, file, scripts, MIN_DEREGISTER_AFTER);
+    public AgentServices(Cluster cluster, @Nullable Path file, ScriptChecks scripts) {
+        this(cluster, file, scripts, MIN_DEREGISTER_AFTER);
     }
 
-    AgentServices(Services node, @Nullable Path file, ScriptChecks scripts, Duration minDeregisterAfter) {
+    AgentServices(Cluster cluster, @Nullable Path file, ScriptChecks scripts, Duration minDeregisterAfter) {
         this.minDeregisterAfter = minDeregisterAfter;
-        this.node = node;
+        this.node = cluster.feature(NodeServices.class);
+        this.conditions = cluster.feature(NodeConditions.class).list();
         this.file = file;
         this.scripts = scripts;
         this.token = Token.NOT_NEEDED;
@@ -80,6 +89,7 @@ public final class AgentServices implements Services, AutoCloseable {
     private AgentServices(AgentServices owner, Token token) {
         this.minDeregisterAfter = owner.minDeregisterAfter;
         this.node = owner.node;
+        this.conditions = owner.conditions;
         this.file = owner.file;
         this.scripts = owner.scripts;
         this.thread = owner.thread;
@@ -163,7 +173,7 @@ public final class AgentServices implements Services, AutoCloseable {
 
     @Override
     public List<String> names() {
-        return node.names();
+        return node.namesWithFailed();
     }
 
     @Override
@@ -173,12 +183,12 @@ public final class AgentServices implements Services, AutoCloseable {
 
     @Override
     public List<ServiceInstance> allInstances(String name) {
-        return node.allInstances(name);
+        return node.instancesWithFailed(name);
     }
 
     @Override
     public List<ServiceInstance> instancesOn(String member) {
-        return node.instancesOn(member);
+        return node.instancesWithFailedOn(member);
     }
 
     @Override
@@ -233,9 +243,9 @@ public final class AgentServices implements Services, AutoCloseable {
 
     private Registrar registrar() {
         if (registrar == null) {
-            SavedServices saved = new SavedServices(file);
+            SavedServices saved = new SavedServices(file, this::onSaved);
             registrar = new Registrar(node, saved, scripts, thread, minDeregisterAfter);
-            Cluster.Subscription changes = node.watchAll(names -> sweepSoon());
+            Cluster.Subscription changes = node.watchAll(names -> sweepAfter(SWEEP_DELAY_MILLIS));
             release = () -> {
                 changes.close();
                 registrar().forgetVanished();
@@ -245,9 +255,22 @@ public final class AgentServices implements Services, AutoCloseable {
         return registrar;
     }
 
-    private synchronized void sweepSoon() {
+    /** A sweep saves all that is unsaved, so it also serves as the next try. */
+    private void onSaved(@Nullable String failure) {
+        if (failure == null) {
+            conditions.clear(ConditionKind.SERVICES_NOT_KEPT);
+        } else {
+            conditions.raiseQuietly(
+                    ConditionKind.SERVICES_NOT_KEPT,
+                    "a restart will lose changes of services: " + failure,
+                    "free disk space, or correct the file's permissions. The agent keeps trying");
+            sweepAfter(RETRY_MILLIS);
+        }
+    }
+
+    private synchronized void sweepAfter(long millis) {
         if (!thread.isShutdown() && sweepDue.compareAndSet(false, true)) {
-            var unused = thread.schedule(this::sweep, SWEEP_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+            var unused = thread.schedule(this::sweep, millis, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,10 +69,12 @@ final class SavedServices implements AutoCloseable {
     private final @Nullable Journal journal;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final Map<String, Report> reports = new HashMap<>();
+    private final Consumer<@Nullable String> onFlush;
     private boolean warned;
 
-    /** With a null file, everything stays in memory. */
-    SavedServices(@Nullable Path file) {
+    /** With a null file, everything stays in memory. {@code onFlush} gets the result of each {@link #flush}. */
+    SavedServices(@Nullable Path file, Consumer<@Nullable String> onFlush) {
+        this.onFlush = onFlush;
         this.file = file;
         this.journal = file == null ? null : new Journal(file, "hearsay-services", VERSION);
     }
@@ -204,6 +207,7 @@ final class SavedServices implements AutoCloseable {
             if (journal != null) {
                 journal.flush(sync);
                 warned = false;
+                onFlush.accept(null);
             }
             return null;
         } catch (IOException e) {
@@ -212,6 +216,7 @@ final class SavedServices implements AutoCloseable {
                 LOG.error("A restart will lose changes: {}", failure);
             }
             warned = true;
+            onFlush.accept(failure);
             return failure;
         }
     }

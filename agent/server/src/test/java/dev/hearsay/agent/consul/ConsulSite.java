@@ -55,7 +55,7 @@ final class ConsulSite implements AutoCloseable {
                 .bind("127.0.0.1", 0)
                 .tag("zone", name)
                 .start();
-        services = new AgentServices(cluster.services(), null, ScriptChecks.OFF);
+        services = new AgentServices(cluster, null, ScriptChecks.OFF);
         server = ConsulServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 cluster,

@@ -78,6 +78,7 @@ class DigTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 cluster,
                 new Naming("consul", "dc1"),
+                () -> DnsOptions.DEFAULT,
                 () -> true);
     }
 
@@ -227,6 +228,7 @@ class DigTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 cluster,
                 new Naming("SD.example.", "East"),
+                () -> DnsOptions.DEFAULT,
                 ready::get)) {
             String question = "blue.web.service.east.sd.example SRV";
             assertHas(Programs.dig(other.address(), question), "SERVFAIL");

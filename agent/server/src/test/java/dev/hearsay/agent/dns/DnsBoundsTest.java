@@ -38,7 +38,8 @@ class DnsBoundsTest {
 
     private final Cluster cluster = SimulatedClusters.of(1).seed(1).start().cluster(0);
     private final DnsFigures figures = new DnsFigures();
-    private final Responder responder = new Responder(new Zone(cluster, NAMING), () -> true, figures);
+    private final Responder responder =
+            new Responder(new Zone(cluster, NAMING, () -> DnsOptions.DEFAULT), () -> true, figures);
     private final TcpQueries tcp = new TcpQueries(responder, figures);
 
     @ParameterizedTest
@@ -128,7 +129,11 @@ class DnsBoundsTest {
                         .readableBytes();
         try (Cluster real = Hearsay.builder().name("n0").bind("127.0.0.1", 0).start();
                 DnsServer server = DnsServer.start(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), real, NAMING, () -> true);
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        real,
+                        NAMING,
+                        () -> DnsOptions.DEFAULT,
+                        () -> true);
                 Socket client = new Socket(
                         server.address().getAddress(), server.address().getPort())) {
             client.setSoTimeout(30_000);
@@ -142,7 +147,9 @@ class DnsBoundsTest {
     void aPortThatIsTakenForUdpFailsTheStart() throws IOException {
         try (DatagramSocket taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             InetSocketAddress at = (InetSocketAddress) taken.getLocalSocketAddress();
-            assertThrows(IOException.class, () -> DnsServer.start(at, cluster, NAMING, () -> true));
+            assertThrows(
+                    IOException.class,
+                    () -> DnsServer.start(at, cluster, NAMING, () -> DnsOptions.DEFAULT, () -> true));
         }
     }
 

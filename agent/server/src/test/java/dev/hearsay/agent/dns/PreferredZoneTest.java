@@ -50,7 +50,7 @@ class PreferredZoneTest {
     }
 
     private int count(String name, DnsRecordType type) {
-        return new Zone(pool.cluster(0), new Naming("consul", "dc1"))
+        return new Zone(pool.cluster(0), new Naming("consul", "dc1"), () -> DnsOptions.DEFAULT)
                 .answer(DnsNames.canonical(name + ".service.consul"), type)
                 .records()
                 .size();

@@ -7,6 +7,7 @@ import dev.hearsay.agent.FakeQuery;
 import dev.hearsay.api.UserEvent;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.net.Await;
+import dev.hearsay.node.runtime.ConditionList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,13 +32,14 @@ class EventHandlersTest {
     Path folder;
 
     private final FakeCluster cluster = FakeCluster.captured();
+    private final ConditionList conditions = new ConditionList("n", System::nanoTime);
     private EventHandlers handlers;
     private Path out;
 
     @BeforeEach
     void start() throws IOException {
         out = Files.createFile(folder.resolve("out"));
-        handlers = EventHandlers.start(cluster, List.of(), BOUND);
+        handlers = EventHandlers.start(cluster, conditions, List.of(), BOUND);
     }
 
     @AfterEach
@@ -50,6 +52,7 @@ class EventHandlersTest {
         handlers.close();
         handlers = EventHandlers.start(
                 cluster,
+                conditions,
                 parse("member-join=echo \"$SERF_SELF_NAME $SERF_SELF_ROLE $SERF_TAG_ROLE\" >> %s; cat >> %s"),
                 BOUND);
         until("real1 web web", "real1\t127.0.15.1\tweb\trole=web", "real2\t127.0.15.2\tdb\trole=db");
@@ -118,12 +121,16 @@ class EventHandlersTest {
                 pool::add,
                 () -> new HandlerQueue.Self("n", Map.of()),
                 () -> BOUND,
-                figures);
+                figures,
+                conditions);
         for (int i = 0; i < HandlerQueue.MAX_WAITING + 3; i++) {
             queue.offer(new HandlerEvent.User(event("e" + i)));
         }
         assertEquals(1, pool.size(), "one task for each handler, however much waits");
         assertEquals(3L, figures.byName().get("handler_events_dropped"));
+        assertEquals(
+                "a handler is too slow, and has lost a user event",
+                conditions.current().get(0).detail());
         pool.remove(0).run();
         assertEquals(List.of("e3"), lines());
         assertEquals(1, pool.size(), "the next one");

@@ -71,7 +71,7 @@ class AgentServicesTest {
                 .bind("127.0.0.1", 0)
                 .scriptChecks(true)
                 .start();
-        services = new AgentServices(node.services(), file, scripts, Duration.ZERO);
+        services = new AgentServices(node, file, scripts, Duration.ZERO);
         services.start(configured(config));
     }
 
@@ -113,7 +113,7 @@ class AgentServicesTest {
 
     @Test
     void aSavedReportLastsOnlyForTheRestOfItsTimeToLive() throws Exception {
-        try (SavedServices saved = new SavedServices(file)) {
+        try (SavedServices saved = new SavedServices(file, failure -> {})) {
             Instant due = Instant.now().minus(TTL.interval());
             saved.putReport("over", new SavedServices.Report(HealthStatus.PASSING, "old", due));
             saved.putReport("renewed", new SavedServices.Report(HealthStatus.PASSING, "old", due.plusMillis(700)));
@@ -150,7 +150,7 @@ class AgentServicesTest {
                 .start();
         List<Integer> healthy = new CopyOnWriteArrayList<>();
         node.services().watch("web", instances -> healthy.add(instances.size()));
-        services = new AgentServices(node.services(), file, ScriptChecks.OFF);
+        services = new AgentServices(node, file, ScriptChecks.OFF);
         services.start(ConfiguredServices.NONE);
         assertEquals(List.of(0), healthy);
         assertEquals(before, services.registrations());
@@ -163,7 +163,7 @@ class AgentServicesTest {
                 .bind("127.0.0.1", 0)
                 .executor(Runnable::run)
                 .start();
-        services = new AgentServices(node.services(), file, ScriptChecks.OFF);
+        services = new AgentServices(node, file, ScriptChecks.OFF);
         services.watch("web", instances -> {
             if (!instances.isEmpty()) {
                 var unused = node.services().register(Service.of("db", 1));

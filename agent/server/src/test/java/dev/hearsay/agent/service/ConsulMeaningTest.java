@@ -37,7 +37,7 @@ class ConsulMeaningTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         file = folder.resolve("services");
-        services = new AgentServices(node.services(), file, ScriptChecks.OFF);
+        services = new AgentServices(node, file, ScriptChecks.OFF);
     }
 
     @AfterEach

@@ -13,6 +13,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.service.NodeServices;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -44,14 +45,15 @@ public final class HealthRoutes {
     private Lookup<?> service(Request request, Nearness near) {
         boolean passing = request.flag("passing");
         Predicate<ServiceEntry> filter = Selection.filter(request, ServiceEntry.class);
+        String name = request.requiredName("service name");
+        Predicate<ServiceInstance> selected =
+                Selection.instances(request).and(instance -> !passing || instance.status() == HealthStatus.PASSING);
+        Predicate<ServiceInstance> wanted = selected.and(instance -> filter.test(entry(instance)));
         return new Lookup<>(
                 CATALOG,
-                instances(request, near),
-                instances -> request.replyEach(() -> instances.stream()
-                        .filter(Selection.instances(request))
-                        .filter(instance -> !passing || instance.status() == HealthStatus.PASSING)
-                        .map(this::entry)
-                        .filter(filter)));
+                () -> near.sort(cluster.feature(NodeServices.class).discover(name, wanted), ServiceInstance::member),
+                instances -> request.replyEach(() ->
+                        instances.stream().filter(selected).map(this::entry).filter(filter)));
     }
 
     private ServiceEntry entry(ServiceInstance instance) {
@@ -63,18 +65,14 @@ public final class HealthRoutes {
 
     private Lookup<?> checks(Request request, Nearness near) {
         Predicate<HealthCheck> filter = Selection.filter(request, HealthCheck.class);
+        String name = request.requiredName("service name");
         return new Lookup<>(
                 CATALOG,
-                instances(request, near),
+                () -> near.sort(cluster.services().allInstances(name), ServiceInstance::member),
                 instances -> request.replyEach(() -> instances.stream()
                         .filter(Selection.instances(request))
                         .flatMap(HealthCheck::own)
                         .filter(filter)));
-    }
-
-    private Supplier<List<ServiceInstance>> instances(Request request, Nearness near) {
-        String name = request.requiredName("service name");
-        return () -> near.sort(cluster.services().allInstances(name), ServiceInstance::member);
     }
 
     private Lookup<?> state(Request request, Nearness near) {
@@ -84,10 +82,16 @@ public final class HealthRoutes {
         }
         Predicate<HealthCheck> filter = Selection.filter(request, HealthCheck.class)
                 .and(check -> state.equals("any") || state.equals(check.status()));
-        Supplier<List<MemberCatalog>> source = () -> near.sort(cluster.members(), ClusterMember::name).stream()
-                .filter(Selection.members(request))
-                .map(member -> MemberCatalog.of(cluster.services(), member))
-                .toList();
+        Supplier<List<MemberCatalog>> source = () -> {
+            // Fabio routes by this list. It keeps its routes after an error, and drops those that are critical.
+            if (cluster.feature(NodeServices.class).isCutOffFromSeveral()) {
+                throw new Refusal(503, "The agent is cut off from its cluster: check its network");
+            }
+            return near.sort(cluster.members(), ClusterMember::name).stream()
+                    .filter(Selection.members(request))
+                    .map(member -> MemberCatalog.of(cluster.services(), member))
+                    .toList();
+        };
         return new Lookup<>(CATALOG, source, members -> request.replyEach(() -> checksOf(members.stream(), filter)));
     }
 

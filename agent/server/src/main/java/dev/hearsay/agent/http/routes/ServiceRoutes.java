@@ -12,11 +12,13 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.node.service.NodeServices;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Finds the services of all members. {@link RegistrationRoutes} changes those of this agent. */
@@ -103,11 +105,12 @@ final class ServiceRoutes {
     private void services(Call call) throws IOException, Problem {
         Services services = new StateCall(cluster, call).services();
         Predicate<ServiceInstance> filter = filter(call);
+        Function<String, List<ServiceInstance>> finder = finder(call, isLookup(call));
         List<String> names = services.names();
         List<ServiceSummary> summaries = new ArrayList<>();
         for (String name : names) {
             List<ServiceInstance> matching =
-                    services.allInstances(name).stream().filter(filter).toList();
+                    finder.apply(name).stream().filter(filter).toList();
             if (!matching.isEmpty()) {
                 summaries.add(ServiceSummary.of(name, matching));
             }
@@ -117,7 +120,7 @@ final class ServiceRoutes {
 
     private void service(Call call) throws IOException, Problem {
         String name = call.path("name");
-        List<ServiceInstance> all = new StateCall(cluster, call).services().allInstances(name);
+        List<ServiceInstance> all = finder(call, isLookup(call)).apply(name);
         if (all.isEmpty()) {
             throw new Problem(404, "no_such_service", "no member offers a service named '" + name + "'", "name");
         }
@@ -125,7 +128,7 @@ final class ServiceRoutes {
     }
 
     private void instances(Call call) throws IOException, Problem {
-        reply(call, requested(call));
+        reply(call, requested(call, isLookup(call)));
     }
 
     private void targets(Call call) throws IOException, Problem {
@@ -133,19 +136,33 @@ final class ServiceRoutes {
             // Prometheus keeps its targets after an error, and drops them after an empty list.
             throw new Problem(503, "unavailable", "the agent is still joining: try again");
         }
-        List<ServiceInstance> targets = requested(call).stream()
+        List<ServiceInstance> targets = requested(call, true).stream()
                 .filter(filter(call))
                 .filter(instance -> instance.port() != 0)
                 .toList();
         call.reply(new MappedList<>(targets, TargetGroup::of));
     }
 
-    private List<ServiceInstance> requested(Call call) throws Problem {
+    private List<ServiceInstance> requested(Call call, boolean lookup) throws Problem {
+        Function<String, List<ServiceInstance>> finder = finder(call, lookup);
         Services services = new StateCall(cluster, call).services();
         return services.names().stream()
                 .filter(serviceNames(call))
-                .flatMap(name -> services.allInstances(name).stream())
+                .flatMap(name -> finder.apply(name).stream())
                 .toList();
+    }
+
+    /** Returns whether the client asks only for instances that it can call. */
+    private static boolean isLookup(Call call) {
+        List<String> statuses = call.parameters("status");
+        return !statuses.isEmpty() && !containsIgnoreCase(statuses, HealthStatus.CRITICAL.text());
+    }
+
+    /** A look-up at an agent that is cut off gets the last known instances. Other lists show what the agent sees. */
+    private Function<String, List<ServiceInstance>> finder(Call call, boolean lookup) throws Problem {
+        Services services = new StateCall(cluster, call).services();
+        Predicate<ServiceInstance> wanted = filter(call);
+        return lookup ? name -> cluster.feature(NodeServices.class).discover(name, wanted) : services::allInstances;
     }
 
     /** Tests names against the parameter {@code service}. */

@@ -1,0 +1,95 @@
+package dev.hearsay.agent;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells systemd that the start is complete, and why the agent is not ready (see {@code sd_notify(3)}). Java has no Unix
+ * datagram sockets, so the program {@code systemd-notify} sends the messages, and the unit needs {@code NotifyAccess=all}.
+ *
+ * <p>The start is complete when the agent is ready. It also counts as complete when the agent has waited for other members
+ * for {@code join_wait}, because those may be installed only after this start has returned.
+ */
+final class SystemdNotifier implements AutoCloseable {
+    private static final long POLL_MILLIS = 100;
+
+    /** How often a start that makes progress asks for more time. It asks for three times as much. */
+    private static final Duration EXTENSION = Duration.ofSeconds(20);
+
+    private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
+
+    private final JoinGate gate;
+    private final Duration wait;
+    private final Thread thread = DaemonThreads.named("systemd-notify").newThread(this::run);
+
+    SystemdNotifier(JoinGate gate, Duration wait) {
+        this.gate = gate;
+        this.wait = wait;
+    }
+
+    /** Begins to report, if systemd listens. */
+    void start() {
+        if (System.getenv("NOTIFY_SOCKET") != null) {
+            thread.start();
+        }
+    }
+
+    private void run() {
+        try {
+            awaitStart();
+            String told = gate.notReady();
+            send("READY=1", status(told));
+            while (!told.isEmpty()) {
+                Thread.sleep(10 * POLL_MILLIS);
+                String reason = gate.notReady();
+                if (!reason.equals(told)) {
+                    told = reason;
+                    send(status(told));
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("Failed to notify systemd, so a unit with Type=notify will time out: {}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void awaitStart() throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        long extendAt = began;
+        for (String reason = gate.notReady(); !reason.isEmpty(); reason = gate.notReady()) {
+            long now = System.nanoTime();
+            if (now - began >= wait.toNanos() && !gate.needsOnlyTime()) {
+                return;
+            }
+            if (now - extendAt >= 0) {
+                extendAt = now + EXTENSION.toNanos();
+                send(status(reason), "EXTEND_TIMEOUT_USEC=" + 3 * TimeUnit.MICROSECONDS.convert(EXTENSION));
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    private static String status(String notReady) {
+        return "STATUS=" + (notReady.isEmpty() ? "Ready" : "Not ready: " + PlainText.line(notReady));
+    }
+
+    private static void send(String... assignments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("systemd-notify"));
+        command.addAll(List.of(assignments));
+        int code = new ProcessBuilder(command).inheritIO().start().waitFor();
+        if (code != 0) {
+            LOG.warn("systemd-notify has exited with {}, so systemd may have missed {}", code, assignments[0]);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}
