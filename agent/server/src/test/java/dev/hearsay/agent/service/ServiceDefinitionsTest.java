@@ -59,6 +59,7 @@ class ServiceDefinitionsTest {
                 "'Kind':'connect-proxy'",
                 "'Namespace':'team'",
                 "'Check':{'AliasService':'db'}",
+                "'Check':{'TCP':'db:1','Interval':'1s','FailuresBeforeWarning':1,'FailuresBeforeCritical':3}",
                 "'Check':{'Args':['true'],'DockerContainerID':'f9','Interval':'1s'}"
             })
     void whatWouldChangeTheMeaningIsRefusedEvenForClients(String field) {

@@ -11,6 +11,11 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.PoolReport;
+import dev.hearsay.api.State;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.StateConfig;
 import java.util.List;
@@ -51,6 +56,30 @@ class LastingConditionsTest {
             }
             assertEquals(List.of("entries_returned"), conditions(pool, 0));
             assertEquals(List.of(), conditions(pool.run(ofMinutes(4)), 0));
+        }
+    }
+
+    @Test
+    void aStatusThatDoesNotFitIsReportedUntilThereIsRoom() {
+        try (SimulatedClusters pool = SimulatedClusters.of(1)
+                .state(StateConfig.DEFAULTS.with(state -> state.maxBytes = 200_000))
+                .start()) {
+            Services services = pool.cluster(0).services();
+            pool.await(services.register(Service.of("web", 80), Check.ttl(ofHours(1))), ofSeconds(1));
+            State state = pool.cluster(0).state();
+            int facts = 0;
+            for (int bytes : List.of(10_000, 1000, 10)) {
+                while (pool.await(
+                        state.fact("k" + facts++, new byte[bytes]).handle((done, full) -> full == null), ofSeconds(1))) {
+                    pool.run(ofSeconds(1));
+                }
+            }
+            pool.await(services.report("service:web", HealthStatus.PASSING, "x".repeat(500)), ofSeconds(1));
+            assertTrue(conditions(pool.run(ofMinutes(5)), 0).contains("services_stale"));
+
+            pool.await(state.removeFact("k0"), ofSeconds(1));
+            assertFalse(conditions(pool.run(ofMinutes(4)), 0).contains("services_stale"));
+            assertEquals(1, services.instances("web").size());
         }
     }
 
