@@ -4,8 +4,8 @@ real_peers=(serf prometheus-alertmanager)
 browser=(chromium chromedriver)
 # For tests that need several hosts, in network namespaces, and as clients of DNS and references for hashing.
 network=(ip nft curl dig haproxy nginx openssl redis-server)
-# For the tests of an agent in a container, of a clock that jumps, of the README's snippet, and of fsync.
-surroundings=(tini faketime gradle strace)
+# For the tests of an agent in a container, of a clock that jumps, of the README's snippet, of fsync, and of READY=1.
+surroundings=(tini faketime gradle strace systemd-notify)
 # For shell scripts, the alert rules (conda-forge's Prometheus lacks promtool), and the model of leases.
 checkers=(shellcheck promtool spin gcc)
 # Debian 12 determines their versions. Its archive drops a build after a security update, so an exact pin would break.
