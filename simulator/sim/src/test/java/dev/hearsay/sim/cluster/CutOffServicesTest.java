@@ -55,6 +55,7 @@ class CutOffServicesTest {
         assertEquals(List.of("web"), caller.names());
         assertEquals("n1", caller.roundRobin("web").orElseThrow().member());
         assertEquals("n1", caller.random("web").orElseThrow().member());
+        assertEquals(List.of("n1"), members(caller.candidates("web")));
         assertEquals(List.of(), caller.allInstances("web"));
 
         pool.heal().run(ofMinutes(3));
