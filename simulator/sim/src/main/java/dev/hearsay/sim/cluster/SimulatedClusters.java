@@ -34,6 +34,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * from another thread while time passes are refused.
  *
  * <p>An exception in a listener, a watcher or a timer ends the current {@code run} or {@code await} with an
- * {@link InvariantViolation}, whereas production logs it. So a listener may contain assertions. A callback that
+ * {@link InvariantViolation}, whereas production logs it. So a listener may contain assertions, and a test must
+ * {@linkplain SimulatedClustersBuilder#tolerate name the exceptions} that it expects. A callback that
  * {@linkplain SimulatedClustersBuilder#blockingLimit does not return} fails the test in the same way.
  *
  * <p>With {@link SimulatedClustersBuilder#callbackThreads}, callbacks run on other threads, and can {@link #sleep}
@@ -72,6 +74,7 @@ public final class SimulatedClusters implements AutoCloseable {
 
     final Watchdog watchdog;
     final Waits waits;
+    final Predicate<? super Throwable> tolerated;
 
     /** Null if callbacks run on the test's thread. */
     final @Nullable CallbackThreads threads;
@@ -83,6 +86,7 @@ public final class SimulatedClusters implements AutoCloseable {
         this.settings = builder.common();
         this.watchdog = new Watchdog(builder.blockingLimit);
         this.waits = new Waits(this, builder.blockingLimit);
+        this.tolerated = builder.tolerated;
         this.threads = builder.callbackThreads ? new CallbackThreads(watchdog) : null;
         this.timeline = new Timeline(
                 new Simulation.Listener() {

@@ -21,8 +21,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of {@link SimulatedClusters}. With the calls that follow, they decide everything that happens. */
@@ -43,6 +45,7 @@ public final class SimulatedClustersBuilder {
     IntPredicate durable = node -> false;
     List<String> seeds = List.of();
     boolean bootstrapWaits;
+    Predicate<? super Throwable> tolerated = thrown -> false;
 
     @Nullable Zones zones;
 
@@ -238,6 +241,15 @@ public final class SimulatedClustersBuilder {
             throw new IllegalArgumentException("blockingLimit is " + value + ": must not be negative");
         }
         blockingLimit = value;
+        return this;
+    }
+
+    /**
+     * Lets callbacks throw the exceptions that match, to test an application whose database fails. The member then goes on as in
+     * production. By default, any exception of a callback fails the test.
+     */
+    public SimulatedClustersBuilder tolerate(Predicate<? super Throwable> expected) {
+        tolerated = Objects.requireNonNull(expected, "expected is null");
         return this;
     }
 

@@ -115,8 +115,11 @@ final class VirtualProcess {
 
     /** Returns the executors on which the application is called. */
     Callbacks callbacks() {
-        return new Callbacks(
-                this::executeForListeners, action -> callLater(0, action), (event, failure) -> failed(failure));
+        return new Callbacks(this::executeForListeners, action -> callLater(0, action), (event, failure) -> {
+            if (!clusters.tolerated.test(failure)) {
+                failed(failure);
+            }
+        });
     }
 
     /** Runs a task on the application's executor, with its faults. Tasks keep their order when the delay shrinks. */

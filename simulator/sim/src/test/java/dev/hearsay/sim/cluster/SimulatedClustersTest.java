@@ -16,6 +16,8 @@ import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.WireConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,6 +173,27 @@ class SimulatedClustersTest {
         InvariantViolation e = assertThrows(InvariantViolation.class, () -> clusters.run(MINUTE));
         assertSame(thrown, e.getCause());
         assertTrue(e.getMessage().startsWith("n2: the application failed: "), e::getMessage);
+    }
+
+    @Test
+    void listener_goes_on_after_a_tolerated_exception_and_any_other_fails_the_wait() {
+        SimulatedClusters clusters = SimulatedClusters.of(1)
+                .tolerate(UncheckedIOException.class::isInstance)
+                .start();
+        AssertionError thrown = new AssertionError("wrong order");
+        clusters.cluster(0).onUserEvent(event -> {
+            if (event.name().equals("first")) {
+                throw new UncheckedIOException(new IOException("the database is down"));
+            }
+            throw thrown;
+        });
+        clusters.cluster(0).event("first", new byte[0]);
+        clusters.run(MINUTE);
+        clusters.cluster(0).event("second", new byte[0]);
+        assertSame(
+                thrown,
+                assertThrows(InvariantViolation.class, () -> clusters.run(MINUTE))
+                        .getCause());
     }
 
     @Test
