@@ -6,7 +6,6 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
@@ -27,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The program of one process, as the manual teaches it. Apart from the partitions and bootstrap, all settings are the defaults. */
@@ -46,10 +46,19 @@ final class Application {
     /** A cached row that nobody invalidates. */
     private static final int CONSTANT_ROW = 0;
 
+    /** How many cached rows come from the database, after the constant one. */
+    private static final int ARTICLES = 8;
+
+    /** The longest time that a framework needs to build the application. */
+    private static final int WIRING_MILLIS = 3_000;
+
+    private final World world;
     private final SimulatedClusters clusters;
     private final int machine;
     private final Script script;
     private final Ledger ledger;
+    private final Database database;
+    private final Bugs bugs;
     private final Dice dice;
     private final Cluster cluster;
     private final State.SharedMap<String> map;
@@ -58,24 +67,31 @@ final class Application {
     private final Collection<Application> running;
     private final TopicLedger.Account account;
     private CompletableFuture<?> openCalls = CompletableFuture.completedFuture(null);
-    private @Nullable Partitions partitions;
-    private @Nullable ClusterCache<Integer, String> cache;
+    private @Nullable Carts carts;
+    private @Nullable ClusterCache<Integer, Long> cache;
+
+    /** Set while the member lacks its seeds. */
+    private @Nullable Runnable pendingJoin;
+
     private int subscribedAt = Integer.MAX_VALUE;
     private int servingSince = Integer.MAX_VALUE;
     private boolean replica;
     private boolean cacheHasHit;
+    private boolean watcherHasThrown;
     private boolean stopping;
     private boolean rolledBack;
 
-    Application(
-            SimulatedClusters clusters, int machine, Script script, Ledger ledger, Collection<Application> running) {
-        this.clusters = clusters;
+    Application(World world, int machine) {
+        this.world = world;
+        this.clusters = world.clusters();
         this.machine = machine;
-        this.script = script;
-        this.ledger = ledger;
+        this.script = world.script();
+        this.ledger = world.ledger();
+        this.database = world.database();
+        this.bugs = world.bugs();
         this.dice = new Dice(script.seed() + ledger.nextId());
         this.cluster = clusters.cluster(machine);
-        this.running = running;
+        this.running = world.running();
         this.account = ledger.topic().open(machine, cluster.self().name());
         this.map = cluster.state().map(NAME, Codec.TEXT);
         this.confirmed = new ConfirmedWrites(this, cluster.state(), script, ledger, running);
@@ -96,14 +112,34 @@ final class Application {
 
     // ---- start
 
+    /** Makes the calls of the Spring starter, which gives the member its seeds when all beans exist. */
+    void joinLater(Runnable giveSeeds) {
+        Cluster.Subscription hold = Lifecycle.of(cluster).hold();
+        pendingJoin = () -> {
+            giveSeeds.run();
+            hold.close();
+        };
+        later((int) dice.spread(1, WIRING_MILLIS), this::join);
+    }
+
+    private void join() {
+        Runnable join = pendingJoin;
+        pendingJoin = null;
+        if (join != null) {
+            join.run();
+        }
+    }
+
     void startReplica() {
         replica = true;
         if (script.partitions() > 0) {
-            partitions = startPartitions();
+            carts = new Carts(this, cluster, world);
         }
         if (script.has(Trait.REQUESTS)) {
             cluster.onRequest(NAME, request -> {
-                waitForDatabase(script.pace().handler());
+                bugs.maybeThrow("a handler");
+                database.connect();
+                work(script.pace().handler());
                 return request.payload();
             });
             track("a registration", cluster.services().register(Service.of(NAME, 8080)));
@@ -112,7 +148,11 @@ final class Application {
             subscribe();
         }
         if (script.has(Trait.WATCHER)) {
-            map.watch((key, value) -> waitForDatabase(script.pace().listener()));
+            map.watch((key, value) -> {
+                watcherHasThrown = false;
+                work(script.pace().listener());
+                bugs.maybeThrow("a watcher", () -> watcherHasThrown = true);
+            });
         }
         if (script.has(Trait.CACHE)) {
             cache = ClusterCaches.builder(cluster)
@@ -123,48 +163,35 @@ final class Application {
         }
     }
 
-    private Partitions startPartitions() {
-        Partitions.Builder builder = Partitions.of(cluster).among("role", NAME);
-        if (!script.hasDefaultPartitions()) {
-            builder.count(script.partitions()).concurrency(script.concurrency());
-        }
-        Codec<Long> data = numbers(script.setup().hasLargeValues() ? Setup.PARTITION_BYTES / script.partitions() : 0);
-        return builder.onAcquire(data, (partition, state) -> {
-                    ledger.onAcquire(machine, partition, state.orElse(0L));
-                    waitForDatabase(script.pace().onAcquire());
-                })
-                .onRelease(data, partition -> {
-                    waitForDatabase(script.pace().onRelease());
-                    return ledger.onRelease(machine, partition);
-                })
-                .onRequest(NAME, request -> {
-                    ledger.onHandlerBegun(machine, request.partition());
-                    waitForDatabase(script.pace().keyHandler());
-                    ledger.onUpdate(machine, request.partition());
-                    return request.payload();
-                })
-                .build();
-    }
-
     private void subscribe() {
         subscribedAt = ledger.nextId();
-        cluster.topic(NAME, numbers(0)).subscribe(new TopicListener<>() {
+        Codec<Long> codec = Codec.of(numbers(0)::encode, bytes -> {
+            Long message = numbers(0).decode(bytes);
+            bugs.maybeThrow("a topic's codec", () -> account.onUnreadable(message.intValue()));
+            return message;
+        });
+        cluster.topic(NAME, codec).subscribe(new TopicListener<>() {
             @Override
             public void onMessage(TopicMessage<Long> message) {
                 account.onMessage(message);
-                waitForDatabase(script.pace().listener());
+                work(script.pace().listener());
+                bugs.maybeThrow("a topic's listener");
             }
 
             @Override
             public void onGap(Gap gap) {
                 account.onGap(gap);
-                ledger.onDisruption(machine, "a topic has a gap: " + gap.count() + " messages of " + gap.publisher());
+                if (!account.isUnreadable(gap)) {
+                    ledger.onDisruption(
+                            machine, "a topic has a gap: " + gap.count() + " messages of " + gap.publisher());
+                }
+                bugs.maybeThrow("onGap");
             }
         });
     }
 
     /** Returns a codec that pads each number to at least that many bytes. */
-    private static Codec<Long> numbers(int size) {
+    static Codec<Long> numbers(int size) {
         return Codec.of(
                 number -> ByteBuffer.allocate(Math.max(Long.BYTES, size))
                         .putLong(number)
@@ -179,7 +206,8 @@ final class Application {
                 : 0;
     }
 
-    private void waitForDatabase(int mostMillis) {
+    /** Lets a callback take its usual time. */
+    void work(int mostMillis) {
         if (mostMillis > 0) {
             clusters.sleep(Duration.ofMillis(mostMillis)
                     .multipliedBy(dice.between(25, 100))
@@ -189,7 +217,7 @@ final class Application {
 
     /** The readiness probe. */
     boolean isReady() {
-        return Lifecycle.of(cluster).phase() == Lifecycle.Phase.READY;
+        return pendingJoin == null && Lifecycle.of(cluster).phase() == Lifecycle.Phase.READY;
     }
 
     /** Returns whether this is a replica that a load balancer would choose. */
@@ -211,13 +239,13 @@ final class Application {
             track("a write for all", confirmed.writeAndReadEverywhere());
         }
         track("a locked increment", locked.increment());
-        if (partitions != null) {
-            track("a request to a key", partitions.request("cart-" + ledger.nextId(), NAME, new byte[nextSize()]));
+        if (carts != null) {
+            trackHandled("a request to a key", carts.add("cart-" + ledger.nextId(), new byte[nextSize()]));
         }
         cluster.services()
                 .roundRobin(NAME)
-                .ifPresent(
-                        instance -> track("a request", cluster.request(instance.member(), NAME, new byte[nextSize()])));
+                .ifPresent(instance ->
+                        trackHandled("a request", cluster.request(instance.member(), NAME, new byte[nextSize()])));
         if (script.has(Trait.TOPIC)) {
             publish();
         }
@@ -297,22 +325,45 @@ final class Application {
         }
     }
 
-    private void use(ClusterCache<Integer, String> rows) {
+    private void use(ClusterCache<Integer, Long> rows) {
         boolean hit = rows.getIfPresent(CONSTANT_ROW) != null;
         if (cacheHasHit && !hit) {
             ledger.onDisruption(machine, "the cache was cleared");
         }
         cacheHasHit = hit;
-        var unused = rows.get(CONSTANT_ROW, row -> "value");
-        for (int left = script.has(Trait.EVICTS_BATCHES) && dice.chance(5) ? 100 : 1; left > 0; left--) {
-            rows.invalidate(ledger.nextId());
+        var unused = rows.get(CONSTANT_ROW, row -> 0L);
+        int article = 1 + ledger.nextId() % ARTICLES;
+        if (database.raisePrice(article)) {
+            rows.invalidate(article);
+        }
+        for (int left = script.has(Trait.EVICTS_BATCHES) && dice.chance(5) ? 99 : 0; left > 0; left--) {
+            rows.invalidate(ARTICLES + ledger.nextId());
+        }
+        for (int each = 1; each <= ARTICLES; each++) {
+            trackHandled("a cached read", price(rows, each));
         }
     }
 
+    private CompletableFuture<Long> price(ClusterCache<Integer, Long> rows, int article) {
+        return rows.getAsync(article, same -> {
+            bugs.maybeThrow("a cache's loader");
+            return database.readPrice(article, clusters.scheduler(machine));
+        });
+    }
+
     private void track(String what, CompletableFuture<?> call) {
+        track(what, call, ledger::onDisruption);
+    }
+
+    /** Tracks a call that needs the application's own code or its database. */
+    private void trackHandled(String what, CompletableFuture<?> call) {
+        track(what, call, ledger::onHandlerDisruption);
+    }
+
+    private void track(String what, CompletableFuture<?> call, BiConsumer<Integer, String> onFailure) {
         openCalls = CompletableFuture.allOf(openCalls, call.exceptionally(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            ledger.onDisruption(machine, what + " has failed\n" + cause);
+            onFailure.accept(machine, what + " has failed\n" + cause);
             return null;
         }));
     }
@@ -338,6 +389,8 @@ final class Application {
 
     /** A replica's shutdown hook. */
     CompletableFuture<?> shutDown() {
+        // A framework finishes its start first.
+        join();
         stopping = true;
         if (script.setup().plainClose()) {
             writeLast();
@@ -345,7 +398,10 @@ final class Application {
             return CompletableFuture.completedFuture(null);
         }
         if (!script.has(Trait.OWN_SHUTDOWN_SEQUENCE)) {
-            cluster.onShutdown(this::writeLast);
+            cluster.onShutdown(() -> {
+                writeLast();
+                bugs.maybeThrow("a shutdown hook");
+            });
             return cluster.shutdown().thenAccept(report -> {
                 if (report.lostData()) {
                     ledger.onLossReported(machine, report);
@@ -363,8 +419,8 @@ final class Application {
     }
 
     private CompletableFuture<Void> leave() {
-        if (partitions != null && script.has(Trait.CLOSES_PARTITIONS_FIRST)) {
-            partitions.close();
+        if (carts != null && script.has(Trait.CLOSES_PARTITIONS_FIRST)) {
+            carts.close();
         }
         writeLast();
         return cluster.leave();
@@ -415,14 +471,38 @@ final class Application {
     /** Compares with the ledger once all is calm. After a fault, the final round starts afresh with topic and cache. */
     void verify() {
         ledger.verifyWrites(machine, keys());
-        ledger.verifyMessages(machine, subscribedAt, account.received());
+        ledger.verifyMessages(machine, subscribedAt, account.arrived());
         account.verifyNoSilentLoss(Math.max(subscribedAt, servingSince));
         subscribedAt = Math.max(subscribedAt, ledger.nextId());
         cacheHasHit &= script.isFaultless();
     }
 
+    /** Reads those keys and all cached rows, and compares each answer with the database. */
+    void verifyReads(List<String> keys) {
+        if (carts != null) {
+            for (String key : keys) {
+                track("a read of a key", carts.verifyRead(key));
+            }
+        }
+        for (int each = 1; cache != null && each <= ARTICLES; each++) {
+            int article = each;
+            track(
+                    "a cached read",
+                    price(cache, article)
+                            .thenAccept(read -> ledger.verifyAgainstDatabase(
+                                    machine, "cached row " + article, read, database.price(article))));
+        }
+    }
+
+    boolean hasOpenCalls() {
+        return !openCalls.isDone();
+    }
+
     void verifyFinalRound() {
-        if (!openCalls.isDone()) {
+        if (watcherHasThrown) {
+            ledger.onDisruption(machine, "a watcher that has thrown hears no further change");
+        }
+        if (hasOpenCalls()) {
             ledger.onDisruption(machine, "a call has not ended");
         }
         if (cache != null && !cacheHasHit) {

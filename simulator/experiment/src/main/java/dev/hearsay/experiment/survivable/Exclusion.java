@@ -29,7 +29,7 @@ enum Exclusion {
             new Limit("docs/run/readiness.md#the-seeds-must-lead-to-the-cluster"),
             script -> dnsHidesCluster(script) && script.partitions() > 0),
 
-    /** Those newcomers are also empty until the clusters meet. Waives only the check that a ready replica has the data. */
+    /** Those newcomers are also empty until the clusters meet. Waives only the checks that a ready replica has the data, and knows of a job's last run. */
     DNS_HIDES_DATA(
             new Limit("docs/run/readiness.md#the-seeds-must-lead-to-the-cluster"),
             Effect.WAIVES_CHECK,
@@ -38,20 +38,26 @@ enum Exclusion {
     /** An old member may stop only while another is ready, and the fault's victim does not count. */
     VICTIM_IS_LAST_REPLICA(new Limit("docs/reference/guarantees.md#rolling-updates"), Exclusion::victimIsLastReplica),
 
-    /** A member that is cut off cannot hand its data over. */
+    /** A member that is cut off, or paused until the supervisor kills it, cannot hand its data over. */
     ISOLATED_MEMBER_STOPS(
             new Limit("docs/run/lifecycle.md#when-a-shutdown-loses-data"),
-            script -> script.hasFault(Kind.ISOLATE)
+            script -> (script.hasFault(Kind.ISOLATE) || script.hasLongOutage())
                     && !script.replicasThroughoutFault().contains(script.fault().victim())),
 
     /** Without a third replica that relays, a cut link is a split. */
     CUT_WITHOUT_RELAY(new Limit("docs/reference/guarantees.md#an-example"), Exclusion::cutHasNoRelay),
 
-    /** A holder that is silent for {@code failoverDelay} is replaced. */
-    LONG_OUTAGE(
-            new Limit("docs/reference/guarantees.md#sharding"),
-            script ->
-                    script.hasFault(Kind.PAUSE, Kind.ISOLATE) && script.fault().lasts() > Exclusion.OUTAGE),
+    /**
+     * A holder that is silent for {@code failoverDelay} is replaced. Waives only the checks that a partition never has two holders,
+     * and that its data in memory arrives.
+     */
+    LONG_OUTAGE(new Limit("docs/reference/guarantees.md#sharding"), Effect.WAIVES_CHECK, Script::hasLongOutage),
+
+    /** A claim excludes only members that list each other. Waives only the check that a leader on claims begins alone. */
+    CLAIM_ON_EACH_SIDE(
+            new Limit("docs/reference/guarantees.md#distributed-locks"),
+            Effect.WAIVES_CHECK,
+            script -> script.hasFault(Kind.PAUSE, Kind.ISOLATE, Kind.FLAPPING) || dnsHidesCluster(script)),
 
     /** The shutdown timeout must be twice as long as all releases and transfers take. */
     SLOW_RELEASES(
@@ -79,7 +85,7 @@ enum Exclusion {
                     && script.has(Trait.JOBS_ONLY_CLOSE)
                     && !script.machines(Action.RUN_JOB).isEmpty());
 
-    /** The longest pause or isolation: less than {@code failoverDelay}. */
+    /** The longest pause or isolation that keeps partitions with their holder: less than {@code failoverDelay}. */
     static final int OUTAGE = 12_000;
 
     /** The most time for the {@code onRelease} calls of all partitions. Twice that time and a fault fit into {@code leaveTimeout}. */

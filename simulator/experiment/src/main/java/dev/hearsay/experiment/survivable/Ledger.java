@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.survivable;
 
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.experiment.survivable.Script.Trait;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * does not ask Hearsay what has happened. A process is given by the index of its machine.
  */
 final class Ledger {
-    private static final int NOBODY = -1;
+    static final int NOBODY = -1;
 
     private final SimulatedClusters clusters;
     private final Script script;
@@ -39,18 +41,21 @@ final class Ledger {
     private final TopicLedger topic = new TopicLedger(this::fail);
 
     private int lastId;
-    private int lostAtKill;
+    private int lostStates;
     private int incrementedTo;
     private boolean finalRound;
     private @Nullable InvariantViolation violation;
 
     /** A partition's state is the number of its updates. It is held from the start of onAcquire to the end of onRelease. */
     private static final class Partition {
-        int holder = NOBODY;
+        final Set<Integer> holders = new TreeSet<>();
+        final Set<Integer> runningHandlers = new TreeSet<>();
         long updates;
         long acquiredWith;
         boolean writtenOff;
-        boolean handlerRuns;
+
+        /** The key of the last update. */
+        @Nullable String key;
     }
 
     Ledger(SimulatedClusters clusters, Script script) {
@@ -127,46 +132,76 @@ final class Ledger {
     /** Counts as an update, so that the loss of any state shows. */
     void onAcquire(int process, int index, long updates) {
         Partition partition = partitions.get(index);
-        if (partition.holder != NOBODY) {
-            fail(process, "partition " + index + " has two holders: n" + partition.holder + " has not released it");
+        boolean mayConflict = script.waives(Exclusion.LONG_OUTAGE);
+        for (int holder : partition.holders) {
+            if (holder == process || !mayConflict) {
+                fail(process, "partition " + index + " has two holders: n" + holder + " has not released it");
+            }
         }
         // After a kill, the holder before may still have the state that it handed over.
         boolean restarts = partition.writtenOff && (updates == 0 || updates == partition.acquiredWith);
-        if (updates != partition.updates && !restarts) {
+        if (updates != partition.updates && !restarts && !mayConflict && !script.has(Trait.HANDS_NOTHING_OVER)) {
             fail(
                     process,
                     "partition " + index + " has lost updates: " + updates + " of " + partition.updates + " arrived");
         }
-        partition.holder = process;
+        partition.holders.add(process);
         partition.acquiredWith = updates;
         partition.updates = updates + 1;
         partition.writtenOff = false;
-        partition.handlerRuns = false;
+        partition.runningHandlers.remove(process);
     }
 
     void onHandlerBegun(int process, int index) {
-        Partition partition = heldBy(process, index);
-        if (partition.handlerRuns) {
+        if (!heldBy(process, index).runningHandlers.add(process)) {
             fail(process, "two handlers of partition " + index + " overlap");
         }
-        partition.handlerRuns = true;
     }
 
-    void onUpdate(int process, int index) {
+    void onUpdate(int process, int index, String key) {
         Partition partition = heldBy(process, index);
         partition.updates++;
-        partition.handlerRuns = false;
+        partition.key = key;
+        partition.runningHandlers.remove(process);
     }
 
     /** Returns the state to hand over. */
     long onRelease(int process, int index) {
         Partition partition = heldBy(process, index);
-        partition.holder = NOBODY;
+        partition.holders.remove(process);
         return partition.updates;
     }
 
+    /** The application has destroyed the state. */
+    void onReleaseFailed(int index) {
+        writeOff(partitions.get(index));
+    }
+
+    private void writeOff(Partition partition) {
+        lostStates++;
+        partition.writtenOff = true;
+    }
+
+    void verifyHolds(int process, int index) {
+        heldBy(process, index);
+    }
+
+    /** Returns one key of each partition that has had an update. */
+    List<String> updatedKeys() {
+        return partitions.stream()
+                .flatMap(partition -> Stream.ofNullable(partition.key))
+                .toList();
+    }
+
+    /** Judges a read from memory, after all faults and writes are over. */
+    void verifyAgainstDatabase(int process, String what, long read, long stored) {
+        if (read != stored) {
+            fail(process, "a read disagrees with the database: " + what + " has " + read + " instead of " + stored);
+        }
+    }
+
     private Partition heldBy(int process, int index) {
-        if (partitions.get(index).holder != process) {
+        if (!partitions.get(index).holders.contains(process)) {
             fail(process, "a callback for partition " + index + " ran at a member that does not hold it");
         }
         return partitions.get(index);
@@ -181,10 +216,8 @@ final class Ledger {
         writtenOff.addAll(soleCopies);
         writtenOff.removeAll(confirmed.getOrDefault(process, Collections.emptySet()));
         for (Partition partition : partitions) {
-            if (partition.holder == process || partition.holder == NOBODY) {
-                lostAtKill++;
-                partition.holder = NOBODY;
-                partition.writtenOff = true;
+            if (partition.holders.remove(process) || partition.holders.isEmpty()) {
+                writeOff(partition);
             }
         }
     }
@@ -194,16 +227,16 @@ final class Ledger {
         if (!inTime) {
             fail(process, "the supervisor had to kill the process");
         }
-        if (partitions.stream().anyMatch(partition -> partition.holder == process)) {
+        if (partitions.stream().anyMatch(partition -> partition.holders.contains(process))) {
             fail(process, "the process has ended without onRelease");
         }
     }
 
-    /** A report is right about partitions that a killed process had taken, but not yet confirmed. Anything more is a loss or a false alarm. */
+    /** A report is right about partitions that a killed process had taken but not yet confirmed, and about failed releases. Anything more is a loss or a false alarm. */
     void onLossReported(int process, ShutdownReport report) {
         if (report.unconfirmedWrites() > 0
                 || report.entriesNotHandedOver() > 0
-                || report.lostPartitionStates() > lostAtKill) {
+                || report.lostPartitionStates() > lostStates) {
             fail(process, "the shutdown reports a loss\n" + report);
         }
     }
@@ -215,6 +248,13 @@ final class Ledger {
         }
     }
 
+    /** Reports a failed call that needs the application's own code or its database, which a mishap may cause too. */
+    void onHandlerDisruption(int process, String what) {
+        if (script.mishaps().equals(Mishaps.NONE) || finalRound) {
+            onDisruption(process, what);
+        }
+    }
+
     /** From here on, the fault is long over, and nothing may fail. */
     void beginFinalRound() {
         finalRound = true;
@@ -222,8 +262,12 @@ final class Ledger {
 
     void verifyHolders() {
         for (int index = 0; index < partitions.size(); index++) {
-            if (partitions.get(index).holder == NOBODY) {
-                fail(NOBODY, "partition " + index + " has no holder");
+            Set<Integer> holders = partitions.get(index).holders;
+            if (holders.size() != 1) {
+                fail(
+                        NOBODY,
+                        "partition " + index
+                                + (holders.isEmpty() ? " has no holder" : " keeps the holders " + holders));
             }
         }
     }
@@ -253,7 +297,7 @@ final class Ledger {
     }
 
     /** Ends the run from outside the caller, because a handler or a future would swallow the exception. */
-    private void fail(int process, String what) {
+    void fail(int process, String what) {
         if (violation == null) {
             violation = clusters.violation(process, what);
             clusters.after(Duration.ZERO, this::throwIfBroken);

@@ -51,6 +51,7 @@ final class Platform implements AutoCloseable {
                         Collections.max(Script.machines(script.steps(), Action.values())) + 1)
                 .seed(script.seed())
                 .bootstrapWaits()
+                .tolerate(Bugs::isPlanned)
                 .network(Network.lan().withBandwidth(setup.megabits() * 1_000_000L / Byte.SIZE))
                 .voters(LockedIncrements.voters(script))
                 .durable(machine -> setup.hasStores())
@@ -93,7 +94,8 @@ final class Platform implements AutoCloseable {
         replicas.forEach(machine -> clusters.failLookups(machine, kind == Kind.DNS_FAILS));
     }
 
-    void start(int machine) {
+    /** Starts a process, and returns the action that gives its member the seeds. */
+    Runnable start(int machine) {
         Cluster cluster = fault == Kind.DUPLICATE_NAME && newcomers.isEmpty()
                 ? clusters.restartAs(machine, script.fault().victim())
                 : clusters.restart(machine);
@@ -109,7 +111,8 @@ final class Platform implements AutoCloseable {
             // A list of all replicas names future ones too, so the first replicas may be a minority of it.
             Lifecycle.of(cluster).bootstrap(Bootstrap.MAJORITY);
         }
-        cluster.seeds(Seeds.of(seeds()));
+        Seeds seeds = Seeds.of(seeds());
+        return () -> cluster.seeds(seeds);
     }
 
     private List<String> seeds() {

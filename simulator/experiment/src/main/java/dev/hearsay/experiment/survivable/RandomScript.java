@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.survivable;
 
 import dev.hearsay.api.partition.PartitionSettings;
+import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.survivable.Exclusion.Effect;
 import dev.hearsay.experiment.survivable.Script.Action;
@@ -22,6 +23,9 @@ final class RandomScript {
 
     /** The most milliseconds for the {@code onAcquire} calls of all partitions, to keep runs short: 200 for each of 1,024. */
     private static final int ALL_LOADS = 204_800;
+
+    /** Four minutes outlast the partitions' and the cache's waits for an absent member. */
+    private static final int LONGEST_OUTAGE = 240_000;
 
     private static final List<Fault.Kind> FAULTS = List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.Kind.NONE)));
 
@@ -50,9 +54,36 @@ final class RandomScript {
             boolean cutsNothing = kind == Fault.Kind.CUT_LINK
                     && script.fault().victim() == script.fault().peer();
             if (!cutsNothing && off.matching(script, Effect.NOT_DRAWN).isEmpty()) {
+                script = harden(script, off);
                 return script.with(script.setup(), off.matching(script, Effect.WAIVES_CHECK));
             }
         }
+    }
+
+    /** Adds mishaps, jobs, late joins and long outages. Has random numbers of its own, so the rest of a script does not depend on them. */
+    private static Script harden(Script script, SwitchedOff off) {
+        Dice dice = new Dice(Prng.mix(script.seed() + 1));
+        Mishaps mishaps = Mishaps.draw(dice, script);
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        traits.addAll(script.traits());
+        if (dice.chance(25)) {
+            traits.add(Trait.JOINS_LATE);
+        }
+        if (dice.chance(25)) {
+            traits.add(Trait.SCHEDULES);
+        }
+        if (dice.chance(40) && !mishaps.equals(Mishaps.NONE)) {
+            traits.add(Trait.HANDS_NOTHING_OVER);
+        }
+        if (dice.chance(50) && script.hasFault(Fault.Kind.PAUSE, Fault.Kind.ISOLATE)) {
+            Fault longer =
+                    script.fault().lasting(dice.between(Exclusion.OUTAGE + 1, dice.pick(45_000, LONGEST_OUTAGE)));
+            Script harder = script.with(traits, longer, mishaps);
+            if (off.matching(harder, Effect.NOT_DRAWN).isEmpty()) {
+                return harder;
+            }
+        }
+        return script.with(traits, script.fault(), mishaps);
     }
 
     private Script script() {
@@ -60,7 +91,7 @@ final class RandomScript {
         int fewest = kind == Fault.Kind.FLAPPING ? 3 : 2;
         add(Action.START, newMachines(Math.max(fewest, dice.weighted(8, 6, 1, 1) + 2)));
         Fault fault = addOperationsAndFault();
-        Set<Trait> traits = EnumSet.allOf(Trait.class);
+        Set<Trait> traits = EnumSet.range(Trait.REQUESTS, Trait.JOBS_ONLY_CLOSE);
         traits.removeIf(trait -> dice.chance(50));
         int partitions = dice.pick(0, 8, 64, PartitionSettings.DEFAULT.count());
         int burst = dice.chance(3) ? 2_000 : (int) dice.spread(1, 20);
@@ -77,6 +108,7 @@ final class RandomScript {
                 List.copyOf(steps),
                 fault,
                 Setup.PLAIN,
+                Mishaps.NONE,
                 List.of());
     }
 

@@ -28,6 +28,7 @@ record Script(
         List<Step> steps,
         Fault fault,
         Setup setup,
+        Mishaps mishaps,
         List<Exclusion> waivers) {
     /** The supervisor's grace period, and so the longest time for which a process outlives its stop signal. */
     static final int GRACE = 30_000;
@@ -64,7 +65,13 @@ record Script(
         /** All processes but the first replicas have the setting {@code Bootstrap.NEVER}. */
         NEVER_BOOTSTRAPS_AGAIN,
         JOBS_PUBLISH,
-        JOBS_ONLY_CLOSE
+        JOBS_ONLY_CLOSE,
+        /** Replicas start as in Spring: the application is built first, and the member gets its seeds afterwards. */
+        JOINS_LATE,
+        /** Replicas call {@code every} and {@code lead}. */
+        SCHEDULES,
+        /** The partitions' data is only in the database, and {@code onRelease} returns nothing. */
+        HANDS_NOTHING_OVER
     }
 
     /** The longest time of each kind of callback. A call takes between a quarter of that time and all of it. */
@@ -95,6 +102,10 @@ record Script(
      */
     record Fault(Kind kind, int victim, int peer, int step, int offset, int lasts) {
         static final Fault NONE = new Fault(Kind.NONE, -1, -1, 0, 0, 0);
+
+        Fault lasting(int millis) {
+            return new Fault(kind, victim, peer, step, offset, millis);
+        }
 
         enum Kind {
             NONE,
@@ -127,7 +138,34 @@ record Script(
 
     Script with(Setup newSetup, List<Exclusion> newWaivers) {
         return new Script(
-                seed, seeding, traits, partitions, concurrency, burst, pace, steps, fault, newSetup, newWaivers);
+                seed,
+                seeding,
+                traits,
+                partitions,
+                concurrency,
+                burst,
+                pace,
+                steps,
+                fault,
+                newSetup,
+                mishaps,
+                newWaivers);
+    }
+
+    Script with(Set<Trait> newTraits, Fault newFault, Mishaps newMishaps) {
+        return new Script(
+                seed,
+                seeding,
+                newTraits,
+                partitions,
+                concurrency,
+                burst,
+                pace,
+                steps,
+                newFault,
+                setup,
+                newMishaps,
+                waivers);
     }
 
     boolean waives(Exclusion known) {
@@ -163,6 +201,12 @@ record Script(
         return List.of(kinds).contains(fault.kind);
     }
 
+    /** Returns whether the victim is away for so long that others may take its partitions. */
+    boolean hasLongOutage() {
+        return hasFault(Fault.Kind.PAUSE, Fault.Kind.ISOLATE) && fault.lasts > Exclusion.OUTAGE;
+    }
+
+    /** Returns whether nothing fails, except perhaps the application. */
     boolean isFaultless() {
         return hasFault(Fault.Kind.NONE);
     }
@@ -217,7 +261,8 @@ record Script(
                 + " writes"
                 + traits.stream().map(trait -> ", " + words(trait)).collect(Collectors.joining())
                 + "\nlock: " + words(LockedIncrements.Lock.of(this))
-                + "\nlongest callbacks, in ms: " + pace + "\nfault: " + words(fault.kind) + "\n";
+                + "\nlongest callbacks, in ms: " + pace + "\nmishaps: " + mishaps.describe() + "\nfault: "
+                + words(fault.kind) + "\n";
     }
 
     static String words(Enum<?> constant) {

@@ -7,6 +7,7 @@ import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault;
 import dev.hearsay.experiment.survivable.Script.Seeding;
 import dev.hearsay.experiment.survivable.Script.Step;
+import dev.hearsay.experiment.survivable.Script.Trait;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.PrintWriter;
@@ -42,11 +43,14 @@ public final class SurvivableRun {
     private final Platform platform;
     private final SimulatedClusters clusters;
     private final Ledger ledger;
+    private final World world;
+    private final Jobs jobs;
     private final Dice dice;
     private final Map<Integer, Application> running = new TreeMap<>();
     private final StringBuilder history = new StringBuilder();
     private boolean serving;
     private boolean faultPending;
+    private boolean outagePending;
     private boolean rolloutStopped;
 
     /**
@@ -64,6 +68,9 @@ public final class SurvivableRun {
         this.platform = platform;
         this.clusters = platform.clusters();
         this.ledger = new Ledger(clusters, script);
+        this.world = new World(
+                clusters, script, ledger, new Database(clusters), new Bugs(script.seed() - 1), running.values());
+        this.jobs = new Jobs(world);
         this.dice = new Dice(script.seed());
     }
 
@@ -101,11 +108,14 @@ public final class SurvivableRun {
             clusters.crash(machine);
         }
         if (script.seeding() == Seeding.SEPARATE_MEMBER) {
-            launch(0, "starts as the seed");
+            launch(0, "starts as the seed", false);
         }
         perform(script.steps().get(0));
         platform.onInstalled();
         int initialKeys = running.values().iterator().next().loadInitialData();
+        if (script.has(Trait.SCHEDULES)) {
+            clusters.await("a daily job has not run", jobs::hasDailyRun, PATIENCE);
+        }
         // The operations meet a service that has loaded its partitions.
         clusters.run(Duration.ofMillis(5_000 + (long) script.allLoads()));
         clusters.await(
@@ -113,11 +123,15 @@ public final class SurvivableRun {
                 () -> running.values().stream().allMatch(each -> each.keyCount() == initialKeys),
                 PATIENCE);
         serving = true;
+        world.bugs().setPercent(script.mishaps().throwPercent());
         serveSteadily();
         for (int index = 1; index < script.steps().size() && !rolloutStopped; index++) {
             Step step = script.steps().get(index);
             if (index == script.fault().step()) {
                 scheduleFault(step.pause() + script.fault().offset());
+            }
+            if (index == script.mishaps().step()) {
+                scheduleOutage(step.pause() + script.mishaps().offset());
             }
             clusters.run(Duration.ofMillis(step.pause()));
             // A step can be over in milliseconds, which the steady customers would miss.
@@ -126,23 +140,38 @@ public final class SurvivableRun {
             after((int) dice.spread(1, 1_500), this::serveEverywhere);
             perform(step);
         }
-        clusters.await(() -> !faultPending, PATIENCE);
+        clusters.await(() -> !faultPending && !outagePending, PATIENCE);
         clusters.run(CALLS_END);
         serving = false;
+        world.bugs().setPercent(0);
     }
 
     private void verify() {
-        clusters.run((script.isFaultless() ? CALLS_END : REST).plusMillis(script.allLoads()));
+        boolean calm = script.isFaultless() && script.mishaps().equals(Mishaps.NONE);
+        clusters.run((calm ? CALLS_END : REST).plusMillis(script.allLoads()));
         ledger.verifyHolders();
         running.values().forEach(Application::verify);
         ledger.topic().verifyConfirmations();
         ledger.beginFinalRound();
+        verifyReads();
         // One request to each instance of the service.
         for (int round = 0; round <= running.size(); round++) {
             serveEverywhere();
         }
         clusters.run(CALLS_END);
         running.values().forEach(Application::verifyFinalRound);
+        if (script.has(Trait.SCHEDULES)) {
+            jobs.verifyProgress();
+        }
+    }
+
+    /** Comes before the final round's writes, because a write that is fenced makes its holder reload. */
+    private void verifyReads() {
+        List<Application> replicas =
+                running.values().stream().filter(Application::isServing).toList();
+        Application reader = dice.pick(replicas);
+        replicas.forEach(each -> each.verifyReads(each == reader ? ledger.updatedKeys() : List.of()));
+        clusters.await("a call has not ended", () -> replicas.stream().noneMatch(Application::hasOpenCalls), CALLS_END);
     }
 
     /** The last members have no successor, but must release their partitions and exit in time too. */
@@ -172,14 +201,14 @@ public final class SurvivableRun {
     private void perform(Step step) {
         for (int machine : step.machines()) {
             switch (step.action()) {
-                case START -> launch(machine, "starts").startReplica();
+                case START -> launchReplica(machine);
                 case STOP -> signal(machine);
                 case START_AND_ABORT -> {
-                    launch(machine, "starts").startReplica();
+                    launchReplica(machine);
                     after((int) dice.spread(1, 1_000), () -> signal(machine));
                 }
                 case RUN_JOB -> {
-                    Application job = launch(machine, "starts a job");
+                    Application job = launch(machine, "starts a job", false);
                     supervise(machine, job, job::runJob);
                 }
             }
@@ -209,11 +238,23 @@ public final class SurvivableRun {
         }
     }
 
-    private Application launch(int machine, String what) {
+    private void launchReplica(int machine) {
+        launch(machine, "starts", script.has(Trait.JOINS_LATE)).startReplica();
+        if (script.has(Trait.SCHEDULES)) {
+            jobs.register(machine);
+        }
+    }
+
+    private Application launch(int machine, String what, boolean joinsLate) {
         clusters.await(() -> !running.containsKey(machine), PATIENCE);
         note(machine, what);
-        platform.start(machine);
-        Application application = new Application(clusters, machine, script, ledger, running.values());
+        Runnable giveSeeds = platform.start(machine);
+        Application application = new Application(world, machine);
+        if (joinsLate) {
+            application.joinLater(giveSeeds);
+        } else {
+            giveSeeds.run();
+        }
         running.put(machine, application);
         return application;
     }
@@ -244,6 +285,7 @@ public final class SurvivableRun {
                     if (running.remove(machine, application)) {
                         note(machine, "has ended");
                         application.onEnded();
+                        jobs.onEnded(machine);
                         ledger.onStopped(machine, inTime);
                     }
                 });
@@ -258,6 +300,19 @@ public final class SurvivableRun {
                             .ifPresent(Application::beforeKill));
         }
         after(millis, () -> strike(script.fault()));
+    }
+
+    private void scheduleOutage(int millis) {
+        Mishaps mishaps = script.mishaps();
+        outagePending = true;
+        after(millis, () -> {
+            note("the database " + Script.words(mishaps.outage()));
+            world.database().beginOutage(mishaps.outage(), mishaps.lasts());
+        });
+        after(millis + mishaps.lasts(), () -> {
+            note("the database is back");
+            outagePending = false;
+        });
     }
 
     private void strike(Fault fault) {
@@ -312,6 +367,7 @@ public final class SurvivableRun {
                 .filter(other -> !other.isStopping())
                 .forEach(other -> soleCopies.removeAll(other.keys()));
         ledger.onKilled(victim, soleCopies);
+        jobs.onEnded(victim);
     }
 
     private void after(int millis, Runnable action) {
@@ -319,7 +375,11 @@ public final class SurvivableRun {
     }
 
     private void note(int machine, String what) {
-        history.append(String.format(Locale.ROOT, "%8.3f s  n%d %s", seconds(), machine, what))
+        note("n" + machine + " " + what);
+    }
+
+    private void note(String what) {
+        history.append(String.format(Locale.ROOT, "%8.3f s  %s", seconds(), what))
                 .append('\n');
     }
 

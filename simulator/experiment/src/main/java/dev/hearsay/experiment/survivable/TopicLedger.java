@@ -66,7 +66,7 @@ final class TopicLedger {
     void verifyConfirmations() {
         for (Confirmation each : confirmations) {
             int id = each.message.id;
-            if (each.candidates.stream().noneMatch(other -> other.killed || other.received.contains(id))) {
+            if (each.candidates.stream().noneMatch(other -> other.killed || other.arrived.contains(id))) {
                 fail.accept(
                         each.message.publisher.machine,
                         "a publish has succeeded although no live subscriber had message " + id);
@@ -83,6 +83,10 @@ final class TopicLedger {
         private final List<Message> owed = new ArrayList<>();
 
         private final Set<Integer> received = new HashSet<>();
+
+        /** Also has the messages on which the codec has thrown. */
+        private final Set<Integer> arrived = new HashSet<>();
+
         private final Map<Session, Span> spans =
                 new TreeMap<>(Comparator.comparing(Session::publisher).thenComparingLong(Session::number));
 
@@ -98,8 +102,23 @@ final class TopicLedger {
             this.name = name;
         }
 
-        Set<Integer> received() {
-            return received;
+        Set<Integer> arrived() {
+            return arrived;
+        }
+
+        void onUnreadable(int id) {
+            arrived.add(id);
+        }
+
+        /** Returns whether the codec has thrown on each message of the gap. */
+        boolean isUnreadable(Gap gap) {
+            return gap.count()
+                    <= arrived.stream()
+                            .filter(id -> !received.contains(id))
+                            .map(messages::get)
+                            .filter(message -> message.publisher.name.equals(gap.publisher())
+                                    && new Span(gap.first(), gap.last()).covers(message))
+                            .count();
         }
 
         void onPublish(int id) {
@@ -123,6 +142,7 @@ final class TopicLedger {
             if (!received.add(message.id) || heard.sequence() != message.sequence) {
                 fail.accept(machine, "message " + message.id + " arrives twice or out of order");
             }
+            arrived.add(message.id);
             Session source = new Session(heard.publisher(), heard.session());
             message.publisher.session = source;
             advance(source, heard.sequence(), heard.sequence());

@@ -17,10 +17,25 @@ class LedgerTest {
     private static final Fault KILL = new Fault(Fault.Kind.KILL, 0, 0, 1, 0, 0);
 
     private final SimulatedClusters clusters = SimulatedClusters.of(3).start();
-    private final Ledger ledger = new Ledger(
-            clusters,
-            new Script(
-                    1, Seeding.ALL_REPLICAS, Set.of(), 2, 1, 1, Pace.INSTANT, List.of(), KILL, Setup.PLAIN, List.of()));
+    private final Ledger ledger = ledger(KILL, Mishaps.NONE);
+
+    private Ledger ledger(Fault fault, Mishaps mishaps, Exclusion... waivers) {
+        return new Ledger(
+                clusters,
+                new Script(
+                        1,
+                        Seeding.ALL_REPLICAS,
+                        Set.of(),
+                        2,
+                        1,
+                        1,
+                        Pace.INSTANT,
+                        List.of(),
+                        fault,
+                        Setup.PLAIN,
+                        mishaps,
+                        List.of(waivers)));
+    }
 
     @Test
     void killDoesNotWriteOffThePartitionOfASurvivor() {
@@ -65,6 +80,35 @@ class LedgerTest {
         ledger.beginFinalRound();
         ledger.onDisruption(1, "late");
         assertRunFails("n1: late");
+    }
+
+    @Test
+    void longOutageAllowsASecondHolderOnlyUntilTheEnd() {
+        Ledger split = ledger(new Fault(Fault.Kind.ISOLATE, 0, 0, 1, 0, 60_000), Mishaps.NONE, Exclusion.LONG_OUTAGE);
+        split.onAcquire(0, 0, 0);
+        split.onAcquire(1, 0, 0);
+        split.verifyHolders();
+        assertRunFails("partition 0 keeps the holders [0, 1]");
+    }
+
+    @Test
+    void failedReleaseWritesOffOnlyItsOwnPartition() {
+        for (int partition = 0; partition < 2; partition++) {
+            ledger.onAcquire(0, partition, 0);
+            ledger.onRelease(0, partition);
+        }
+        ledger.onReleaseFailed(0);
+        ledger.onAcquire(1, 0, 0);
+        ledger.onAcquire(1, 1, 0);
+        assertRunFails("n1: partition 1 has lost updates");
+    }
+
+    @Test
+    void mishapExcusesOnlyCallsThatNeedTheApplication() {
+        Ledger buggy = ledger(Fault.NONE, new Mishaps(5, Mishaps.Outage.NONE, 0, 0, 0));
+        buggy.onHandlerDisruption(1, "a request");
+        buggy.onDisruption(1, "a write");
+        assertRunFails("n1: a write");
     }
 
     private void assertRunFails(String start) {

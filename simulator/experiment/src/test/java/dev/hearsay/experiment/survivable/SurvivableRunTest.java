@@ -118,6 +118,27 @@ class SurvivableRunTest {
                         script.hasDefaultPartitions() && script.setup().equals(Setup.PLAIN)));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void faultMeetsEveryMishapAndJobsAtALateJoin(Fault.Kind kind) {
+        List<Script> scripts =
+                SCRIPTS.stream().filter(script -> script.hasFault(kind)).toList();
+        for (Mishaps.Outage outage : Mishaps.Outage.values()) {
+            assertTrue(scripts.stream().anyMatch(script -> script.mishaps().outage() == outage));
+        }
+        assertTrue(scripts.stream().anyMatch(script -> script.mishaps().throwPercent() > 0));
+        assertTrue(scripts.stream().anyMatch(script -> script.has(Trait.JOINS_LATE) && script.has(Trait.SCHEDULES)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSE", "ISOLATE"})
+    void readsAgreeWithTheDatabaseAfterAnOutageOfMinutes(Fault.Kind kind) {
+        passFirst(script -> script.hasFault(kind)
+                && script.fault().lasts() > 120_000
+                && script.partitions() == 64
+                && script.has(Trait.CACHE));
+    }
+
     /** Runs the first matching script, and returns its history. */
     private static String passFirst(Predicate<Script> wanted) {
         SurvivableRun.Result result =

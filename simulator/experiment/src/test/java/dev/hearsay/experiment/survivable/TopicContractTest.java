@@ -47,8 +47,8 @@ class TopicContractTest {
         Fault fault = new Fault(kind, replicas.get(0), -1, 1, -step.pause(), Exclusion.OUTAGE);
         Set<Trait> traits = Set.of(Trait.TOPIC, Trait.JOBS_PUBLISH);
         for (long seed = 0; seed < 10; seed++) {
-            SurvivableRun.Result result = SurvivableRun.run(
-                    new Script(seed, seeding, traits, 0, 1, 1, Pace.INSTANT, steps, fault, Setup.PLAIN, List.of()));
+            SurvivableRun.Result result = SurvivableRun.run(new Script(
+                    seed, seeding, traits, 0, 1, 1, Pace.INSTANT, steps, fault, Setup.PLAIN, Mishaps.NONE, List.of()));
             result.violation().ifPresent(what -> fail(what + "\n" + result.history()));
         }
     }
