@@ -169,6 +169,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         });
         if (resources.store() instanceof StoreWriter store) {
             store.reportTo(conditionList(), broken -> driver.command(() -> driver.fail(broken)));
+            shared().keepCallbacksOff(store::isCallingBack);
             store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();

@@ -109,6 +109,23 @@ class StateStoreTest {
     }
 
     @Test
+    void aDirectExecutorRunsChainedFunctionsOnTheEventLoop() throws Exception {
+        Cluster node =
+                nodes.start(Nodes.builder("a").executor(Runnable::run).stateStore(directory.resolve("state"), true));
+        var map = node.state().map("m", Codec.TEXT);
+        CompletableFuture<Thread> chained = new CompletableFuture<>();
+        CompletableFuture<Thread> loop = new CompletableFuture<>();
+        node.onRequest("write", request -> {
+            // The write cannot complete before this handler has left the loop.
+            loop.complete(Thread.currentThread());
+            var unused = map.put("k", "v").thenRun(() -> chained.complete(Thread.currentThread()));
+            return new byte[0];
+        });
+        get(node.request("a", "write", new byte[0]));
+        assertEquals(get(loop), get(chained));
+    }
+
+    @Test
     void a_store_for_a_node_that_takes_no_part_is_refused() {
         Hearsay.Builder builder = Nodes.builder("a").state(StateConfig.OFF).stateStore(directory.resolve("state"));
         assertThrows(IllegalArgumentException.class, builder::start);

@@ -49,7 +49,7 @@ interface EntryStore {
      * Writes all changes or none. When this returns, they survive the end of the process.
      *
      * @param changes by id; empty for an entry to drop
-     * @throws IOException if no change is sure to survive, or only what {@link PartlyKept} names. The next call tries again
+     * @throws IOException if no change is sure to survive. The next call tries again
      */
     void write(Map<EntryId, Optional<Entry>> changes, Marks marks) throws IOException;
 
@@ -61,16 +61,19 @@ interface EntryStore {
     boolean compact();
 
     /**
-     * Syncs the file, and lets a failed compaction resume. Called a few seconds after a write.
+     * Syncs the file, takes the room for a compaction, and lets a failed one resume. Called every few seconds.
      *
      * @return whether to call again later, even without a write
      */
     boolean tidy();
 
-    /** Returns how many more free bytes the disk needs for a compaction that is due; otherwise 0. */
+    /** Returns how many more free bytes the disk needs for the entries to grow by a quarter, or 0. */
     default long missingBytes() {
         return 0;
     }
+
+    /** Returns whether the file has a version of an entry. Any thread. */
+    boolean contains(EntryId id);
 
     /** Returns the file's length in bytes. */
     long bytes();

@@ -2,17 +2,37 @@ package dev.hearsay.net.store;
 
 import dev.hearsay.HearsayException;
 import dev.hearsay.node.file.FileLocks;
-import dev.hearsay.node.file.PrivateFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** A real file that is locked while it is open. Closing any other channel to the file would release the lock. */
+/**
+ * A real file with one writer. The application releases the lock unawares when it copies or reads the file. So the writer
+ * renews the lock, and compares its token before each change, in case another process has got in meanwhile.
+ */
 final class LockedFile implements RawFile {
+    /** A lock that was lost earlier than this before a change is back in place for that change. */
+    private static final long RENEW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long HALF = Long.MAX_VALUE / 2;
+
     private final Path path;
     private final FileChannel channel;
+    private final long token = new SecureRandom().nextLong();
+    private final ByteBuffer found = ByteBuffer.allocateDirect(Long.BYTES);
+
+    /** Two halves, so that one is held while the other is renewed. */
+    private final @Nullable FileLock[] locks = new FileLock[2];
+
+    private long lockedAt;
+    private boolean claimed;
+    private boolean taken;
 
     private LockedFile(Path path, FileChannel channel) {
         this.path = path;
@@ -25,17 +45,70 @@ final class LockedFile implements RawFile {
      * @throws HearsayException if the file is in use
      */
     static LockedFile open(Path path) throws IOException {
-        FileChannel channel = PrivateFiles.open(path);
-        try {
-            if (FileLocks.tryLock(channel, 0, Long.MAX_VALUE) == null) {
-                throw new HearsayException(
-                        "the state store " + path + " is in use: each member needs a file of its own", null);
+        FileChannel channel = FileLocks.openOnce(path);
+        if (channel != null) {
+            LockedFile file = new LockedFile(path, channel);
+            boolean locked = false;
+            try {
+                locked = file.lock();
+            } finally {
+                if (!locked) {
+                    channel.close();
+                }
             }
-            return new LockedFile(path, channel);
-        } catch (IOException | RuntimeException e) {
-            channel.close();
-            throw e;
+            if (locked) {
+                return file;
+            }
         }
+        throw new HearsayException("the state store " + path + " is in use: each member needs a file of its own", null);
+    }
+
+    private boolean lock() throws IOException {
+        for (int half = 0; half < locks.length; half++) {
+            FileLock held = locks[half];
+            if (held != null) {
+                held.release();
+            }
+            locks[half] = FileLocks.tryLock(channel, half * HALF, HALF);
+            if (locks[half] == null) {
+                return false;
+            }
+        }
+        lockedAt = System.nanoTime();
+        return true;
+    }
+
+    @Override
+    public long token() {
+        return token;
+    }
+
+    @Override
+    public void claim() throws IOException {
+        write(ByteBuffer.allocate(Long.BYTES).putLong(0, token), LogHeader.BYTES);
+        claimed = true;
+    }
+
+    @Override
+    public void checkClaim() throws IOException {
+        if (claimed && !taken) {
+            // A newcomer that holds a half for a moment and then fails leaves the token, so only the token is final.
+            boolean locked = System.nanoTime() - lockedAt < RENEW_NANOS || lock();
+            taken = channel.read(found.clear(), LogHeader.BYTES) < Long.BYTES || found.getLong(0) != token;
+            if (taken) {
+                channel.close();
+            } else if (!locked) {
+                throw new IOException("another process has locked it");
+            }
+        }
+        if (taken) {
+            throw new IOException("another process has written to it");
+        }
+    }
+
+    @Override
+    public boolean isTaken() {
+        return taken;
     }
 
     @Override
@@ -50,6 +123,7 @@ final class LockedFile implements RawFile {
 
     @Override
     public void write(ByteBuffer bytes, long offset) throws IOException {
+        checkClaim();
         while (bytes.hasRemaining()) {
             channel.write(bytes, offset + bytes.position());
         }
@@ -62,6 +136,7 @@ final class LockedFile implements RawFile {
 
     @Override
     public void truncate(long length) throws IOException {
+        checkClaim();
         channel.truncate(length);
     }
 

@@ -46,6 +46,8 @@ final class LogFile {
     private long end;
     private long limit;
 
+    private long round;
+
     private @Nullable LogHeader headerOnDisk;
     private long unsyncedBytes;
     private boolean lostWrites;
@@ -73,23 +75,18 @@ final class LogFile {
         this.synced = header.synced();
         this.end = end;
         this.limit = header.limit();
+        this.round = Math.min(header.round(), end);
     }
 
-    /** Writes a new log behind the file's content, which stays in force until {@link #trim} replaces the header. */
-    static LogFile draft(RawFile file, int step, List<Entry> entries, Marks marks) throws IOException {
-        long length = file.length();
-        LogHeader header = new LogHeader(new SecureRandom().nextLong(), Math.max(FRONT, length), 0, 0, NO_LIMIT);
+    /** Writes a new log at an offset behind the file's content, which stays in force until {@link #trim} replaces the header. */
+    static LogFile draft(RawFile file, int step, long offset, List<Entry> entries, Marks marks) throws IOException {
+        LogHeader header = new LogHeader(new SecureRandom().nextLong(), Math.max(FRONT, offset), 0, 0, NO_LIMIT, 0);
         LogFile draft = new LogFile(file, step, header, 0);
-        try {
-            // A new file gets its header first, or a kill would leave a file that looks damaged.
-            if (length > 0 || !entries.isEmpty()) {
-                draft.append(entries, List.of(), marks, true);
-            }
-            return draft;
-        } catch (IOException e) {
-            file.truncate(length);
-            throw e;
+        // A new file gets its header first, or a kill would leave a file that looks damaged.
+        if (offset > 0 || !entries.isEmpty()) {
+            draft.append(entries, List.of(), marks, true);
         }
+        return draft;
     }
 
     /**
@@ -161,34 +158,49 @@ final class LogFile {
         bufferAt = next;
     }
 
-    /** Allocates space with zeros, so that a later sync need not record a new length. Takes less if the disk is full. */
     private void advanceLimit(long needed) throws IOException {
-        long wanted = needed + Math.max(step, Math.min(maxStride(), (needed - start) / GROWTH_DIVISOR));
-        ByteBuffer zeros = ByteBuffer.allocate(LogHeader.SECOND_COPY);
-        try {
-            while (fileLength < wanted + shift) {
-                write(zeros.clear().limit(zeros.capacity() - (int) (fileLength % zeros.capacity())), fileLength);
-            }
-        } catch (IOException full) {
-            if (fileLength < needed + shift) {
-                throw full;
-            }
-        }
+        long wanted = needed + stride();
+        allocate(needed + shift);
         limit = Math.min(wanted, fileLength - shift);
         checkpoint();
     }
 
+    /**
+     * Makes the file at least that long, and a stride longer if the disk allows. The zeros keep other programs from taking
+     * the space, and a later sync need not record a new length. After a failure, the file keeps what it got, and needs
+     * no {@link #trim}.
+     */
+    void allocate(long length) throws IOException {
+        if (fileLength >= length) {
+            return;
+        }
+        ByteBuffer zeros = ByteBuffer.allocate(LogHeader.SECOND_COPY);
+        try {
+            while (fileLength < length + stride()) {
+                write(zeros.clear().limit(zeros.capacity() - (int) (fileLength % zeros.capacity())), fileLength);
+            }
+        } catch (IOException full) {
+            if (fileLength < length) {
+                throw full;
+            }
+        }
+    }
+
+    private long stride() {
+        return Math.max(step, Math.min(maxStride(), (end - start) / GROWTH_DIVISOR));
+    }
+
     /** Syncs the records, and then brings the header up to date. */
     void checkpoint() throws IOException {
-        LogHeader header = new LogHeader(salt, shift, start, end, limit);
+        LogHeader header = new LogHeader(salt, shift, start, end, limit, round);
         if (header.equals(headerOnDisk)) {
             return;
         }
         headerOnDisk = null;
         sync();
-        write(header.encode(), 0);
+        write(header.encode(file.token()), 0);
         sync();
-        write(header.encode(), LogHeader.SECOND_COPY);
+        write(header.encode(file.token()), LogHeader.SECOND_COPY);
         sync();
         headerOnDisk = header;
     }
@@ -203,11 +215,26 @@ final class LogFile {
         }
     }
 
-    /** Gives up the records before a position. */
-    void startAt(long position) throws IOException {
-        start = position;
+    /** Notes in the header that the live entries are repeated from here on, so that a restart can go on with that. */
+    void beginRound() throws IOException {
+        round = end;
+        checkpoint();
+    }
+
+    boolean isInRound() {
+        return round > start;
+    }
+
+    /** Gives up the records before the round. */
+    void endRound() throws IOException {
+        start = round;
         copied = 0;
         checkpoint();
+    }
+
+    /** Returns the offset at which the log starts, or will after the round. */
+    long nextStartOffset() {
+        return Math.max(start, round) + shift;
     }
 
     /** Returns whether the unused space before the log can hold the log. */
@@ -239,7 +266,7 @@ final class LogFile {
 
     /** Cuts off some unused space beyond a length, and returns whether there was any. */
     boolean shrinkTowards(long length) throws IOException {
-        long least = Math.max(length, limit + shift);
+        long least = Math.max(length + stride(), limit + shift);
         if (fileLength <= least + step) {
             return false;
         }
@@ -279,14 +306,14 @@ final class LogFile {
         return lostWrites;
     }
 
-    /** Returns the position behind the last batch. */
-    long end() {
-        return end;
-    }
-
     /** Returns the offset behind the last batch. */
     long endOffset() {
         return end + shift;
+    }
+
+    /** Returns the offset that no record exceeds, not even one of a failed batch. */
+    long limitOffset() {
+        return limit + shift;
     }
 
     long fileLength() {

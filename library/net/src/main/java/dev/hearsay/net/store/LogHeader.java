@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param start the position of the first record
  * @param synced the position up to which the disk has all records
  * @param limit the position that no record exceeds. A file that ends before the limit was truncated
+ * @param round the position at which a compaction began to repeat the entries. It still does if this exceeds the start
  */
-record LogHeader(long salt, long shift, long start, long synced, long limit) {
+record LogHeader(long salt, long shift, long start, long synced, long limit, long round) {
     static final int FORMAT = 2;
 
     /** The offset of the header's second copy. */
@@ -55,7 +56,8 @@ record LogHeader(long salt, long shift, long start, long synced, long limit) {
                 if (format != FORMAT) {
                     throw StoreErrors.newer(file, format);
                 }
-                LogHeader header = new LogHeader(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+                LogHeader header = new LogHeader(
+                        in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
                 if (header.isPlausible()) {
                     return header;
                 }
@@ -66,15 +68,22 @@ record LogHeader(long salt, long shift, long start, long synced, long limit) {
 
     private boolean isPlausible() {
         boolean ascends = 0 <= start && start <= synced && synced <= limit && limit < MAX_POSITION;
-        return ascends && shift >= FRONT - start && shift < MAX_POSITION;
+        return ascends && round <= synced && shift >= FRONT - start && shift < MAX_POSITION;
     }
 
-    ByteBuffer encode() {
+    /** Returns a block with the header, and behind it the {@link RawFile#token}. */
+    ByteBuffer encode(long token) {
         ByteBuffer out = ByteBuffer.allocate(SECOND_COPY)
                 .put(FIRST_LINE.getBytes(ISO_8859_1))
                 .putInt(FORMAT);
-        out.putLong(salt).putLong(shift).putLong(start).putLong(synced).putLong(limit);
+        out.putLong(salt)
+                .putLong(shift)
+                .putLong(start)
+                .putLong(synced)
+                .putLong(limit)
+                .putLong(round);
         return out.putInt(CHECKED_BYTES, LogRecords.checksum(out, 0, CHECKED_BYTES))
+                .putLong(BYTES, token)
                 .clear();
     }
 }

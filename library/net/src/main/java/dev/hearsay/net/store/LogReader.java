@@ -65,7 +65,7 @@ final class LogReader {
         long expected = end;
         for (long at = end; at + FRAME_BYTES < stop; ) {
             ByteBuffer body = bodyAt(at);
-            if (body == null || !decode(body)) {
+            if (body == null || !decode(body, at)) {
                 at++;
                 continue;
             }
@@ -89,12 +89,12 @@ final class LogReader {
     }
 
     /** Adds a record to the batch, and returns whether its body is well formed. */
-    private boolean decode(ByteBuffer body) {
+    private boolean decode(ByteBuffer body, long at) {
         try {
             switch (body.get() & ~LogRecords.COMMIT) {
                 case LogRecords.PUT -> {
                     Entry entry = decoder.readVersion(decoder.readId(body), body);
-                    batch.add(() -> live.put(entry));
+                    batch.add(() -> live.put(entry, header.round() > header.start() && at < header.round()));
                 }
                 case LogRecords.DROP -> {
                     EntryId id = decoder.readId(body);

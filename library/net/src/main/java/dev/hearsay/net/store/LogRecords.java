@@ -2,6 +2,7 @@ package dev.hearsay.net.store;
 
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
 import dev.hearsay.net.store.EntryStore.Marks;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
@@ -24,6 +25,8 @@ final class LogRecords {
     /** Follows the last batch, and names the synced position. The next batch overwrites this record. */
     static final int END = 4;
 
+    static final int END_BYTES = FRAME_BYTES + 1 + Long.BYTES;
+
     /** Added to the type of a batch's last record. */
     static final int COMMIT = 0x40;
 
@@ -42,6 +45,15 @@ final class LogRecords {
     /** Returns the length of the record that puts an entry. */
     static int recordBytes(Entry entry) {
         return FRAME_BYTES + 1 + EntryRecord.bytes(entry);
+    }
+
+    static int recordBytes(EntryId dropped) {
+        return FRAME_BYTES + 1 + EntryRecord.bytes(dropped);
+    }
+
+    /** Returns the length of a log without garbage, given that of its entries' records. */
+    static long logBytes(long entryBytes, Marks marks) {
+        return entryBytes + FRAME_BYTES + 1 + marksBytes(marks) + END_BYTES;
     }
 
     static int marksBytes(Marks marks) {

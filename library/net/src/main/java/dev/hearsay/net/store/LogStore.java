@@ -1,5 +1,8 @@
 package dev.hearsay.net.store;
 
+import static dev.hearsay.net.store.LogHeader.FRONT;
+import static dev.hearsay.net.store.LogRecords.END_BYTES;
+
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import java.io.IOException;
@@ -17,10 +20,13 @@ import org.slf4j.LoggerFactory;
  * <p>Compaction begins when half of the log is garbage, and runs in slices between writes:
  *
  * <ol>
- *   <li>It <em>repeats</em> all live entries at the end, which makes everything before them unused.
+ *   <li>In a <em>round</em>, it repeats all live entries at the end, which makes everything before them unused.
  *   <li>It <em>moves</em> the remaining log to the front of the file.
  *   <li>It <em>shrinks</em> the file. A busy store keeps the space that the next round will need.
  * </ol>
+ *
+ * <p>The file always owns the room to finish a compaction: a batch is appended only if that room remains. When the file
+ * cannot grow, it compacts at once. A full disk therefore refuses only batches that enlarge the live entries.
  */
 final class LogStore implements EntryStore {
     /** The least slice of a compaction, and the garbage that is never worth one. About a millisecond of work. */
@@ -37,7 +43,8 @@ final class LogStore implements EntryStore {
     /** Enough to compact a few megabytes without delaying a shutdown. */
     private static final int SLICES_AT_CLOSE = 64;
 
-    private static final int NOT_REPEATING = -1;
+    /** Growth leaves this fraction of the live data for garbage, or a full disk would need a compaction for each write. */
+    private static final int GARBAGE_DIVISOR = 8;
 
     private static final Logger log = LoggerFactory.getLogger(LogStore.class);
 
@@ -51,10 +58,6 @@ final class LogStore implements EntryStore {
     /** Whether the file may hold the remains of a failure. */
     private boolean needsRecovery;
 
-    /** The slots below this number have yet to be repeated. */
-    private int unrepeated = NOT_REPEATING;
-
-    private long repeatedFrom;
     private long writtenSinceSlice;
     private long writtenSinceTidy;
 
@@ -80,43 +83,96 @@ final class LogStore implements EntryStore {
     void start() throws IOException {
         records.trim();
         // Otherwise the file would keep growing under processes that each end before their compaction does.
-        while (records.fileLength() > allowedBytes(PEAK_FACTOR)) {
-            if (!compact()) {
-                return;
-            }
+        for (boolean more = true; more && records.endOffset() > allowedBytes(PEAK_FACTOR); ) {
+            more = compact();
         }
+        tryAllocate(wantedLength());
     }
 
     @Override
     public void write(Map<EntryId, Optional<Entry>> changes, Marks written) throws IOException {
-        List<Entry> puts = new ArrayList<>(changes.size());
-        List<EntryId> drops = new ArrayList<>();
-        changes.forEach((id, entry) -> entry.ifPresentOrElse(puts::add, () -> drops.add(id)));
+        Batch batch = new Batch(changes, written);
         try {
-            recover();
-            long before = records.end();
-            records.append(puts, drops, written.equals(marks) ? null : written, sync);
-            writtenSinceSlice += records.end() - before;
-            writtenSinceTidy += records.end() - before;
+            makeRoomAndWrite(batch);
+            file.checkClaim();
         } catch (IOException e) {
-            needsRecovery = true;
             throw new IOException("the state store " + file + " could not be written: " + StoreErrors.reason(e), e);
         }
-        puts.forEach(live::put);
-        drops.forEach(live::drop);
-        marks = written;
+    }
+
+    private void makeRoomAndWrite(Batch batch) throws IOException {
+        recover();
+        // Deletions may use half of the room for garbage, because a tombstone can be longer than its entry.
+        long garbage =
+                batch.logBytes > logBytes() ? garbageRoom(batch.logBytes, step) / (batch.onlyDeletes ? 2 : 1) : 0;
+        long least = Math.max(leastLength(Math.max(logBytes(), batch.logBytes)) + garbage, lengthToCompact());
+        try {
+            records.allocate(least);
+        } catch (IOException full) {
+            // A file that never had its room can get it only through deletions.
+            if (!batch.onlyDeletes || records.fileLength() >= lengthToCompact()) {
+                throw StoreErrors.noRoom(full, least + headroom(batch.logBytes, step) - records.fileLength());
+            }
+            append(batch);
+            return;
+        }
+        if (!canAppend(batch)) {
+            while (records.isInRound() || records.endOffset() > FRONT + logBytes()) {
+                advance(Long.MAX_VALUE / 2, 0);
+            }
+            if (!canAppend(batch)) {
+                // If the draft's sync fails, it must not take earlier batches with it.
+                needsRecovery = true;
+                records.checkpoint();
+                rewrite(batch, Math.max(records.endOffset() + END_BYTES, FRONT + batch.logBytes));
+                return;
+            }
+        }
+        append(batch);
+    }
+
+    private boolean canAppend(Batch batch) {
+        long stale =
+                records.isInRound() ? live.sizesWithout(batch.changes.keySet()).stale() : 0;
+        return tryAllocate(lengthToCompact(batch.bytes, stale, batch.logBytes));
+    }
+
+    private void append(Batch batch) throws IOException {
+        needsRecovery = true;
+        records.append(batch.puts, batch.drops, batch.marks.equals(marks) ? null : batch.marks, sync);
+        needsRecovery = false;
+        writtenSinceSlice += batch.bytes;
+        writtenSinceTidy += batch.bytes;
+        apply(batch);
+    }
+
+    /** Replaces the log by one that includes the batch, which takes less room than appending a large batch. */
+    private void rewrite(Batch batch, long offset) throws IOException {
+        List<Entry> entries = new ArrayList<>(batch.puts);
+        live.slots().stream()
+                .filter(entry -> !batch.changes.containsKey(entry.id()))
+                .forEach(entries::add);
+        needsRecovery = true;
+        records = LogFile.draft(file, step, offset, entries, batch.marks);
+        live.setAllStale(false);
+        apply(batch);
+        records.trim();
+        needsRecovery = false;
+    }
+
+    private void apply(Batch batch) {
+        batch.puts.forEach(entry -> live.put(entry, false));
+        batch.drops.forEach(live::drop);
+        marks = batch.marks;
     }
 
     private void recover() throws IOException {
-        if (!needsRecovery) {
-            return;
+        if (needsRecovery && records.hasLostWrites()) {
+            rewrite(new Batch(Map.of(), marks), records.limitOffset());
+        } else if (needsRecovery) {
+            records.trim();
+            needsRecovery = false;
         }
-        if (records.hasLostWrites()) {
-            records = LogFile.draft(file, step, live.slots(), marks);
-            unrepeated = NOT_REPEATING;
-        }
-        records.trim();
-        needsRecovery = false;
     }
 
     @Override
@@ -128,20 +184,42 @@ final class LogStore implements EntryStore {
         }
         try {
             recover();
-            if (unrepeated != NOT_REPEATING) {
-                repeat(slice);
-            } else if (records.fitsInFront()) {
-                records.moveToFront(slice);
-            } else if (records.endOffset() > allowedBytes(DUE_FACTOR)) {
-                beginRepeating();
-            } else {
-                return records.shrinkTowards(isBusy() ? allowedBytes(PEAK_FACTOR) : 0);
-            }
+            return advance(slice, allowedBytes(DUE_FACTOR))
+                    || records.shrinkTowards(Math.max(wantedLength(), isBusy() ? allowedBytes(PEAK_FACTOR) : 0));
         } catch (IOException e) {
-            needsRecovery = true;
             pause(StoreErrors.reason(e));
+            return false;
         }
-        return !paused;
+    }
+
+    /** Does a slice of a compaction, or begins one if the log ends behind an offset. Returns whether it did either. */
+    private boolean advance(long slice, long dueOffset) throws IOException {
+        if (!records.isInRound() && !records.fitsInFront() && records.endOffset() <= dueOffset) {
+            return false;
+        }
+        if (records.isInRound() || !records.fitsInFront()) {
+            records.allocate(lengthToCompact());
+        }
+        needsRecovery = true;
+        if (records.isInRound()) {
+            repeat(live.someStale(slice));
+        } else if (records.fitsInFront()) {
+            records.moveToFront(slice);
+        } else {
+            live.setAllStale(true);
+            records.beginRound();
+        }
+        needsRecovery = false;
+        return true;
+    }
+
+    private void repeat(List<Entry> entries) throws IOException {
+        records.append(entries, List.of(), entries.isEmpty() ? marks : null, false);
+        entries.forEach(entry -> live.put(entry, false));
+        if (entries.isEmpty()) {
+            records.endRound();
+            pauseLogged = false;
+        }
     }
 
     private boolean isBusy() {
@@ -150,43 +228,63 @@ final class LogStore implements EntryStore {
 
     /** A busy store tolerates more garbage, or a small state would be compacted many times a second. */
     private long allowedBytes(int factor) {
-        long slack = isBusy() ? (long) LogFile.MAX_STEPS * step : step;
-        return LogHeader.FRONT + factor * (live.bytes() + LogRecords.marksBytes(marks)) + slack;
+        return FRONT + factor * logBytes() + (isBusy() ? (long) LogFile.MAX_STEPS * step : step);
+    }
+
+    private long logBytes() {
+        return LogRecords.logBytes(live.sizes().all(), marks);
+    }
+
+    private long lengthToCompact() {
+        return lengthToCompact(0, live.sizes().stale(), logBytes());
+    }
+
+    /** Returns the length in which the log can reach the front after some more bytes, even if the process restarts. */
+    private long lengthToCompact(long appended, long stale, long logBytes) {
+        long rest = records.isInRound() ? LogRecords.logBytes(stale, marks) - END_BYTES : 0;
+        long end = records.endOffset() + appended + rest;
+        long start = records.nextStartOffset();
+        boolean fitsInFront = end - start <= start - FRONT;
+        return end + (fitsInFront ? END_BYTES : logBytes);
+    }
+
+    /** Returns the length that holds a log without garbage twice. */
+    private static long leastLength(long logBytes) {
+        return FRONT + 2 * logBytes + END_BYTES;
+    }
+
+    private static long garbageRoom(long logBytes, int step) {
+        return step + logBytes / GARBAGE_DIVISOR;
+    }
+
+    /** Returns the room in which the entries can grow by about a quarter. */
+    private static long headroom(long logBytes, int step) {
+        return (logBytes + (long) LogFile.MAX_STEPS * step) / 2;
+    }
+
+    /** Returns the room that a disk should have beside a log without garbage. */
+    static long roomBeside(long logBytes, int step) {
+        return logBytes + garbageRoom(logBytes, step) + headroom(logBytes, step);
+    }
+
+    /** Returns the length that the file keeps. */
+    private long wantedLength() {
+        return Math.max(lengthToCompact(), leastLength(logBytes()) + garbageRoom(logBytes(), step));
     }
 
     @Override
     public long missingBytes() {
-        if (records.endOffset() <= allowedBytes(DUE_FACTOR) || records.fitsInFront()) {
-            return 0;
-        }
-        long growth = records.endOffset() + live.bytes() + step - records.fileLength();
-        return growth <= 0 ? 0 : Math.max(0, growth - file.freeBytes());
+        // Garbage counts only if the file lacks the room to remove it.
+        long used = records.fileLength() < lengthToCompact() ? records.endOffset() : FRONT + logBytes();
+        return Math.max(0, Math.max(0, used + roomBeside(logBytes(), step) - records.fileLength()) - file.freeBytes());
     }
 
-    private void beginRepeating() {
-        long missing = missingBytes();
-        if (missing > 0) {
-            // An attempt would take the room that writes and deletions still have.
-            pause("the disk needs " + missing + " more free bytes");
-        } else {
-            unrepeated = live.slots().size();
-            repeatedFrom = records.end();
-        }
-    }
-
-    private void repeat(long slice) throws IOException {
-        List<Entry> slots = live.slots();
-        int until = Math.min(unrepeated, slots.size());
-        int from = until;
-        for (long bytes = 0; from > 0 && bytes < slice; ) {
-            bytes += LogRecords.recordBytes(slots.get(--from));
-        }
-        records.append(slots.subList(from, until), List.of(), from == 0 ? marks : null, false);
-        unrepeated = from;
-        if (from == 0) {
-            unrepeated = NOT_REPEATING;
-            records.startAt(repeatedFrom);
-            pauseLogged = false;
+    private boolean tryAllocate(long length) {
+        try {
+            records.allocate(length);
+            return true;
+        } catch (IOException full) {
+            return false;
         }
     }
 
@@ -204,8 +302,10 @@ final class LogStore implements EntryStore {
         writtenSinceTidy = 0;
         paused = false;
         try {
+            file.checkClaim();
             recover();
             records.checkpoint();
+            tryAllocate(wantedLength());
         } catch (IOException e) {
             needsRecovery = true;
             paused = true;
@@ -215,6 +315,11 @@ final class LogStore implements EntryStore {
                     StoreErrors.reason(e));
         }
         return needsRecovery || wasBusy || records.endOffset() > allowedBytes(DUE_FACTOR);
+    }
+
+    @Override
+    public boolean contains(EntryId id) {
+        return live.contains(id);
     }
 
     @Override
@@ -231,10 +336,44 @@ final class LogStore implements EntryStore {
         }
         try (file) {
             recover();
-            records.trim();
+            records.checkpoint();
             file.sync();
         } catch (IOException e) {
             log.warn("state store {}: could not be closed cleanly: {}", file, StoreErrors.reason(e));
+        }
+    }
+
+    /** Changes, with the room that they take. */
+    private final class Batch {
+        final Map<EntryId, Optional<Entry>> changes;
+        final Marks marks;
+        final List<Entry> puts = new ArrayList<>();
+        final List<EntryId> drops = new ArrayList<>();
+        final boolean onlyDeletes;
+
+        /** At least the length of the records. */
+        final long bytes;
+
+        /** The length of a log without garbage after these changes. */
+        final long logBytes;
+
+        Batch(Map<EntryId, Optional<Entry>> changes, Marks marks) {
+            this.changes = changes;
+            this.marks = marks;
+            changes.forEach((id, entry) -> entry.ifPresentOrElse(puts::add, () -> drops.add(id)));
+            long putBytes = 0;
+            boolean deletes = true;
+            for (Entry entry : puts) {
+                putBytes += LogRecords.recordBytes(entry);
+                deletes &= entry.deleted();
+            }
+            long all = LogRecords.logBytes(putBytes, marks);
+            for (EntryId id : drops) {
+                all += LogRecords.recordBytes(id);
+            }
+            onlyDeletes = deletes;
+            bytes = all;
+            logBytes = LogRecords.logBytes(live.sizesWithout(changes.keySet()).all() + putBytes, marks);
         }
     }
 }

@@ -22,6 +22,22 @@ interface RawFile extends Closeable {
     /** Returns by how many bytes the file can probably grow. */
     long freeBytes();
 
+    /** Returns the number that marks the file as this writer's. A write over the header's block must keep it. */
+    default long token() {
+        return 0;
+    }
+
+    /** Writes the token behind the header. From then on, changes fail if another token has replaced it. */
+    default void claim() throws IOException {}
+
+    /** Fails if another writer has claimed the file. Otherwise, any later writer will read all changes so far. */
+    default void checkClaim() throws IOException {}
+
+    /** Returns whether another writer's claim has been noticed, which ends all changes. */
+    default boolean isTaken() {
+        return false;
+    }
+
     /** Reads a range. Bytes beyond the end of the file are zeros. */
     default ByteBuffer readPadded(long offset, int length) throws IOException {
         int present = (int) Math.max(0, Math.min(length, length() - offset));

@@ -16,6 +16,16 @@ final class StoreErrors {
                 : FileErrors.reason(e, "there is no such file");
     }
 
+    /** Adds the amount to the reason why a file could not grow. */
+    static IOException noRoom(IOException e, long missingBytes) {
+        return new IOException(reason(e) + ", and the disk needs " + megabytes(missingBytes) + " more");
+    }
+
+    /** Rounds up. */
+    static String megabytes(long bytes) {
+        return (bytes + 999_999) / 1_000_000 + " MB";
+    }
+
     static HearsayException cannotOpen(Path file, IOException e) {
         return new HearsayException(
                 "cannot open the state store " + file + ": " + reason(e)

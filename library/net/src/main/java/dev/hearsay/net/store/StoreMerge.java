@@ -29,7 +29,7 @@ public final class StoreMerge {
      */
     public static void move(Path source, Path target) {
         try {
-            Files.deleteIfExists(DeletionReserve.beside(AtomicFile.followLinks(source)));
+            Files.deleteIfExists(StoreFiles.oldReserve(AtomicFile.followLinks(source)));
             // A link may lead to another disk, where a move is a copy that is not synced.
             if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS) && !Files.isSymbolicLink(source)) {
                 Files.move(source, target);

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * a steady stream of them costs ten writes a second.
  *
  * <p>Only the last change of each id waits, and at most {@value #MAX_WAITING} own writes. After a failure, the writer
- * tries again every {@value #RETRY_MILLIS} ms, with all that has changed by then.
+ * tries again every {@value #RETRY_MILLIS} ms. What it retains meanwhile is the difference between the state and the
+ * file, so an entry that comes and goes leaves nothing behind.
  *
  * <p>Any thread. Only {@link #open} waits for the disk.
  */
@@ -69,9 +70,11 @@ public final class StoreWriter implements StateStore {
     /** Null for a store that is no file. Set before the thread starts, like the next. */
     private @Nullable WatchedFile watched;
 
+    private BooleanSupplier taken = () -> false;
     private boolean wasEmpty;
+    private volatile @Nullable Thread thread;
     private volatile ConditionList conditions;
-    private volatile Consumer<Throwable> onBroken = broken -> {};
+    private final CompletableFuture<Throwable> broken = new CompletableFuture<>();
     private volatile Runnable onAwaited = () -> {};
     private final SpinWait nextCaller = new SpinWait(System::nanoTime);
 
@@ -82,10 +85,17 @@ public final class StoreWriter implements StateStore {
     private final Object lock = new Object();
 
     private Map<EntryId, Optional<Entry>> pending = new LinkedHashMap<>();
-    private List<Consumer<@Nullable IOException>> waiting = new ArrayList<>();
-    /** The pending changes whose write has failed before. Their callers have been told. */
-    private final Set<EntryId> refused = new HashSet<>();
+    private List<Waiter> waiting = new ArrayList<>();
 
+    /** The changes that are being written, or were refused. The writing thread reads them without the lock. */
+    private Map<EntryId, Optional<Entry>> unsaved = new LinkedHashMap<>();
+
+    private boolean failing;
+
+    /** Whether a caller waits for deletions, and whether a pending deletion has been overwritten, which voids that wait. */
+    private boolean deletionAwaited;
+
+    private boolean deletionReplaced;
     private long dropped;
     private Set<Long> replicas = Set.of();
     private long synced;
@@ -102,14 +112,17 @@ public final class StoreWriter implements StateStore {
     /** On the writing thread. */
     private String lastFailure = "the thread that writes it has ended early";
 
+    private boolean takesDeletions;
     private boolean compacting = true;
     private boolean untidy;
     private long tidiedAt;
+    private long roomCheckedAt = System.nanoTime();
 
     private final AtomicLong writes = new AtomicLong();
     private final AtomicLong batches = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private volatile long bytes;
+    private volatile long missingBytes;
 
     StoreWriter(String name, EntryStore store, Kept kept) {
         this.name = name;
@@ -120,6 +133,7 @@ public final class StoreWriter implements StateStore {
         this.syncedWritten = synced;
         this.dropped = kept.marks().dropped();
         this.bytes = store.bytes();
+        this.missingBytes = store.missingBytes();
     }
 
     /**
@@ -132,9 +146,9 @@ public final class StoreWriter implements StateStore {
     public static StoreWriter open(Path file, boolean sync, ThreadFactory threads) {
         boolean wasEmpty = Files.isRegularFile(file) && file.toFile().length() == 0;
         StoreFiles.Opened opened = StoreFiles.open(file, sync);
-        StoreWriter writer =
-                new StoreWriter(file.toString(), new DeletionReserve(opened.store(), opened.file()), opened.kept());
+        StoreWriter writer = new StoreWriter(file.toString(), opened.store(), opened.kept());
         writer.watched = new WatchedFile(file);
+        writer.taken = opened.raw()::isTaken;
         writer.wasEmpty = wasEmpty;
         writer.start(threads);
         return writer;
@@ -143,11 +157,12 @@ public final class StoreWriter implements StateStore {
     /**
      * Reports what was wrong with the file when it was opened, and later faults as they occur.
      *
-     * @param broken hears why the writer's thread has died
+     * @param onBroken hears why the writer's thread has died
      */
-    public void reportTo(ConditionList list, Consumer<Throwable> broken) {
+    public void reportTo(ConditionList list, Consumer<Throwable> onBroken) {
         conditions = list;
-        onBroken = broken;
+        var unused = broken.thenAccept(onBroken);
+        checkRoom();
         if (wasEmpty || kept.damaged() > 0) {
             list.raise(
                     ConditionKind.STORE_DAMAGED,
@@ -167,31 +182,49 @@ public final class StoreWriter implements StateStore {
         onAwaited = action;
     }
 
-    /** Updates the conditions of the file, and returns whether it has lost its name. */
-    private boolean checkMissing() {
+    /** Returns whether the caller is the writing thread, while that may still call back. */
+    public boolean isCallingBack() {
+        return Thread.currentThread() == thread;
+    }
+
+    /** Updates the conditions of the file. Returns why it no longer is this member's, or null. */
+    private @Nullable String checkMissing() {
         if (watched == null) {
-            return false;
+            return null;
         }
         if (conditions.has(ConditionKind.STORE_EXPOSED) && !watched.isWorldReadable()) {
             conditions.clear(ConditionKind.STORE_EXPOSED);
         }
-        boolean missing = watched.isMissing();
-        if (missing) {
-            conditions.raise(
-                    ConditionKind.STORE_MISSING,
-                    "the state store " + name + " was deleted or replaced, so nothing is saved",
-                    "export the state unless another member has it, and then restart this member");
-        } else {
+        if (!taken.getAsBoolean() && !watched.isMissing()) {
             conditions.clear(ConditionKind.STORE_MISSING);
+            return null;
         }
-        return missing;
+        String why = "the state store " + name
+                + (taken.getAsBoolean() ? " was taken over by another process" : " was deleted or replaced");
+        conditions.raise(
+                ConditionKind.STORE_MISSING,
+                why + ", so nothing is saved",
+                "export the state unless another member has it, and then restart this member");
+        return why;
+    }
+
+    private synchronized void checkRoom() {
+        if (missingBytes > 0) {
+            conditions.raise(
+                    ConditionKind.STORE_NEARLY_FULL,
+                    "the disk of the state store " + name + " has little room for more entries",
+                    "free " + StoreErrors.megabytes(missingBytes) + " on that disk, or delete entries");
+        } else {
+            conditions.clear(ConditionKind.STORE_NEARLY_FULL);
+        }
     }
 
     /** Starts the thread. */
     void start(ThreadFactory threads) {
-        Thread thread = threads.newThread(this::run);
-        thread.setName("hearsay-state-" + name);
-        thread.start();
+        Thread made = threads.newThread(this::run);
+        made.setName("hearsay-state-" + name);
+        thread = made;
+        made.start();
     }
 
     @Override
@@ -244,14 +277,22 @@ public final class StoreWriter implements StateStore {
     @Override
     public void changed(EntryId id, @Nullable Entry after) {
         synchronized (lock) {
-            if (over == null) {
-                pending.put(id, Optional.ofNullable(after));
-                refused.remove(id);
+            // While a write hangs, the ids that come and go must not pile up either.
+            if (after == null && pending.size() > MAX_WAITING && !unsaved.containsKey(id) && !store.contains(id)) {
+                pending.remove(id);
+            } else if (over == null) {
+                Optional<Entry> change = Optional.ofNullable(after);
+                Optional<Entry> replaced = pending.put(id, change);
+                deletionReplaced |= replaced != null && isDeletion(replaced) && !isDeletion(change);
                 if (idle && pending.size() == 1) {
                     lock.notifyAll();
                 }
             }
         }
+    }
+
+    private static boolean isDeletion(Optional<Entry> change) {
+        return change.isEmpty() || StateStore.isDeletion(change.get());
     }
 
     @Override
@@ -268,11 +309,21 @@ public final class StoreWriter implements StateStore {
     /** Calls back on the writing thread. */
     @Override
     public void whenKept(Consumer<@Nullable IOException> done) {
+        await(new Waiter(done, false));
+    }
+
+    @Override
+    public void whenDeleted(Consumer<@Nullable IOException> done) {
+        await(new Waiter(done, true));
+    }
+
+    private void await(Waiter waiter) {
         IOException why;
         synchronized (lock) {
             why = over;
             if (why == null) {
-                waiting.add(done);
+                waiting.add(waiter);
+                deletionAwaited |= waiter.forDeletions;
                 lock.notifyAll();
             }
         }
@@ -280,7 +331,7 @@ public final class StoreWriter implements StateStore {
             awaited = true;
             onAwaited.run();
         } else {
-            done.accept(why);
+            waiter.done.accept(why);
         }
     }
 
@@ -303,17 +354,15 @@ public final class StoreWriter implements StateStore {
         figures.put("store_bytes", bytes);
         figures.put("store_damaged", kept.damaged());
         synchronized (lock) {
-            figures.put("store_pending", (long) pending.size());
+            figures.put("store_pending", (long) pending.size() + (failing ? unsaved.size() : 0));
         }
         return figures;
     }
 
-    private record Batch(
-            Map<EntryId, Optional<Entry>> changes,
-            Set<EntryId> refusedBefore,
-            List<Consumer<@Nullable IOException>> waiting,
-            Marks marks,
-            boolean last) {}
+    private record Waiter(Consumer<@Nullable IOException> done, boolean forDeletions) {}
+
+    /** What goes with a write of the unsaved changes. */
+    private record Batch(List<Waiter> waiting, Marks marks, boolean deletionReplaced, boolean last) {}
 
     private void run() {
         tidiedAt = System.nanoTime();
@@ -330,26 +379,30 @@ public final class StoreWriter implements StateStore {
                 }
             }
             end(new IOException("the state store " + name + " is closed"));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            end(new IOException("the thread that writes the state store " + name + " was interrupted", e));
-        } catch (RuntimeException | Error e) {
+        } catch (InterruptedException | RuntimeException | Error e) {
             log.error("state store {}: its writer has failed, and no further change is saved", name, e);
-            end(new IOException("the thread that writes the state store " + name + " has failed", e));
-            onBroken.accept(e);
+            IOException why = new IOException("the thread that writes the state store " + name + " has failed", e);
+            end(why);
+            broken.complete(e instanceof InterruptedException ? why : e);
         } finally {
-            store.close();
-            ended.complete(null);
+            thread = null;
+            try {
+                store.close();
+            } finally {
+                ended.complete(null);
+            }
         }
     }
 
     /** Ends the writer, and fails all that wait for it. */
     private void end(IOException why) {
-        List<Consumer<@Nullable IOException>> left;
+        List<Waiter> left;
         int lost;
         synchronized (lock) {
             over = why;
-            lost = pending.size();
+            unsaved.putAll(pending);
+            lost = unsaved.size();
+            unsaved = new LinkedHashMap<>();
             left = waiting;
             waiting = new ArrayList<>();
             pending = new LinkedHashMap<>();
@@ -361,7 +414,7 @@ public final class StoreWriter implements StateStore {
                     lost,
                     lastFailure);
         }
-        left.forEach(each -> each.accept(why));
+        left.forEach(each -> each.done.accept(why));
     }
 
     /** Waits for something to do. */
@@ -371,10 +424,14 @@ public final class StoreWriter implements StateStore {
             for (long left = left(since); left > 0; left = left(since)) {
                 lock.wait(TimeUnit.NANOSECONDS.toMillis(left) + 1);
             }
-            Batch batch =
-                    new Batch(pending, Set.copyOf(refused), waiting, new Marks(replicas, synced, dropped), closing);
+            Batch batch = new Batch(waiting, new Marks(replicas, synced, dropped), deletionReplaced, closing);
+            deletionAwaited = deletionReplaced = false;
+            if (unsaved.isEmpty()) {
+                unsaved = pending;
+            } else {
+                unsaved.putAll(pending);
+            }
             pending = new LinkedHashMap<>();
-            refused.clear();
             waiting = new ArrayList<>();
             awaited = false;
             return batch;
@@ -383,10 +440,14 @@ public final class StoreWriter implements StateStore {
 
     /** Returns the nanoseconds until there is something to do. */
     private long left(long since) {
+        long waited = System.nanoTime() - since;
+        if (failing && !closing) {
+            // Whoever makes room by deleting should not wait a second for each step.
+            return takesDeletions && deletionAwaited ? 0 : TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS) - waited;
+        }
         if (closing || compacting || !waiting.isEmpty()) {
             return 0;
         }
-        long waited = System.nanoTime() - since;
         long pace = TimeUnit.MILLISECONDS.toNanos(PACE_MILLIS) - waited;
         idle = pending.isEmpty() && pace <= 0;
         if (!idle) {
@@ -397,85 +458,96 @@ public final class StoreWriter implements StateStore {
         return Math.min(WATCH_NANOS - waited, Math.min(mark, tidy));
     }
 
-    private void write(Batch batch) throws InterruptedException {
-        @Nullable IOException failure = null;
-        boolean missing = checkMissing();
+    private void write(Batch batch) {
+        IOException failure = null;
+        IOException ofDeletions = null;
+        String missing = checkMissing();
         boolean markDue = batch.last || System.nanoTime() - markedAt >= MARK_NANOS;
-        if (!batch.changes.isEmpty() || (markDue && batch.marks.synced() != syncedWritten)) {
-            try {
-                if (missing) {
-                    throw new IOException("the state store " + name + " was deleted or replaced");
-                }
-                store.write(batch.changes, batch.marks);
-                kept(batch);
-            } catch (PartlyKept e) {
-                failure = e;
-                batch.changes.keySet().removeAll(e.kept());
-                writes.addAndGet(e.kept().size());
-                untidy = true;
-            } catch (IOException e) {
-                failure = e;
-            } catch (RuntimeException | Error e) {
-                IOException failed = new IOException("the state store " + name + " has failed", e);
-                batch.waiting.forEach(each -> each.accept(failed));
-                throw e;
+        try {
+            if (failing || !unsaved.isEmpty() || (markDue && batch.marks.synced() != syncedWritten)) {
+                failure = tryWrite(unsaved, batch.marks, missing);
+                ofDeletions = failure == null ? null : onFailure(failure, batch.marks);
             }
+        } catch (RuntimeException | Error e) {
+            IOException failed = new IOException("the state store " + name + " has failed", e);
+            batch.waiting.forEach(each -> each.done.accept(failed));
+            throw e;
         }
-        boolean newKept = failure instanceof PartlyKept && batch.refusedBefore.containsAll(batch.changes.keySet());
-        IOException told = newKept ? null : failure;
-        batch.waiting.forEach(each -> each.accept(told));
-        if (failure != null) {
-            retry(batch, failure);
+        takesDeletions = ofDeletions == null;
+        for (Waiter waiter : batch.waiting) {
+            waiter.done.accept(waiter.forDeletions && !batch.deletionReplaced ? ofDeletions : failure);
         }
     }
 
-    private void kept(Batch batch) {
-        conditions.clear(ConditionKind.STORE_FAILING);
-        writes.addAndGet(batch.changes.size());
-        synchronized (lock) {
-            syncedWritten = batch.marks.synced();
-            markedAt = System.nanoTime();
+    /** Writes all unsaved changes or some, and returns null or the failure. */
+    private @Nullable IOException tryWrite(
+            Map<EntryId, Optional<Entry>> changes, Marks marks, @Nullable String missing) {
+        if (missing != null) {
+            return new IOException(missing);
         }
+        try {
+            store.write(changes, marks);
+        } catch (IOException e) {
+            return e;
+        } finally {
+            untidy = true;
+        }
+        writes.addAndGet(changes.size());
         batches.incrementAndGet();
-        untidy = true;
-        bytes = store.bytes();
+        synchronized (lock) {
+            syncedWritten = marks.synced();
+            markedAt = System.nanoTime();
+            if (changes.size() < unsaved.size()) {
+                unsaved.keySet().removeIf(changes::containsKey);
+                return null;
+            }
+            unsaved = new LinkedHashMap<>();
+            failing = false;
+        }
+        conditions.clear(ConditionKind.STORE_FAILING);
+        return null;
+    }
+
+    /** Reports a failed write, and tries its deletions alone. Returns null if the file has them all. */
+    private @Nullable IOException onFailure(IOException failure, Marks marks) {
+        failures.incrementAndGet();
+        lastFailure = String.valueOf(failure.getMessage());
+        synchronized (lock) {
+            failing = true;
+            unsaved.entrySet().removeIf(change -> change.getValue().isEmpty() && !store.contains(change.getKey()));
+        }
+        conditions.raise(
+                ConditionKind.STORE_FAILING,
+                unsaved.size() + " changes wait, as the disk refuses them (" + lastFailure + ")",
+                "free some space, or repair the disk. The member keeps trying");
+        Map<EntryId, Optional<Entry>> deletions = new LinkedHashMap<>();
+        unsaved.forEach((id, entry) -> {
+            if (isDeletion(entry)) {
+                deletions.put(id, entry);
+            }
+        });
+        String missing = checkMissing();
+        boolean isWorthTrying = !deletions.isEmpty() && deletions.size() < unsaved.size();
+        return isWorthTrying ? tryWrite(deletions, marks, missing) : failure;
     }
 
     private void tidy() {
-        if (untidy && System.nanoTime() - tidiedAt >= TimeUnit.MILLISECONDS.toNanos(TIDY_MILLIS)) {
+        if (taken.getAsBoolean()) {
+            compacting = untidy = false;
+            return;
+        }
+        long now = System.nanoTime();
+        if (now - tidiedAt >= TimeUnit.MILLISECONDS.toNanos(TIDY_MILLIS)) {
             untidy = store.tidy();
             tidiedAt = System.nanoTime();
         }
         compacting = store.compact();
         untidy |= compacting;
-        bytes = store.bytes();
-    }
-
-    /** Queues a failed batch again, except for the entries that have changed since. */
-    private void retry(Batch batch, IOException failure) throws InterruptedException {
-        failures.incrementAndGet();
-        lastFailure = String.valueOf(failure.getMessage());
-        conditions.raise(
-                ConditionKind.STORE_FAILING,
-                batch.changes.size() + " changes wait, as the disk refuses them (" + lastFailure + ")",
-                "free some space, or repair the disk. The member keeps trying");
-        synchronized (lock) {
-            Map<EntryId, Optional<Entry>> all = new LinkedHashMap<>(batch.changes);
-            refused.addAll(batch.changes.keySet());
-            refused.removeAll(pending.keySet());
-            all.putAll(pending);
-            pending = all;
-        }
-        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
-        // Compaction may be what makes room.
-        untidy = true;
-        do {
-            tidy();
-        } while (compacting && System.nanoTime() - until < 0);
-        synchronized (lock) {
-            for (long left = until - System.nanoTime(); left > 0 && !closing; left = until - System.nanoTime()) {
-                TimeUnit.NANOSECONDS.timedWait(lock, left);
-            }
+        if (bytes != store.bytes() || now - roomCheckedAt >= TimeUnit.MILLISECONDS.toNanos(PACE_MILLIS)) {
+            roomCheckedAt = now;
+            bytes = store.bytes();
+            missingBytes = store.missingBytes();
+            checkRoom();
         }
     }
 }

@@ -48,7 +48,13 @@ final class ForgetfulDisk implements RawFile {
 
     /** Returns what a start finds in a file with that content. */
     static Kept recover(byte[] content) {
-        return new ForgetfulDisk(content).open(false, LogStore.STEP_BYTES).kept();
+        return recover(content, Long.MAX_VALUE);
+    }
+
+    static Kept recover(byte[] content, long capacity) {
+        ForgetfulDisk disk = new ForgetfulDisk(content);
+        disk.capacity = capacity;
+        return disk.open(false, SECTOR).kept();
     }
 
     /** Returns what is in the file if the process is killed at this moment. */

@@ -20,7 +20,7 @@ class KillPointsTest {
     @MethodSource("dev.hearsay.net.store.StoreWorkload#all")
     void acknowledgedWritesSurviveAKillAtAnyPoint(StoreWorkload workload) {
         workload.run(false, disk -> {
-            Kept kept = ForgetfulDisk.recover(disk.afterKill());
+            Kept kept = ForgetfulDisk.recover(disk.afterKill(), disk.capacity);
             assertTrue(workload.sinceAcknowledged().contains(Content.of(kept)), workload::toString);
             assertEquals(0, kept.damaged(), workload::toString);
         });
@@ -30,7 +30,15 @@ class KillPointsTest {
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
     void theWorkloadCompacts(int seed) {
         Set<Boolean> compacted = new HashSet<>();
-        new StoreWorkload(seed).run(false, disk -> compacted.add(StoreWorkload.isCompacted(disk)));
+        new StoreWorkload(seed, false).run(false, disk -> compacted.add(StoreWorkload.isCompacted(disk)));
         assertTrue(compacted.contains(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void theNearlyFullDiskRefusesSomeWrites(int seed) {
+        StoreWorkload workload = new StoreWorkload(seed, true);
+        workload.run(false, disk -> {});
+        assertTrue(workload.refused() > 0 && workload.refused() < 60, workload.refused() + " were refused");
     }
 }

@@ -31,7 +31,7 @@ class LogFormatTest {
 
     static byte[] written() throws IOException {
         ForgetfulDisk disk = new ForgetfulDisk(new byte[0]);
-        LogFile log = new LogFile(disk, 512, new LogHeader(42, LogHeader.FRONT - 1000, 1000, 1000, 1000), 1000);
+        LogFile log = new LogFile(disk, 512, new LogHeader(42, LogHeader.FRONT - 1000, 1000, 1000, 1000, 0), 1000);
         log.trim();
         log.append(List.of(VALUE, DROPPED), List.of(), null, true);
         log.append(List.of(TOMBSTONE), List.of(DROPPED.id()), MARKS, false);

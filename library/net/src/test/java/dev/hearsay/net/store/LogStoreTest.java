@@ -133,17 +133,90 @@ class LogStoreTest {
         }
     }
 
-    @Test
-    void aFullDiskLosesNothingAndCompactionResumesWhenThereIsRoom() throws IOException {
-        EntryStore store = filled(false);
-        disk.capacity = 5 * LIVE_BYTES / 2;
-        assertThrows(IOException.class, () -> overwrite(store, 2 * KEYS));
-        assertEquals(0, lostIn(disk.afterKill()));
+    /** Adds keys until the disk refuses one, and returns the refusal. */
+    private IOException fillDisk(EntryStore store) {
+        return assertThrows(IOException.class, () -> {
+            while (true) {
+                put(store, entry(written.size(), 1));
+            }
+        });
+    }
 
-        disk.capacity = 4 * LIVE_BYTES;
-        store.tidy();
+    @Test
+    void aDiskOfLittleMoreThanTwiceTheEntriesTakesAnyNumberOfOverwrites() throws IOException {
+        disk.capacity = 5 * LIVE_BYTES / 2;
+        overwrite(filled(false), 10 * KEYS);
+        assertEquals(0, lostIn(disk.afterKill()));
+    }
+
+    @Test
+    void overwritesGoOnWhenAnotherProgramHasFilledTheDisk() throws IOException {
+        EntryStore store = filled(false);
+        disk.capacity = disk.length();
         overwrite(store, 5 * KEYS);
         assertEquals(0, lostIn(disk.afterKill()));
+    }
+
+    @Test
+    void aFullDiskTakesOneBatchThatReplacesAllEntries() throws IOException {
+        disk.capacity = 5 * LIVE_BYTES / 2;
+        EntryStore store = filled(false);
+        fillDisk(store);
+        Map<EntryId, Optional<Entry>> all = new HashMap<>();
+        for (int key = 0; key < written.size(); key++) {
+            all.put(entry(key, 2).id(), Optional.of(entry(key, 2)));
+            written.put(entry(key, 2).id(), entry(key, 2));
+        }
+        store.write(all, Marks.NONE);
+        assertEquals(0, lostIn(disk.afterKill()));
+    }
+
+    @Test
+    void roomIsReportedMissingBeforeAWriteFailsAndThatAmountIsEnough() throws IOException {
+        disk.capacity = 4 * LIVE_BYTES;
+        EntryStore store = filled(false);
+        assertEquals(0, store.missingBytes());
+        while (store.missingBytes() == 0) {
+            put(store, entry(written.size(), 1));
+        }
+        int atWarning = written.size();
+        assertTrue(fillDisk(store).getMessage().endsWith("and the disk needs 1 MB more"));
+        assertTrue(written.size() > atWarning * 1.2, atWarning + " and " + written.size());
+
+        disk.capacity += store.missingBytes();
+        assertEquals(0, store.missingBytes());
+        int atRefusal = written.size();
+        fillDisk(store);
+        assertTrue(written.size() > atRefusal * 1.2, atRefusal + " and " + written.size());
+    }
+
+    @Test
+    void aFileWithoutRoomForACompactionOpensAndRecoversThroughDeletions() throws IOException {
+        filled(false).close();
+        disk.capacity = 3 * LIVE_BYTES / 2;
+        EntryStore store = disk.open(false, STEP).store();
+        assertTrue(store.missingBytes() > 0);
+        assertThrows(IOException.class, () -> overwrite(store, 1));
+        for (int key = 0; key < KEYS; key++) {
+            store.write(Map.of(entry(key, 1).id(), Optional.empty()), Marks.NONE);
+            written.remove(entry(key, 1).id());
+        }
+        put(store, entry(0, 2));
+        assertEquals(0, lostIn(disk.afterKill()));
+    }
+
+    @Test
+    void aDamagedFileOpensOnAFullDiskAndCompactionRepairsIt() throws IOException {
+        filled(false).close();
+        byte[] content = disk.afterKill();
+        content[LogHeader.FRONT + 1000] ^= 1;
+        ForgetfulDisk full = new ForgetfulDisk(content);
+        full.capacity = content.length;
+        StoreFiles.Opened opened = full.open(false, STEP);
+        assertEquals(KEYS - 1, opened.kept().entries().size());
+        assertEquals(1, opened.kept().damaged());
+        overwrite(opened.store(), KEYS);
+        assertEquals(0, ForgetfulDisk.recover(full.afterKill()).damaged());
     }
 
     @Test

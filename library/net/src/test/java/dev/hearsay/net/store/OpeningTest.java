@@ -142,11 +142,12 @@ class OpeningTest {
     }
 
     @Test
-    void a_new_store_and_its_reserve_lie_at_the_target_of_a_link() throws IOException {
-        StoreWriter.open(linkIntoVolume("state"), false, Thread::new).close().join();
+    void a_store_lies_at_the_target_of_a_link_and_frees_the_reserve_of_an_earlier_release() throws IOException {
+        Path link = written(linkIntoVolume("state"));
+        Files.write(directory.resolve("volume/state.reserve"), new byte[1 << 20]);
+        assertEquals(ENTRIES, entries(link));
         assertEquals(
-                Set.of("state", "state.reserve"),
-                Set.of(directory.resolve("volume").toFile().list()));
+                Set.of("state"), Set.of(directory.resolve("volume").toFile().list()));
     }
 
     @Test

@@ -21,11 +21,11 @@ class PowerCutTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"append", "checkpoint", "advanceLimit", "startAt", "moveToFront", "trim", "tidy"})
+    @ValueSource(strings = {"append", "checkpoint", "advanceLimit", "endRound", "moveToFront", "trim", "tidy"})
     void aSkippedSyncIsCaught(String method) {
         assertThrows(AssertionError.class, () -> {
             for (int seed = 0; seed < 64; seed++) {
-                StoreWorkload workload = new StoreWorkload(seed);
+                StoreWorkload workload = new StoreWorkload(seed, false);
                 workload.skipsSync = () -> StackWalker.getInstance()
                         .walk(frames -> frames.limit(10)
                                 .anyMatch(frame -> frame.getMethodName().equals(method)));
@@ -37,7 +37,7 @@ class PowerCutTest {
     private static void cutAtEachPoint(StoreWorkload workload) {
         Random random = new Random(workload.seed());
         workload.run(true, disk -> {
-            Kept kept = ForgetfulDisk.recover(disk.afterPowerCut(random));
+            Kept kept = ForgetfulDisk.recover(disk.afterPowerCut(random), disk.capacity);
             assertTrue(workload.sinceSynced().contains(Content.of(kept)), workload::toString);
         });
     }

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Seeded writes, deletions, syncs, compactions, disk errors, crashes and restarts of one store on a
- * {@link ForgetfulDisk}, with a model of its content. Every third seed begins with a conversion.
+ * {@link ForgetfulDisk}, with a model of its content. Every third seed begins with a conversion. Each seed also runs on
+ * a disk that is too small for all keys, where only a write that enlarges the entries may be refused.
  * {@code -Dhearsay.storeSeeds=400} tries more seeds.
  */
 final class StoreWorkload {
@@ -63,6 +64,8 @@ final class StoreWorkload {
     /** Whether the disk has errors. Otherwise the process crashes. */
     private final boolean failing;
 
+    private final boolean nearlyFull;
+
     /** The content after each write that has begun. */
     private final List<Content> states = new ArrayList<>();
 
@@ -72,10 +75,13 @@ final class StoreWorkload {
     private int acknowledged;
     private int synced;
     private int failures;
+    private int refused;
+    private long capacity = Long.MAX_VALUE;
 
     BooleanSupplier skipsSync = () -> false;
 
-    StoreWorkload(int seed) {
+    StoreWorkload(int seed, boolean nearlyFull) {
+        this.nearlyFull = nearlyFull;
         this.seed = seed;
         this.random = new Random(Prng.mix(seed));
         this.sync = (seed & 1) != 0;
@@ -88,7 +94,9 @@ final class StoreWorkload {
     }
 
     static Stream<StoreWorkload> all() {
-        return IntStream.range(0, Integer.getInteger("hearsay.storeSeeds", 16)).mapToObj(StoreWorkload::new);
+        return IntStream.range(0, Integer.getInteger("hearsay.storeSeeds", 16))
+                .boxed()
+                .flatMap(seed -> Stream.of(new StoreWorkload(seed, false), new StoreWorkload(seed, true)));
     }
 
     static byte[] fixture(String name) {
@@ -107,6 +115,7 @@ final class StoreWorkload {
     void run(boolean powerCuts, Consumer<ForgetfulDisk> check) {
         while (stamp < WRITES) {
             disk.skipsSync = skipsSync;
+            disk.capacity = capacity;
             disk.afterEachChange = () -> {
                 check.accept(disk);
                 if (!failing && random.nextInt(100) == 0) {
@@ -130,6 +139,10 @@ final class StoreWorkload {
         states.add(Content.of(opened.kept()));
         synced = acknowledged = states.size() - 1;
         unsaved.clear();
+        if (nearlyFull && capacity == Long.MAX_VALUE) {
+            long room = LogHeader.FRONT + bytes(states.get(0)) * 17 / 8 + (large ? 44_000 : 5_000);
+            disk.capacity = capacity = (Math.max(room, disk.length()) + 4095) / 4096 * 4096;
+        }
         EntryStore store = opened.store();
         disk.fails = () -> failing && random.nextInt(30) == 0 && ++failures > 0;
         do {
@@ -160,8 +173,18 @@ final class StoreWorkload {
             acknowledged = states.size() - 1;
             synced = sync ? acknowledged : synced;
         } catch (IOException e) {
-            assertTrue(failing, e::toString);
+            refused++;
+            boolean grows = bytes(next) > bytes(states.get(acknowledged));
+            assertTrue(failing || (nearlyFull && grows), () -> this + ": " + e);
         }
+    }
+
+    private static long bytes(Content content) {
+        return content.entries.stream().mapToLong(LogRecords::recordBytes).sum();
+    }
+
+    int refused() {
+        return refused;
     }
 
     /** Small records have one length, so that the leftovers of a crash line up with later records. */
@@ -211,7 +234,7 @@ final class StoreWorkload {
 
     @Override
     public String toString() {
-        return "seed %d (sync %s, slow %s, large %s, failing %s) at write %d"
-                .formatted(seed, sync, slow, large, failing, stamp);
+        return "seed %d (sync %s, slow %s, large %s, failing %s, nearly full %s) at write %d"
+                .formatted(seed, sync, slow, large, failing, nearlyFull, stamp);
     }
 }

@@ -12,6 +12,7 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.net.Await;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
+import dev.hearsay.node.runtime.ConditionList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ class StoreWriterTest {
         final Semaphore allowed = new Semaphore(0);
         final List<Map<EntryId, Optional<Entry>>> written = new ArrayList<>();
         volatile boolean broken;
+        volatile boolean takesOnlyDeletions;
         volatile boolean mad;
         volatile boolean closed;
 
@@ -46,7 +48,10 @@ class StoreWriterTest {
             if (mad) {
                 throw new IllegalStateException("thrown on purpose by a test");
             }
-            if (broken) {
+            if (broken
+                    || (takesOnlyDeletions
+                            && !changes.values().stream()
+                                    .allMatch(each -> each.orElseThrow().deleted()))) {
                 throw new IOException("no space left");
             }
             synchronized (written) {
@@ -57,6 +62,11 @@ class StoreWriterTest {
         @Override
         public boolean tidy() {
             return false;
+        }
+
+        @Override
+        public boolean contains(EntryId id) {
+            return id.equals(ID);
         }
 
         @Override
@@ -133,6 +143,63 @@ class StoreWriterTest {
         writer.changed(ID, entry(2));
         assertTrue(kept().get(20, TimeUnit.SECONDS) != null, "nor for what comes later");
         writer.close().get(20, TimeUnit.SECONDS);
+    }
+
+    private void comeAndGo(int from, int to) {
+        for (int key = from; key < to; key++) {
+            EntryId id = new EntryId(StateKind.MAP, "m", Bytes.of("key" + key), 0);
+            writer.changed(id, Entry.of(id, 1, 1, 0, Bytes.EMPTY));
+            writer.changed(id, null);
+        }
+    }
+
+    @Test
+    void entriesThatComeAndGoWhileTheDiskFailsLeaveNothingBehind() throws Exception {
+        disk.broken = true;
+        disk.allowed.release(100);
+        writer.changed(ID, entry(1));
+        comeAndGo(0, 1000);
+        writer.start(Thread::new);
+        assertTrue(kept().get(20, TimeUnit.SECONDS) != null);
+        assertEquals(1, writer.figures().get("store_pending"));
+        disk.broken = false;
+        writer.close().get(20, TimeUnit.SECONDS);
+        assertEquals(List.of(Map.of(ID, Optional.of(entry(1)))), disk.written);
+    }
+
+    @Test
+    void entriesThatComeAndGoWhileTheDiskHangsAreBounded() {
+        comeAndGo(0, 2 * StoreWriter.MAX_WAITING);
+        assertEquals(StoreWriter.MAX_WAITING, writer.figures().get("store_pending"));
+    }
+
+    @Test
+    void onlyADeletionIsAcknowledgedWhenTheDiskTakesNothingElse() throws Exception {
+        EntryId other = new EntryId(StateKind.MAP, "other", Bytes.EMPTY, 0);
+        disk.takesOnlyDeletions = true;
+        disk.allowed.release(100);
+        writer.changed(other, Entry.of(other, 1, 1, 0, Bytes.EMPTY));
+        CompletableFuture<@Nullable IOException> put = kept();
+        writer.changed(ID, entry(1).deletedAt(2, 1));
+        CompletableFuture<@Nullable IOException> deletion = new CompletableFuture<>();
+        writer.whenDeleted(deletion::complete);
+        writer.start(Thread::new);
+        assertTrue(put.get(20, TimeUnit.SECONDS) != null);
+        assertEquals(null, deletion.get(20, TimeUnit.SECONDS));
+        writer.close().get(20, TimeUnit.SECONDS);
+        assertEquals(List.of(Map.of(ID, Optional.of(entry(1).deletedAt(2, 1)))), disk.written);
+    }
+
+    @Test
+    void anInterruptedWriterReportsItsDeath() throws Exception {
+        writer.start(task -> new Thread(() -> {
+            Thread.currentThread().interrupt();
+            task.run();
+        }));
+        Await.until("it has ended", () -> disk.closed);
+        CompletableFuture<Throwable> death = new CompletableFuture<>();
+        writer.reportTo(new ConditionList("test", System::nanoTime), death::complete);
+        assertTrue(death.get(20, TimeUnit.SECONDS).getCause() instanceof InterruptedException);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class Promises {
     private volatile boolean closing;
     private volatile String closingAdvice = "";
     private volatile BiConsumer<String, Throwable> failures = (call, failure) -> {};
+    private volatile BooleanSupplier onWorker = () -> false;
 
     /**
      * Makes the promises of one node.
@@ -244,7 +246,26 @@ public final class Promises {
         run(executor, action);
     }
 
+    /** Names a thread that completes futures, but must not run chained functions. A direct executor runs them on the loop instead. */
+    public void keepOff(BooleanSupplier isWorker) {
+        onWorker = isWorker;
+    }
+
     private void run(Executor wanted, Runnable action) {
+        if (!onWorker.getAsBoolean()) {
+            submit(wanted, action);
+            return;
+        }
+        submit(wanted, () -> {
+            if (onWorker.getAsBoolean()) {
+                loop.execute(action);
+            } else {
+                action.run();
+            }
+        });
+    }
+
+    private void submit(Executor wanted, Runnable action) {
         try {
             wanted.execute(action);
         } catch (RejectedExecutionException e) {

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -329,6 +330,11 @@ public final class NodeSharedState implements State, Feature {
     public void handOff(long atMostNanos, Runnable then) {
         afterHandoff.add(then);
         context.loop().turn((node, now, out) -> node.handOffState(atMostNanos, now, out));
+    }
+
+    /** Names the store's thread, which must not run the application's chained functions. */
+    public void keepCallbacksOff(BooleanSupplier isStoreThread) {
+        context.promises().keepOff(isStoreThread);
     }
 
     /** Returns whether a working store keeps the entries. */

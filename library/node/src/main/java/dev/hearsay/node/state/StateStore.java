@@ -2,6 +2,7 @@ package dev.hearsay.node.state;
 
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,16 @@ public interface StateStore {
 
     /** Calls back when all changes so far are stored: with null, or with the failure. */
     void whenKept(Consumer<@Nullable IOException> done);
+
+    /** Like {@link #whenKept}, for the {@linkplain #isDeletion deletions} so far, which a full disk may still take. */
+    default void whenDeleted(Consumer<@Nullable IOException> done) {
+        whenKept(done);
+    }
+
+    /** Returns whether an entry is a tombstone that may be stored alone. That of a register may need the value that replaces it. */
+    static boolean isDeletion(Entry entry) {
+        return entry.deleted() && entry.id().kind() != StateKind.REGISTER;
+    }
 
     /** Stores the remaining changes, and closes. */
     CompletableFuture<Void> close();

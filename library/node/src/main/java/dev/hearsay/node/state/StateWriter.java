@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -201,6 +202,9 @@ final class StateWriter {
 
         private long backlog;
 
+        /** Whether the last slice has written nothing but deletions. */
+        private boolean onlyDeleted;
+
         /** What other members have to confirm of the last slice. */
         private List<Entry> footprint = List.of();
 
@@ -228,10 +232,15 @@ final class StateWriter {
                 onStored(null, released);
             } else {
                 unsavedBytes.addAndGet(bytes);
-                store.whenKept(failure -> {
+                Consumer<@Nullable IOException> done = failure -> {
                     unsavedBytes.addAndGet(-bytes);
                     onStored(failure, released);
-                });
+                };
+                if (onlyDeleted && bytes > 0) {
+                    store.whenDeleted(done);
+                } else {
+                    store.whenKept(done);
+                }
             }
         }
 
@@ -256,6 +265,7 @@ final class StateWriter {
                 admit(store);
             }
             bytes = 0;
+            onlyDeleted = true;
             footprint = confirmer == null ? List.of() : new ArrayList<>();
             for (Write write : slices.next()) {
                 List<Entry> written = state.write(write, now, out);
@@ -269,6 +279,7 @@ final class StateWriter {
                 }
                 for (Entry entry : written) {
                     bytes += entry.bytes();
+                    onlyDeleted &= StateStore.isDeletion(entry);
                 }
             }
             backlog = state.backlog();

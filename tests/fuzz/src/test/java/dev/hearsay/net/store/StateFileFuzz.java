@@ -60,7 +60,7 @@ class StateFileFuzz {
         record.putInt(LogRecords.checksum(ByteBuffer.wrap(input), 0, input.length))
                 .put(input);
         LogReader.Replay replay =
-                LogReader.read(new ReadOnly(record), new LogHeader(0, 0, 0, record.limit(), record.limit()));
+                LogReader.read(new ReadOnly(record), new LogHeader(0, 0, 0, record.limit(), record.limit(), 0));
         assertEquals(replay.end() < record.limit(), replay.damaged() > 0);
     }
 
