@@ -20,7 +20,7 @@ final class HeapShare {
     static StateConfig fit(StateConfig config, long heapBytes) {
         return config.with(limits -> {
             if (limits.maxBytes == StateConfig.DEFAULTS.maxBytes()) {
-                limits.maxBytes = Math.min(limits.maxBytes, HeapBudget.STATE.of(heapBytes));
+                limits.maxBytes = Math.min(limits.maxBytes, HeapBudget.Share.STATE.of(heapBytes));
             }
             if (limits.maxEntries == StateConfig.DEFAULTS.maxEntries()) {
                 limits.maxEntries = (int) Math.min(limits.maxEntries, heapBytes / HEAP_BYTES_PER_ENTRY);

@@ -18,6 +18,7 @@ import dev.hearsay.node.callback.NodeFuture;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Figures;
+import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
@@ -72,6 +73,7 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     private static final Logger log = LoggerFactory.getLogger(NodeDriver.class);
 
+    private final HeapBudget budget = new HeapBudget(Runtime.getRuntime().maxMemory());
     private final EventLoop loop;
     private final String name;
     private final Sockets sockets;
@@ -221,6 +223,11 @@ final class NodeDriver implements NodeLoop, Outbox {
     @Override
     public long maxHeapBytes() {
         return Runtime.getRuntime().maxMemory();
+    }
+
+    @Override
+    public HeapBudget budget() {
+        return budget;
     }
 
     @Override

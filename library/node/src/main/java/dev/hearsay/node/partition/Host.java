@@ -36,7 +36,8 @@ record Host(FeatureContext context, Callbacks callbacks) {
     }
 
     MessageConfig messages() {
-        return HeapBudget.forLinks(context.setup().messages(), context.loop().maxHeapBytes());
+        return HeapBudget.forTransfers(
+                context.setup().messages(), context.loop().maxHeapBytes());
     }
 
     /** Returns a future with the same outcome that completes on the loop, even while the node's executor is busy. */

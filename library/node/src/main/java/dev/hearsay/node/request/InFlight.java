@@ -3,17 +3,19 @@ package dev.hearsay.node.request;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the unfinished requests of one direction. If a small heap has lowered the limits, one large request at a time
+ * Bounds the unfinished requests of one direction. If a small heap guarantees less than the limits, one large request at a time
  * does not count, so that every member can send and handle the largest payload. Thread-safe.
  */
 final class InFlight {
     private final MessageConfig config;
+    private final BufferPool pool;
     private final Map<String, Share> shares = new HashMap<>();
 
     /** A request above this size is large. */
@@ -26,14 +28,16 @@ final class InFlight {
 
     private int exemptBytes;
 
-    private static final class Share {
+    private final class Share {
+        final BufferPool.Account account = pool.open();
         int requests;
-        long bytes;
     }
 
-    InFlight(MessageConfig chosen, long heapBytes) {
-        this.config = HeapBudget.forRequests(chosen, heapBytes);
-        this.largeBytes = config.equals(chosen) ? Long.MAX_VALUE : config.maxBytesInFlight() / 2;
+    InFlight(MessageConfig config, HeapBudget budget) {
+        MessageConfig least = budget.forRequests(config);
+        this.config = config;
+        this.pool = new BufferPool(budget, least.maxBufferedBytes(), left -> Math.min(left, least.maxBytesInFlight()));
+        this.largeBytes = least.equals(config) ? Long.MAX_VALUE : least.maxBytesInFlight() / 2;
     }
 
     /** Counts a request and returns null, or returns the bound that it would exceed. */
@@ -42,9 +46,9 @@ final class InFlight {
         boolean exempt = exemptMember == null && bytes > largeBytes;
         int counted = exempt ? 0 : bytes;
         share.requests++;
-        share.bytes += counted;
+        share.account.add(counted);
         total += counted;
-        String bound = exceeded(share);
+        String bound = exceeded(share, counted);
         if (bound != null) {
             uncount(member, counted);
         } else if (exempt) {
@@ -64,20 +68,25 @@ final class InFlight {
 
     private void uncount(String member, int bytes) {
         Share share = requireNonNull(shares.get(member));
-        share.bytes -= bytes;
+        share.account.add(-bytes);
         total -= bytes;
         if (--share.requests == 0) {
             shares.remove(member);
         }
     }
 
-    private @Nullable String exceeded(Share share) {
+    private @Nullable String exceeded(Share share, int counted) {
         if (share.requests > config.maxRequestsInFlight()) {
             return "maxRequestsInFlight is " + config.maxRequestsInFlight();
         }
-        if (share.bytes > config.maxBytesInFlight()) {
+        if (share.account.bytes() > config.maxBytesInFlight()) {
             return "maxBytesInFlight is " + config.maxBytesInFlight();
         }
-        return total > config.maxBufferedBytes() ? "maxBufferedBytes is " + config.maxBufferedBytes() : null;
+        if (total > config.maxBufferedBytes()) {
+            return "maxBufferedBytes is " + config.maxBufferedBytes();
+        }
+        return counted > 0 && share.account.isOverdrawn()
+                ? "the heap has room for " + (total - counted) + " bytes of requests, unless maxBufferedBytes is set"
+                : null;
     }
 }

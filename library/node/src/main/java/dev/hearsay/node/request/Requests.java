@@ -40,7 +40,7 @@ public final class Requests implements HandsOver, Links.Receiver {
     }
 
     private static InFlight newInFlight(FeatureContext context) {
-        return new InFlight(context.setup().messages(), context.loop().maxHeapBytes());
+        return new InFlight(context.setup().messages(), context.loop().budget());
     }
 
     /** See {@link Cluster#request}. Any thread. */

@@ -57,6 +57,11 @@ public interface NodeLoop {
         return Long.MAX_VALUE;
     }
 
+    /** Returns the budget of the node's buffers; any thread. Without a limit, the buffers need not share one. */
+    default HeapBudget budget() {
+        return new HeapBudget(Long.MAX_VALUE);
+    }
+
     /** Makes a future for the application; any thread. */
     <T> CompletableFuture<T> promise();
 

@@ -1,6 +1,7 @@
 package dev.hearsay.node.state;
 
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayDeque;
@@ -31,7 +32,7 @@ final class ConfirmQueue {
     private final NodeLoop loop;
     private final Confirmations confirmations;
     private final Map<Confirmation, Lane> lanes = new HashMap<>();
-    private long waitingBytes;
+    private final BufferPool.Account unconfirmed;
 
     private static final class Batch {
         final List<Entry> entries = new ArrayList<>();
@@ -48,13 +49,13 @@ final class ConfirmQueue {
     ConfirmQueue(NodeLoop loop, Confirmations confirmations) {
         this.loop = loop;
         this.confirmations = confirmations;
+        this.unconfirmed = BufferPool.whole(loop.budget(), HeapBudget.Share.CONFIRMATIONS);
     }
 
     /** Queues the entries of one write, which stay together. */
     void add(Confirmation confirmation, List<Entry> entries, Confirmations.Outcome outcome) {
-        long maxBytes = Math.min(MAX_WAITING_BYTES, HeapBudget.CONFIRMATIONS.of(loop.maxHeapBytes()));
-        if (waitingBytes > maxBytes) {
-            outcome.accept("more than " + (maxBytes >> 20) + " MiB of earlier writes wait for confirmation");
+        if (unconfirmed.bytes() > MAX_WAITING_BYTES || unconfirmed.isOverdrawn()) {
+            outcome.accept("more than " + (unconfirmed.bytes() >> 20) + " MiB of earlier writes wait for confirmation");
             return;
         }
         long bytes = entries.isEmpty() ? Entry.OVERHEAD_BYTES : 0;
@@ -65,7 +66,7 @@ final class ConfirmQueue {
         batch.entries.addAll(entries);
         batch.writes.add(outcome);
         batch.bytes += bytes;
-        waitingBytes += bytes;
+        unconfirmed.add(bytes);
     }
 
     private final class Lane {
@@ -102,7 +103,7 @@ final class ConfirmQueue {
 
         private void end(Batch batch, @Nullable String problem) {
             running--;
-            waitingBytes -= batch.bytes;
+            unconfirmed.add(-batch.bytes);
             if (!waiting.isEmpty()) {
                 loop.command(this::startRound);
             } else if (running == 0) {

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.EventBuffer;
+import dev.hearsay.node.runtime.BufferPool;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A <i>transient</i> key came and went while it waited. Its deletion is delivered, because the watcher may have read
  * the key meanwhile. But the state's limits do not bound such keys, so beyond a bound of their own they are dropped.
  *
- * <p>The exact changes and the transient keys of all watchers also share a {@link BacklogPool}.
+ * <p>The exact changes and the transient keys of all watchers also share a {@link BufferPool}.
  */
 final class ConflatingBuffer implements EventBuffer<StateNews> {
     /** A key's latest news, and the value that the watcher has last been told. */
@@ -45,12 +45,12 @@ final class ConflatingBuffer implements EventBuffer<StateNews> {
 
     private final int maxExact;
     private final long maxTransientBytes;
-    private final BacklogPool.Account backlog;
+    private final BufferPool.Account backlog;
     private final Deque<StateNews> exact = new ArrayDeque<>();
     private final Map<EntryId, Latest> conflated = new LinkedHashMap<>();
     private long transientBytes;
 
-    ConflatingBuffer(int maxExact, long maxTransientBytes, BacklogPool.Account backlog) {
+    ConflatingBuffer(int maxExact, long maxTransientBytes, BufferPool.Account backlog) {
         this.backlog = backlog;
         this.maxExact = maxExact;
         this.maxTransientBytes = maxTransientBytes;

@@ -28,6 +28,7 @@ import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
@@ -59,6 +60,7 @@ public final class NodeSharedState implements State, Feature {
     private static final String FIGURES = "hearsay.state_";
 
     private final FeatureContext context;
+    private final HeapBudget budget;
     private final StateConfig config;
     private final Supplier<Map<String, String>> nodeStats;
     private final AtomicBoolean importing = new AtomicBoolean();
@@ -90,6 +92,10 @@ public final class NodeSharedState implements State, Feature {
     private final LogLimit quarantineLines = new LogLimit();
 
     private final @Nullable StateStore store;
+
+    /** What the budget knows of the entries. On the loop. */
+    private long countedBytes;
+
     private final StateLog stateLog;
     private final StateOrigin origin = new StateOrigin();
     private final ReplicationWatch replication;
@@ -130,6 +136,7 @@ public final class NodeSharedState implements State, Feature {
     public NodeSharedState(
             FeatureContext context, @Nullable StateStore store, Supplier<Map<String, String>> nodeStats) {
         this.context = context;
+        this.budget = context.loop().budget();
         this.config = context.setup().state();
         this.nodeStats = nodeStats;
         this.clock = new PoolClock(context.loop());
@@ -337,6 +344,11 @@ public final class NodeSharedState implements State, Feature {
         context.promises().keepOff(isStoreThread);
     }
 
+    /** Returns whether the member has a store, even one that fails. */
+    public boolean hasStore() {
+        return store != null;
+    }
+
     /** Returns whether a working store keeps the entries. */
     public boolean isStored() {
         return store != null
@@ -408,6 +420,9 @@ public final class NodeSharedState implements State, Feature {
         stateLog.endTurn();
         if (changed) {
             changed = false;
+            long bytes = core.vitals().bytes();
+            budget.count(bytes - countedBytes);
+            countedBytes = bytes;
             entries.publish(core.snapshot());
             delays.publish();
             stateLog.onSize(core, context.loop().nanoTime());

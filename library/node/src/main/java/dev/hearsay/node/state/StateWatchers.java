@@ -9,9 +9,9 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SharedState;
-import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ final class StateWatchers {
     private static final int TRANSIENT_DIVISOR = 8;
 
     private final FeatureContext context;
-    private final BacklogPool backlogs;
+    private final BufferPool backlogs;
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
     private final AtomicLong skipped = new AtomicLong();
     private final List<StateNews> turn = new ArrayList<>();
@@ -42,7 +42,7 @@ final class StateWatchers {
         final Predicate<StateChange> wanted;
         final StateListener listener;
         final ListenerQueue<StateNews> queue;
-        final BacklogPool.Account backlog = backlogs.open();
+        final BufferPool.Account backlog = backlogs.open();
         volatile boolean closed;
 
         Watcher(Predicate<StateChange> wanted, StateListener listener) {
@@ -79,8 +79,9 @@ final class StateWatchers {
     }
 
     StateWatchers(FeatureContext context) {
+        HeapBudget budget = context.loop().budget();
         this.context = context;
-        this.backlogs = new BacklogPool(HeapBudget.WATCHERS.of(context.loop().maxHeapBytes()));
+        this.backlogs = BufferPool.ofListeners(budget, budget.bytes(HeapBudget.Share.WATCHERS));
     }
 
     void begin(SharedState state) {

@@ -17,6 +17,7 @@ import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,10 +63,16 @@ final class StateWriter {
     private final AtomicLong unconfirmed;
 
     /** The bytes of all writes that wait for the store. */
-    private final AtomicLong unsavedBytes;
+    private final BufferPool.Account unsavedBytes;
 
     StateWriter(FeatureContext context, @Nullable StateStore store, WritePace pace) {
-        this(context, store, pace, null, new AtomicLong(), new AtomicLong());
+        this(
+                context,
+                store,
+                pace,
+                null,
+                new AtomicLong(),
+                BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE));
     }
 
     private StateWriter(
@@ -74,7 +81,7 @@ final class StateWriter {
             WritePace pace,
             @Nullable Confirmer confirmer,
             AtomicLong unconfirmed,
-            AtomicLong unsavedBytes) {
+            BufferPool.Account unsavedBytes) {
         this.context = context;
         this.config = context.setup().state();
         this.store = store;
@@ -155,9 +162,8 @@ final class StateWriter {
 
     private void admit(StateStore disk) {
         disk.admit();
-        long waiting = unsavedBytes.get();
-        if (waiting > HeapBudget.STORE.of(context.loop().maxHeapBytes())) {
-            throw new StoreOverrun(waiting
+        if (unsavedBytes.isOverdrawn()) {
+            throw new StoreOverrun(unsavedBytes.bytes()
                     + " bytes wait for the state store: try again later, the disk is slower than this member writes");
         }
     }
@@ -231,9 +237,9 @@ final class StateWriter {
             if (store == null) {
                 onStored(null, released);
             } else {
-                unsavedBytes.addAndGet(bytes);
+                unsavedBytes.add(bytes);
                 Consumer<@Nullable IOException> done = failure -> {
-                    unsavedBytes.addAndGet(-bytes);
+                    unsavedBytes.add(-bytes);
                     onStored(failure, released);
                 };
                 if (onlyDeleted && bytes > 0) {

@@ -3,9 +3,9 @@ package dev.hearsay.node.topic;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
-import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.Counters;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,7 +33,7 @@ public final class Inbox {
     private final TopicListener<byte[]> listener;
     private final Counters<TopicCount> counters;
     private final long maxBytes;
-    private final BacklogPool.Account backlog;
+    private final BufferPool.Account backlog;
     private final ListenerQueue<String> calls;
     private final Deque<Item> items = new ArrayDeque<>();
 
@@ -48,7 +48,7 @@ public final class Inbox {
             Callbacks callbacks,
             Counters<TopicCount> counters,
             long maxBytes,
-            BacklogPool.Account backlog) {
+            BufferPool.Account backlog) {
         this.backlog = backlog;
         this.listener = listener;
         this.counters = counters;

@@ -45,7 +45,7 @@ public final class NodeTopics implements HandsOver {
         MessageConfig config = context.setup().messages();
         this.context = context;
         this.directory = new Directory(context);
-        this.window = new PublishWindow(config, context.loop().maxHeapBytes());
+        this.window = new PublishWindow(config, context.loop().budget());
         this.topics = new Topics(context.loop(), context.links(), directory, config, window);
         this.queue = new PublishQueue(context, topics, window);
         this.ends =

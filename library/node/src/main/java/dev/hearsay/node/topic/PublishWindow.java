@@ -1,6 +1,9 @@
 package dev.hearsay.node.topic;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,24 +12,26 @@ import java.util.Map;
 public final class PublishWindow {
     private final long maxBytes;
     private final long maxTopicBytes;
-    private final Map<String, Long> byTopic = new HashMap<>();
+    private final BufferPool pool;
+    private final Map<String, BufferPool.Account> byTopic = new HashMap<>();
     private long bytes;
 
     /** Makes a window that is smaller than the logs, so that they can hold what is unconfirmed. */
-    public PublishWindow(MessageConfig config, long heapBytes) {
-        long share = HeapBudget.TOPICS.of(heapBytes, config);
-        this.maxBytes = Math.min(Retention.maxBytes(config) / 2, share - share / 8);
-        this.maxTopicBytes = Math.min(Retention.maxBytes(config) / 4, share - share / 4);
+    public PublishWindow(MessageConfig config, HeapBudget budget) {
+        long share = budget.bytes(HeapBudget.Share.TOPICS, config);
+        this.maxBytes = Retention.maxBytes(config) / 2;
+        this.maxTopicBytes = Retention.maxBytes(config) / 4;
+        this.pool = new BufferPool(budget, share - share / 8, left -> Math.min(left, share - share / 4));
     }
 
     /** Takes room for a message. Returns false if there is none. */
     synchronized boolean reserve(String topic, long weight) {
-        long ofTopic = byTopic.getOrDefault(topic, 0L);
-        if (bytes >= maxBytes || ofTopic >= maxTopicBytes) {
+        BufferPool.Account ofTopic = byTopic.getOrDefault(topic, pool.open());
+        if (bytes >= maxBytes || ofTopic.bytes() >= maxTopicBytes || !ofTopic.tryAdd(weight)) {
             return false;
         }
         bytes += weight;
-        byTopic.put(topic, ofTopic + weight);
+        byTopic.put(topic, ofTopic);
         return true;
     }
 
@@ -38,12 +43,15 @@ public final class PublishWindow {
     /** Describes the bound, for a refusal. */
     public String rule() {
         return "at most " + maxTopicBytes + " bytes of a topic and " + maxBytes
-                + " of all may be unconfirmed. Wait for earlier messages, or raise maxBufferedBytes";
+                + " of all may be unconfirmed, or less in a small heap. Wait for earlier messages, or raise maxBufferedBytes";
     }
 
     synchronized void release(String topic, long weight) {
         bytes -= weight;
-        byTopic.merge(topic, -weight, Long::sum);
-        byTopic.remove(topic, 0L);
+        BufferPool.Account ofTopic = requireNonNull(byTopic.get(topic));
+        ofTopic.add(-weight);
+        if (ofTopic.bytes() == 0) {
+            byTopic.remove(topic);
+        }
     }
 }

@@ -33,16 +33,18 @@ final class Retention {
     }
 
     private final Counters<TopicCount> counters;
+    private final HeapBudget budget;
     private final long maxBytes;
     private final long heapShare;
     private final long maxConfirmedBytes;
     private final LongSupplier unconfirmedBytes;
     private long appended;
 
-    Retention(Counters<TopicCount> counters, MessageConfig config, long heapBytes, LongSupplier unconfirmedBytes) {
+    Retention(Counters<TopicCount> counters, MessageConfig config, HeapBudget budget, LongSupplier unconfirmedBytes) {
         this.counters = counters;
+        this.budget = budget;
         this.maxBytes = maxBytes(config);
-        this.heapShare = HeapBudget.TOPICS.of(heapBytes, config);
+        this.heapShare = budget.bytes(HeapBudget.Share.TOPICS, config);
         this.maxConfirmedBytes = Math.min(maxBytes, Math.max(heapShare - heapShare / 4, MIN_BYTES));
         this.unconfirmedBytes = unconfirmedBytes;
     }
@@ -55,12 +57,14 @@ final class Retention {
     /** Counts a batch. Returns its position in the bytes that this node has ever logged. */
     long add(long weight) {
         counters.add(TopicCount.BYTES_RETAINED, weight);
+        budget.count(weight);
         appended += weight;
         return appended;
     }
 
     void remove(long weight) {
         counters.add(TopicCount.BYTES_RETAINED, -weight);
+        budget.count(-weight);
     }
 
     boolean exceeded() {

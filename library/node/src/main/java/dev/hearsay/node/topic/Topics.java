@@ -7,12 +7,12 @@ import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -40,7 +40,7 @@ public final class Topics implements Links.Receiver {
     private final TopicContext context;
     private final Links links;
     private final MessageConfig config;
-    private final BacklogPool backlogs;
+    private final BufferPool backlogs;
     private final TopicTable topics;
     private final Set<String> changedMembers = new LinkedHashSet<>();
 
@@ -61,11 +61,12 @@ public final class Topics implements Links.Receiver {
                 new FrameScheduler(loop, links, this::onLoss),
                 new ShutdownPatience(loop, this::resetTimers),
                 counters,
-                new Retention(counters, config, loop.maxHeapBytes(), window::bytes));
+                new Retention(counters, config, loop.budget(), window::bytes));
         this.topics = new TopicTable(loop.maxHeapBytes());
         this.links = links;
         this.config = config;
-        this.backlogs = new BacklogPool(HeapBudget.TOPIC_LISTENERS.of(loop.maxHeapBytes(), config));
+        this.backlogs =
+                BufferPool.ofListeners(loop.budget(), loop.budget().bytes(HeapBudget.Share.TOPIC_LISTENERS, config));
     }
 
     /** Makes the inbox of a listener, which gets its own copy of each payload. Any thread. */

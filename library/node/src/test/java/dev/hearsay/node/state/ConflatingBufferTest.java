@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
-import dev.hearsay.node.callback.BacklogPool;
+import dev.hearsay.node.runtime.BufferPool;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +31,8 @@ class ConflatingBufferTest {
     @ValueSource(longs = {500, 1 << 20})
     void mirrorEndsWithTheMapAndEachChangeStartsFromTheLastOneHeard(long poolBytes) {
         Random random = new Random(1);
-        ConflatingBuffer buffer = new ConflatingBuffer(4, 1 << 20, new BacklogPool(poolBytes).open());
+        ConflatingBuffer buffer = new ConflatingBuffer(
+                4, 1 << 20, BufferPool.ofListeners(new HeapBudget(0), poolBytes).open());
         Map<Bytes, Bytes> mirror = new HashMap<>();
         int unaccounted = 0;
         for (int step = 0; step < 10_000 || buffer.size() > 0; step++) {
@@ -54,10 +56,10 @@ class ConflatingBufferTest {
 
     @Test
     void stalledWatchersShareOnePoolAndGiveItBack() {
-        BacklogPool pool = new BacklogPool(1_000_000);
-        BacklogPool.Account first = pool.open();
+        BufferPool pool = BufferPool.ofListeners(new HeapBudget(0), 1_000_000);
+        BufferPool.Account first = pool.open();
         int alone = changesKept(first);
-        BacklogPool.Account second = pool.open();
+        BufferPool.Account second = pool.open();
         assertTrue(alone + changesKept(second) <= 50);
         second.close();
         first.close();
@@ -65,7 +67,7 @@ class ConflatingBufferTest {
         assertEquals(alone, changesKept(pool.open()));
     }
 
-    private int changesKept(BacklogPool.Account backlog) {
+    private int changesKept(BufferPool.Account backlog) {
         truth.clear();
         ConflatingBuffer buffer = new ConflatingBuffer(4096, 1 << 20, backlog);
         for (int i = 0; i < 200; i++) {
@@ -76,7 +78,8 @@ class ConflatingBufferTest {
 
     @Test
     void keysThatCameAndWentAreKeptUpToTheirBound() {
-        ConflatingBuffer buffer = new ConflatingBuffer(2, 2_100, new BacklogPool(1 << 20).open());
+        ConflatingBuffer buffer = new ConflatingBuffer(
+                2, 2_100, BufferPool.ofListeners(new HeapBudget(0), 1 << 20).open());
         for (int key = 0; key < 1_000; key++) {
             buffer.add(write(key, "v"));
             buffer.add(write(key, null));

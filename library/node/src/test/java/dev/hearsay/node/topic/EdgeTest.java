@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class EdgeTest {
                 new FrameScheduler(loop, null, member -> {}),
                 new ShutdownPatience(loop, () -> {}),
                 counters,
-                new Retention(counters, MessageConfig.DEFAULTS, Long.MAX_VALUE, () -> 0));
+                new Retention(counters, MessageConfig.DEFAULTS, new HeapBudget(Long.MAX_VALUE), () -> 0));
     }
 
     private List<String> frames() {

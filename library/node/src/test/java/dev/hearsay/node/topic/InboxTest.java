@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
-import dev.hearsay.node.callback.BacklogPool;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ class InboxTest implements TopicListener<byte[]> {
             Callbacks.on(tasks::add),
             new Counters<>("", TopicCount.class),
             THREE.weight(),
-            new BacklogPool(Long.MAX_VALUE).open());
+            BufferPool.ofListeners(new HeapBudget(0), Long.MAX_VALUE).open());
 
     @Override
     public void onMessage(TopicMessage<byte[]> message) {

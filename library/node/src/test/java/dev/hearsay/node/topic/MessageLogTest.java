@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.Test;
 class MessageLogTest {
     private static final Batch THREE = Batch.of(List.of(new byte[] {1}, new byte[] {2}, new byte[] {3}));
 
-    private final MessageLog log = new MessageLog(
-            new Retention(new Counters<>("", TopicCount.class), MessageConfig.DEFAULTS, Long.MAX_VALUE, () -> 0));
+    private final MessageLog log = new MessageLog(new Retention(
+            new Counters<>("", TopicCount.class), MessageConfig.DEFAULTS, new HeapBudget(Long.MAX_VALUE), () -> 0));
 
     @Test
     void onlyTheUnknownEndOfABatchContinuesTheLog() {

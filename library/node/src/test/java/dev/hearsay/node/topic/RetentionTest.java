@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ class RetentionTest {
     @CsvSource({"256, 4, 1", "256, 128, 15", "256, 512, 62", "256, 8192, 62", "128, 128, 31", "16, 128, 3"})
     void onlyTheDefaultBoundFollowsTheHeap(long bufferedMib, long heapMib, long kept) {
         MessageConfig config = MessageConfig.DEFAULTS.withMaxBufferedBytes(bufferedMib << 20);
-        Retention retention = new Retention(counters, config, heapMib << 20, () -> 0);
+        Retention retention = new Retention(counters, config, new HeapBudget(heapMib << 20), () -> 0);
         MessageLog log = logOf(100, retention);
 
         retention.evict(List.of(log));
@@ -29,7 +30,8 @@ class RetentionTest {
 
     @Test
     void unconfirmedMessagesStayInASmallHeapAndLeaveTheRestOfItsShareToOthers() {
-        Retention retention = new Retention(counters, MessageConfig.DEFAULTS, 144 << 20, () -> 16 * LARGEST.weight());
+        Retention retention =
+                new Retention(counters, MessageConfig.DEFAULTS, new HeapBudget(144 << 20), () -> 16 * LARGEST.weight());
         MessageLog stalled = logOf(16, retention);
         stalled.countUnconfirmed(16);
         MessageLog relayed = logOf(100, retention);
