@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hearsay.node.file.FileLocks;
-import dev.hearsay.node.file.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -178,9 +177,11 @@ public final class Journal implements AutoCloseable {
     /** The lock has a file of its own, because the journal's file gets replaced. */
     private void claim() throws IOException {
         if (lock == null) {
-            FileChannel channel = PrivateFiles.open(sibling(".lock"));
-            if (!tryLock(channel)) {
-                channel.close();
+            FileChannel channel = FileLocks.openOnce(sibling(".lock"));
+            if (channel == null || !tryLock(channel)) {
+                if (channel != null) {
+                    channel.close();
+                }
                 throw new IOException("another agent uses it. Give each a file of its own");
             }
             lock = channel;

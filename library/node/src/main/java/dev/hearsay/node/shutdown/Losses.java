@@ -118,6 +118,12 @@ public final class Losses implements Feature {
                     "member '{}' stops while {} own writes are unconfirmed. Its state file keeps them, and they spread when it returns",
                     context.name(),
                     writes);
+        } else if (!stored
+                && entries > 0
+                && context.feature(NodeSharedState.class).hasStore()) {
+            log.warn(
+                    "member '{}' leaves with the only copy of the shared state: no member stays, and its state file is failing or gone. What the file lacks is lost, unless another member has stored it",
+                    context.name());
         } else if (!stored && entries > 0) {
             log.warn(
                     "member '{}' leaves with the only copy of the shared state: no member stays, and it has no state file. The state is lost, unless another member has stored it (entries: {})",

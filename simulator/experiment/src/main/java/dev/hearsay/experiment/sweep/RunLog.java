@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +64,10 @@ final class RunLog implements AutoCloseable {
             if (FileLocks.tryLock(channel, 0, Long.MAX_VALUE) == null) {
                 throw new SweepException(file + " is being written by another process: let it end, or stop it");
             }
-            Content content = Files.size(file) == 0 ? new Content(List.of(), 0, false) : read(file, plan);
+            // Closing a second stream of the file would release the lock.
+            Content content = Files.size(file) == 0
+                    ? new Content(List.of(), 0, false)
+                    : read(Channels.newInputStream(channel), file, plan);
             channel.truncate(content.end);
             channel.position(content.end);
             RunLog log = new RunLog(file, channel);
@@ -101,9 +105,18 @@ final class RunLog implements AutoCloseable {
      * @throws SweepException if it is of another sweep, or a line of it is not a row of this one; names file and line
      */
     static Content read(Path file, Plan plan) throws SweepException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in, file, plan);
+        } catch (IOException e) {
+            throw new SweepException("cannot read " + file + ": " + e);
+        }
+    }
+
+    private static Content read(InputStream source, Path file, Plan plan) throws SweepException {
         Map<String, Row> rows = new LinkedHashMap<>();
         int points = plan.points().size();
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
+        InputStream in = new BufferedInputStream(source, 1 << 16);
+        try {
             ByteArrayOutputStream line = new ByteArrayOutputStream();
             long end = 0;
             int number = 1;

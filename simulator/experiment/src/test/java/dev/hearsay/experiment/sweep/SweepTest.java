@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sweeps over a formula: what is kept, resumed, refused, and that the results do not tell how they came about. */
@@ -157,6 +159,19 @@ class SweepTest {
         assertTrue(message.contains("is being written by another process"), message);
         held.close();
         finish(plan, dir, 1);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aResumedSweepHoldsItsLock() throws Exception {
+        Plan plan = PlanTest.plan("1");
+        Path file = Files.createDirectories(dir).resolve("runs.jsonl");
+        RunLog.open(file, plan).log().close();
+        RunLog resumed = RunLog.open(file, plan).log();
+        try (resumed) {
+            String locks = Files.readString(Path.of("/proc/locks"));
+            assertTrue(locks.contains(":" + Files.getAttribute(file, "unix:ino") + " "), locks);
+        }
     }
 
     @Test
