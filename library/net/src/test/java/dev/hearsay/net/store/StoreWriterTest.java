@@ -161,10 +161,11 @@ class StoreWriterTest {
         comeAndGo(0, 1000);
         writer.start(Thread::new);
         assertTrue(kept().get(20, TimeUnit.SECONDS) != null);
-        assertEquals(1, writer.figures().get("store_pending"));
+        long pending = writer.figures().get("store_pending");
         disk.broken = false;
         writer.close().get(20, TimeUnit.SECONDS);
         assertEquals(List.of(Map.of(ID, Optional.of(entry(1)))), disk.written);
+        assertEquals(1, pending);
     }
 
     @Test
