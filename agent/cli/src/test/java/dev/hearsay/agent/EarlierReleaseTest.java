@@ -50,6 +50,50 @@ class EarlierReleaseTest {
         }
     }
 
+    /** A member that clears is started alone from its file, which makes its clear concurrent with the last addition. */
+    @Test
+    void clearsOfEitherReleaseBringBackNoCountOfAnEndedProcess(@TempDir Path folder) throws Exception {
+        try (StorePool pool = new StorePool(folder, "127.0.89.")) {
+            pool.start(2, THIS_BUILD, 0);
+            pool.start(1, THIS_BUILD, 0);
+            pool.count(1, 100);
+            pool.awaitCount(100);
+            pool.stop(1);
+            pool.start(1, THIS_BUILD, 0);
+            pool.awaitComparisons();
+            pool.start(3, EARLIER, 0);
+            pool.count(3, 20);
+            pool.awaitCount(120);
+            pool.stop(3);
+            pool.count(1, 3);
+            pool.killAll();
+            pool.start(3, EARLIER, 0);
+            pool.clearCounter(3);
+            pool.start(1, THIS_BUILD, 0);
+            pool.start(2, THIS_BUILD, 0);
+            pool.awaitCount(3);
+
+            pool.count(1, 10);
+            pool.awaitCount(13);
+            pool.stop(2);
+            pool.count(1, 5);
+            pool.awaitCount(18);
+            pool.killAll();
+            pool.start(2, THIS_BUILD, 0);
+            pool.clearCounter(2);
+            pool.start(3, EARLIER, 0);
+            pool.awaitCount(5);
+
+            String backup = folder.resolve("state.backup").toString();
+            pool.agent(2).type("state", "export", backup);
+            pool.killAll();
+            pool.emptyDisk(3);
+            pool.start(3, EARLIER, 0);
+            pool.agent(3).type("state", "import", backup);
+            pool.awaitCount(5);
+        }
+    }
+
     @Test
     void aLoneMemberRollsBackThroughABackup(@TempDir Path folder) throws Exception {
         try (StorePool pool = new StorePool(folder, "127.0.89.")) {

@@ -34,6 +34,7 @@ final class StorePool implements AutoCloseable {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final String MAP = "keys";
+    private static final String COUNTER = "visits";
 
     private final Path folder;
     private final String network;
@@ -115,6 +116,37 @@ final class StorePool implements AutoCloseable {
             agent.state().delete(MAP, key);
         }
         keys.remove(key);
+    }
+
+    void count(int member, long amount) {
+        // An agent refuses writes while it joins.
+        Await.until("n" + member + " takes an addition", BOUND, () -> {
+            try (RpcClient agent = connect(member)) {
+                agent.state().count(COUNTER, amount);
+            }
+            return true;
+        });
+    }
+
+    void clearCounter(int member) throws Exception {
+        try (RpcClient agent = connect(member)) {
+            agent.state().clear(StateType.COUNTER, COUNTER);
+        }
+    }
+
+    /** Waits until each running member has that count. */
+    void awaitCount(long expected) {
+        for (int member : running.keySet()) {
+            Await.until("n" + member + " counts " + expected, BOUND, () -> {
+                try (RpcClient agent = connect(member)) {
+                    long found = agent.state().get(StateType.COUNTER, COUNTER).number();
+                    if (found != expected) {
+                        throw new IllegalStateException("it counts " + found);
+                    }
+                }
+                return true;
+            });
+        }
     }
 
     List<String> keys() {

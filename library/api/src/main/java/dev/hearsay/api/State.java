@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The data that all members share: facts that each member states about itself, and maps, sets, counters and registers
@@ -92,6 +93,11 @@ public interface State {
     /** Withdraws a fact about this member. */
     CompletableFuture<Void> removeFact(String key);
 
+    /** Returns the facts with this key, as values of a type. */
+    default <V> MemberValue<V> memberValue(String key, Codec<V> codec) {
+        throw new UnsupportedOperationException("this state does not know which members are live");
+    }
+
     /**
      * Returns the map with this name. Of two values for one key, the later one stays (last writer wins, by hybrid
      * logical clocks).
@@ -155,7 +161,8 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable V get(String key);
+        @org.jspecify.annotations.Nullable
+        V get(String key);
 
         /**
          * Returns a copy of all keys and values, ordered by key, without the values that the codec does not understand.
@@ -265,12 +272,15 @@ public interface State {
         /**
          * Adds an amount, which may be negative. If this process does not add again within the given time, all that it
          * has counted is forgotten. Zero for good.
+         *
+         * <p>Each process's counts expire separately, so the value is partial from the first expiry on. For an exact
+         * window, put the window into the counter's name, and let all its additions expire after the last read.
          */
         CompletableFuture<Long> add(long amount, Duration timeToLive);
 
         /**
-         * Deletes the counter, which has an entry for each process that has ever added to it. It then reads 0.
-         * A process that adds concurrently keeps its whole count, so clear a counter that is no longer in use.
+         * Deletes the counter: removes the counts that this member has. Additions that are concurrent, or still on their way,
+         * stay. To report and reset a count without missing an addition, subtract the value that you have read instead.
          */
         default CompletableFuture<Void> clear() {
             throw new UnsupportedOperationException("this counter cannot be cleared");
@@ -285,16 +295,87 @@ public interface State {
          */
         List<V> values();
 
-        /** Sets the value, in place of all that this member knows. */
+        /**
+         * Overwrites all values that this member has when it applies the write, including those that have arrived since the
+         * caller's last read. To compute the value from earlier ones, use {@link #update} or {@link #replace}.
+         */
         default CompletableFuture<Void> set(V value) {
             return set(value, Duration.ZERO);
         }
 
-        /** Sets the value for this time; zero for good. */
+        /** Like {@link #set(Object)}, for this time; zero for good. */
         CompletableFuture<Void> set(V value, Duration timeToLive);
+
+        /**
+         * Gives the {@link #values} to the function, and replaces exactly those with its result. A value that the function
+         * has not seen stays beside the result. Completes with the result.
+         *
+         * <p>The function runs at most once, and should not block. This process's updates of a register run one after the
+         * other, each on the result of the last: on the calling thread, or on the application's executor if one has to wait.
+         * If the function throws or returns null, the future fails and nothing is written. It fails with
+         * {@link dev.hearsay.core.state.StateOverrun} if 65,536 updates are waiting.
+         */
+        default CompletableFuture<V> update(Function<? super List<V>, ? extends V> function) {
+            return update(function, Duration.ZERO);
+        }
+
+        /** Like {@link #update(Function)}, with a result that stays for this time; zero for good. */
+        default CompletableFuture<V> update(Function<? super List<V>, ? extends V> function, Duration timeToLive) {
+            throw new UnsupportedOperationException("this register cannot be updated");
+        }
+
+        /** Returns the {@link #values} together with their context, for a later {@link #replace}. */
+        default RegisterValues<V> read() {
+            throw new UnsupportedOperationException("this register cannot be updated");
+        }
+
+        /**
+         * Replaces the values of an earlier {@link #read}, and keeps all others beside the new value. The read may have
+         * been at another member, but a value that has yet to arrive at this member stays too.
+         *
+         * @param context of that read. If it is damaged, the future fails with {@link IllegalArgumentException}
+         */
+        default CompletableFuture<Void> replace(String context, V value) {
+            return replace(context, value, Duration.ZERO);
+        }
+
+        /** Like {@link #replace(String, Object)}, with a value that stays for this time; zero for good. */
+        default CompletableFuture<Void> replace(String context, V value, Duration timeToLive) {
+            throw new UnsupportedOperationException("this register cannot be updated");
+        }
 
         /** Removes all values that this member knows. */
         CompletableFuture<Void> clear();
+    }
+
+    /**
+     * What a register had at one moment.
+     *
+     * @param values those that the codec understands; immutable
+     * @param context names these values for {@link SharedRegister#replace}. An opaque text that is safe in URLs and forms
+     * @param <V> the type of the values
+     */
+    record RegisterValues<V>(List<V> values, String context) {}
+
+    /** A value that each member states about itself: the {@linkplain State#fact facts} with one key. */
+    interface MemberValue<V> {
+        /** States this member's value, in place of an earlier one. */
+        CompletableFuture<Void> set(V value);
+
+        /** Withdraws this member's value. */
+        CompletableFuture<Void> remove();
+
+        /**
+         * Returns a copy of the live members' values by member name, this member's included, without those that the codec does
+         * not understand. A value disappears when its member leaves, fails or restarts.
+         */
+        SortedMap<String, V> all();
+
+        /**
+         * Gives the listener {@link #all} values, at first and after each change, on the application's executor. A slow
+         * listener skips to the latest values.
+         */
+        Subscription watch(Consumer<SortedMap<String, V>> listener);
     }
 
     /**

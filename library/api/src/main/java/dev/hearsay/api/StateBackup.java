@@ -32,7 +32,7 @@ public interface StateBackup {
     }
 
     /**
-     * The result of an import, in entries. A map has an entry for each key; sets, counters and registers have one for each process that
+     * The result of an import, in entries. A map has an entry for each key; sets, counters and registers have up to one for each process that
      * wrote an element, a count or a value.
      *
      * @param taken when the backup was taken

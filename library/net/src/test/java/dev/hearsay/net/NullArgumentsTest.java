@@ -124,6 +124,8 @@ class NullArgumentsTest {
         samples.put(State.SharedSet.class, state.set("s", Codec.TEXT));
         samples.put(State.SharedCounter.class, state.counter("c"));
         samples.put(State.SharedRegister.class, state.register("r", Codec.TEXT));
+        samples.put(State.RegisterValues.class, state.register("r", Codec.TEXT).read());
+        samples.put(State.MemberValue.class, state.memberValue("v", Codec.TEXT));
         samples.put(StateView.class, state.snapshot());
         samples.put(Codec.class, Codec.TEXT);
         samples.put(Codec.Conversion.class, (Codec.Conversion<?, ?>) any -> any);

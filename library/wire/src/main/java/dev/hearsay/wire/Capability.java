@@ -39,7 +39,10 @@ public enum Capability {
     LEASES("leases"),
 
     /** It reads the headers of requests. Only a node with an interceptor announces it. */
-    REQUEST_HEADERS("request-headers");
+    REQUEST_HEADERS("request-headers"),
+
+    /** It keeps tickets for counters and sets, and its clears say which counts they have seen. */
+    TICKETS("tickets");
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS, REQUEST_HEADERS)));

@@ -6,6 +6,7 @@ import dev.hearsay.wire.msgpack.RawWriter;
 import dev.hearsay.wire.msgpack.ValueSizes;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -16,6 +17,9 @@ public final class Tags {
     private static final int MAGIC = 0xFF;
     /** The one tag of old Serf members, whose whole metadata is its value. */
     private static final String ROLE = "role";
+
+    /** {@link Capability#TICKETS} takes another byte, which longer tags of earlier releases may need. */
+    private static final int MAX_BYTES_BESIDE_TICKETS = 384;
 
     private Tags() {}
 
@@ -31,7 +35,12 @@ public final class Tags {
      */
     public static Bytes encode(Map<String, String> tags, Set<Capability> capabilities) {
         SortedMap<String, String> sorted = new TreeMap<>(tags);
-        int trailer = Trailer.size(capabilities);
+        Set<Capability> announced = EnumSet.noneOf(Capability.class);
+        announced.addAll(capabilities);
+        if (size(sorted) > MAX_BYTES_BESIDE_TICKETS) {
+            announced.remove(Capability.TICKETS);
+        }
+        int trailer = Trailer.size(announced);
         long size = 1L + size(sorted) + trailer;
         if (size > Limits.META_BYTES) {
             throw new IllegalArgumentException("the tags take " + (size - trailer) + " bytes encoded"
@@ -42,7 +51,7 @@ public final class Tags {
         RawWriter out = new RawWriter(meta, 0);
         out.octet(MAGIC);
         write(sorted, out);
-        Trailer.write(capabilities, out);
+        Trailer.write(announced, out);
         return Bytes.adopt(meta);
     }
 

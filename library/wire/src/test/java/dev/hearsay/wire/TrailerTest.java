@@ -49,9 +49,20 @@ class TrailerTest {
     }
 
     @Test
+    void long_tags_keep_the_byte_that_tickets_would_take() {
+        Map<String, String> longest = Map.of("k", "x".repeat(500));
+        Bytes meta = Tags.encode(longest, Capability.ours());
+        assertEquals(Limits.META_BYTES, meta.length());
+        assertEquals(longest, Tags.decode(meta));
+        assertEquals(
+                "ff80" + "48530102ef02",
+                Tags.encode(Map.of(), Capability.ours()).toString());
+    }
+
+    @Test
     void longer_sets_and_bits_without_a_meaning_here_are_ignored() {
-        assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "fffeffff"));
-        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "0082"));
+        assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "fffcffff"));
+        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "0084"));
         assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530100"));
     }
 

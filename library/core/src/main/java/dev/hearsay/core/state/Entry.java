@@ -25,6 +25,9 @@ public final class Entry {
 
     private static final byte[] NO_VALUE = {};
 
+    /** So many numbers of the extra precede those of a counter's {@link Share}. */
+    private static final int BEFORE_SHARE = 4;
+
     private final EntryId id;
     private final long stamp;
     private final long writer;
@@ -185,6 +188,41 @@ public final class Entry {
     /** Returns an equal entry that uses the id object of an earlier version, so that a node keeps each key once. */
     Entry sharingId(Entry earlier) {
         return new Entry(earlier.id, this);
+    }
+
+    /** Returns a number that names the write which has made this version. Unlike the hash, it leaves out the extra. */
+    public long writeId() {
+        return Prng.mix(hash(id, height(), deleted(), stamp, writer, 0, Bytes.EMPTY, Bytes.EMPTY));
+    }
+
+    /** Returns one of the numbers of a counter's {@link Share}; 0 if it is left out. */
+    long shareField(int index) {
+        return extraField((BEFORE_SHARE + index) * Long.BYTES, 0);
+    }
+
+    /** Returns this new entry, which is otherwise complete, with the value and the numbers of a counter's {@link Share}. */
+    Entry withShare(Bytes count, long... share) {
+        long[] fields = new long[BEFORE_SHARE + share.length];
+        fields[0] = origin();
+        for (int i = 1; i < BEFORE_SHARE; i++) {
+            fields[i] = extraField(i * Long.BYTES, i == 1 ? stamp : 0);
+        }
+        System.arraycopy(share, 0, fields, BEFORE_SHARE, share.length);
+        int length = fields.length;
+        while (length > BEFORE_SHARE && fields[length - 1] == 0) {
+            length--;
+        }
+        return new Entry(id, stamp, deleted(), time(), writer, expires(), count, Bytes.EMPTY, 0)
+                .withExtra(Arrays.copyOf(fields, length));
+    }
+
+    /**
+     * Returns an empty version that ranks right above this one, and is the same at every member. It differs from a value
+     * only in a tie-breaker, so that the value's tombstone and its writer's next version still win.
+     */
+    public Entry successor(long expires) {
+        return of(id, deleted() ? stamp + 1 : stamp, writer + 2, expires, Bytes.EMPTY)
+                .withFloor(floor());
     }
 
     private static Entry sealed(

@@ -32,7 +32,7 @@ public final class EntryId implements Comparable<EntryId> {
      * @param kind a {@link StateKind}, or another number up to 255 from a later release
      * @param collection name of the map, set, counter or register; for a fact, the member's name
      * @param key within the collection; empty if the collection has no keys
-     * @param owner the only replica that adds this entry, in types where each has its own; 0 where all write the same entry
+     * @param owner the replica that created this entry, in types where each has its own; 0 where all write the same entry
      */
     public EntryId(int kind, String collection, Bytes key, long owner) {
         this.kind = kind;

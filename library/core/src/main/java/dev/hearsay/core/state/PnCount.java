@@ -3,7 +3,7 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Bytes;
 
 /**
- * One replica's share of a counter. It is stored as two big-endian numbers of eight bytes.
+ * The count of one of a counter's entries. It is stored as two big-endian numbers of eight bytes.
  *
  * @param added the sum of all increments
  * @param taken the sum of all decrements
@@ -11,19 +11,36 @@ import dev.hearsay.core.Bytes;
 public record PnCount(long added, long taken) {
     public static final int BYTES = 2 * Long.BYTES;
 
-    private static final PnCount NOTHING = new PnCount(0, 0);
+    public static final PnCount NOTHING = new PnCount(0, 0);
 
     /** Decodes a value. One of the wrong length counts as zero. */
     public static PnCount of(Bytes value) {
         return value.length() == BYTES ? new PnCount(read(value, 0), read(value, Long.BYTES)) : NOTHING;
     }
 
-    long value() {
+    public long value() {
         return added - taken;
+    }
+
+    /** Returns whether further additions or subtractions lead from the other count to this one. */
+    public boolean isAheadOf(PnCount other) {
+        return Long.compareUnsigned(added + taken, other.added + other.taken) > 0;
     }
 
     public PnCount plus(long amount) {
         return amount >= 0 ? new PnCount(added + amount, taken) : new PnCount(added, taken - amount);
+    }
+
+    PnCount plus(PnCount other) {
+        return new PnCount(added + other.added, taken + other.taken);
+    }
+
+    PnCount minus(PnCount other) {
+        return new PnCount(added - other.added, taken - other.taken);
+    }
+
+    PnCount max(PnCount other) {
+        return other.isAheadOf(this) ? other : this;
     }
 
     public Bytes bytes() {

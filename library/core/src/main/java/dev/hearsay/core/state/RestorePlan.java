@@ -26,7 +26,7 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
         Set<String> registers = new LinkedHashSet<>();
         for (Entry saved : restore.entries()) {
             if (saved.holds(wallMillis)) {
-                if (needed(saved, state, restore.overwrite(), wallMillis)) {
+                if (needed(saved, state, restore, wallMillis)) {
                     written.add(saved);
                 }
                 if (restore.overwrite() && saved.id().kind() == StateKind.REGISTER) {
@@ -46,9 +46,10 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
         return new RestorePlan(written, ended);
     }
 
-    private static boolean needed(Entry saved, NavigableMap<EntryId, Entry> state, boolean overwrite, long wallMillis) {
+    private static boolean needed(
+            Entry saved, NavigableMap<EntryId, Entry> state, Write.Restore restore, long wallMillis) {
         EntryId id = saved.id();
-        if (!overwrite && id.kind() != StateKind.COUNTER) {
+        if (!restore.overwrite() && id.kind() != StateKind.COUNTER) {
             return noneHolds(Views.key(state, id.kind(), id.collection(), id.key()), wallMillis);
         }
         Entry known = state.get(id);
@@ -56,7 +57,10 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
             return true;
         }
         if (id.kind() == StateKind.COUNTER) {
-            return Long.compareUnsigned(progress(saved), progress(known)) > 0;
+            Share share = Share.of(known);
+            return share == null
+                    ? PnCount.of(saved.value()).isAheadOf(PnCount.of(known.value()))
+                    : !share.equals(restored(share, known, saved, restore));
         }
         return known.expires() != saved.expires() || !known.value().equals(saved.value());
     }
@@ -70,9 +74,20 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
         return true;
     }
 
-    /** Returns a number that grows with each of the owner's counts, and so tells which of two versions is later. */
-    private static long progress(Entry share) {
-        PnCount count = PnCount.of(share.value());
-        return count.added() + count.taken();
+    /**
+     * Returns a counter's share with the counts of a backup, which has only the share's count. If the backup has more, either
+     * this member is behind, or a clear has come since. Their times tell which.
+     *
+     * @param known the version that has the share
+     */
+    public static Share restored(Share share, Entry known, Entry saved, Write.Restore restore) {
+        PnCount count = PnCount.of(saved.value());
+        // Nothing is added to an inherited share after its clear, so any later backup has the same count.
+        boolean differsFromRest = known.writer() != known.id().owner()
+                && share.restored().equals(PnCount.NOTHING)
+                && !count.equals(share.count());
+        boolean clearedSince = HybridClock.millis(known.time()) >= restore.takenMillis()
+                && (differsFromRest || count.isAheadOf(share.count()));
+        return (clearedSince ? share.unclear(count) : share).catchUp(count);
     }
 }

@@ -22,6 +22,8 @@ import dev.hearsay.core.state.merge.FollowedKey;
 import dev.hearsay.core.state.merge.Merging;
 import dev.hearsay.core.state.merge.Merging.Outcome;
 import dev.hearsay.core.state.merge.OwnFacts;
+import dev.hearsay.core.state.merge.OwnShares;
+import dev.hearsay.core.state.merge.Shares;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.merge.UnreplicatedWrites;
 import dev.hearsay.core.state.spread.Partners;
@@ -65,6 +67,7 @@ public final class SharedState {
     private final Exchange exchange;
     private final StateHandoff handoff;
     private final OwnFacts ownFacts;
+    private final OwnShares shares;
 
     /**
      * Creates the components. Nothing happens before {@link #start}.
@@ -100,6 +103,7 @@ public final class SharedState {
         tombstones = new TombstoneCollector(
                 context, merging, time, receipts, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
+        shares = new OwnShares(context);
         offers = new Offers(sending, merging, partners, unreplicated);
         ExchangeContext parts = new ExchangeContext(
                 context,
@@ -202,6 +206,8 @@ public final class SharedState {
         refuseIfFull(entries, now, out);
         if (write instanceof Write.Fact fact) {
             ownFacts.wrote(fact, clock.latestMillis(now));
+        } else if (write instanceof Write.CounterAdd || write instanceof Write.SetAdd) {
+            entries.forEach(shares::onAdded);
         }
         put(entries, now, out);
         entries.forEach(entry -> tombstones.makeRoom(now, out));
@@ -210,7 +216,7 @@ public final class SharedState {
     }
 
     private DeltaMutator mutator(long now) {
-        return new DeltaMutator(context, merging, now);
+        return new DeltaMutator(context, merging, shares, now);
     }
 
     private void refuseIfFull(List<Entry> entries, long now, Outbox out) {
@@ -247,7 +253,8 @@ public final class SharedState {
         requested.remove(arrived.hash());
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : arrived.sharingId(before);
-        if (merging.merge(entry, now, out) == Outcome.TAKEN) {
+        Outcome outcome = merging.merge(entry, now, out);
+        if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             receipts.onTaken(entry.stamp(), now);
             spreading.spread(entry, hops, now, out);
@@ -256,7 +263,20 @@ public final class SharedState {
             }
             tombstones.makeRoom(now, out);
         }
+        if (before != null && outcome != Outcome.REFUSED && entry.id().kind() == StateKind.COUNTER) {
+            joinShare(outcome == Outcome.TAKEN ? before : entry, now, out);
+        }
         exchange.arrived(entry.hash(), now, out);
+    }
+
+    /** Keeps what a version of a counter's share has to add, although it has lost against the table's. */
+    private void joinShare(Entry loser, long now, Outbox out) {
+        Entry winner = table.find(loser.id());
+        Entry joined = winner == null ? null : Shares.join(winner, loser);
+        // The result gets a new checksum, which must not cover up damage.
+        if (winner != null && joined != null && winner.intact() && loser.intact() && joined.supersedes(winner)) {
+            put(List.of(joined), now, out);
+        }
     }
 
     /**
@@ -356,6 +376,11 @@ public final class SharedState {
     public void handOff(long limitNanos, long now, Outbox out) {
         tombstones.onStopping(now, out);
         handoff.begin(limitNanos, now, out);
+    }
+
+    /** Returns the entries of counters and sets to which this process may add. */
+    public OwnShares shares() {
+        return shares;
     }
 
     /** See {@link StateHandoff#prepare}. */

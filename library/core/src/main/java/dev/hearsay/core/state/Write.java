@@ -2,6 +2,7 @@ package dev.hearsay.core.state;
 
 import dev.hearsay.core.Bytes;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +37,13 @@ public sealed interface Write {
     /** Sets a register, replacing all values that this node knows of. */
     record RegisterSet(String register, Bytes value, long ttlMillis) implements Write {}
 
+    /** Sets a register in place of the versions with these {@linkplain Entry#writeId ids}. All other values stay, also this node's own. */
+    record RegisterReplace(String register, Set<Long> read, Bytes value, long ttlMillis) implements Write {}
+
     /** Empties a register of all values that this node knows of. */
     record RegisterClear(String register) implements Write {}
 
-    /** Deletes one version, unless it has been replaced. Every later version wins, wherever it was written. */
+    /** Deletes one version. Every later version wins, wherever it was written, but a counter keeps only what was added since. */
     record Delete(Entry version) implements Write {}
 
     /**
@@ -47,6 +51,7 @@ public sealed interface Write {
      * their registers.
      *
      * @param overwrite whether they replace existing values, or only fill in what is missing
+     * @param takenMillis when the backup was taken, in milliseconds since 1970
      */
-    record Restore(List<Entry> entries, boolean overwrite) implements Write {}
+    record Restore(List<Entry> entries, boolean overwrite, long takenMillis) implements Write {}
 }

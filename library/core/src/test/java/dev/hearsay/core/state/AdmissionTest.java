@@ -207,7 +207,7 @@ public class AdmissionTest {
         StateOverrun overrun =
                 assertThrows(StateOverrun.class, () -> state.write(new Write.CounterAdd("c", 1, 0), 0, out));
         assertEquals(
-                "217 bytes of shared state wait to be sent: must be at most 1 (maxBacklogBytes) before more is written;"
+                "257 bytes of shared state wait to be sent: must be at most 1 (maxBacklogBytes) before more is written;"
                         + " try again in 1 ms",
                 overrun.getMessage());
         assertEquals(1, overrun.retryAfterMillis());

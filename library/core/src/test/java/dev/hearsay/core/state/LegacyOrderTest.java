@@ -60,7 +60,8 @@ class LegacyOrderTest {
         reader.merge(correction, NOW);
         reader.merge(restamped, NOW);
 
-        Entry write = reader.write(new Write.Restore(List.of(next), true), NOW).get(0);
+        Entry write =
+                reader.write(new Write.Restore(List.of(next), true, 0), NOW).get(0);
 
         assertTrue(write.supersedes(second));
         assertEquals(Outcome.KNOWN, reader.merge(second, NOW));

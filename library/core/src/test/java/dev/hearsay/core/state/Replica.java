@@ -10,6 +10,7 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.state.merge.DeltaMutator;
 import dev.hearsay.core.state.merge.Merging;
+import dev.hearsay.core.state.merge.OwnShares;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.table.StateTable;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +77,7 @@ public final class Replica {
     }
 
     List<Entry> write(Write write, long now) {
-        List<Entry> entries = new DeltaMutator(context, merging, now).entries(write);
+        List<Entry> entries = new DeltaMutator(context, merging, new OwnShares(context), now).entries(write);
         for (Entry entry : entries) {
             merging.put(entry, out);
         }

@@ -10,10 +10,15 @@ public final class ReservedFacts {
     /** The fact with which a member confirms its services: its incarnation, in decimal digits. */
     public static final Bytes SERVICES_INCARNATION = Bytes.of("hearsay.services");
 
+    /** The fact with which a member says that it keeps tickets for counters and sets. Its value is empty. */
+    public static final Bytes TICKETS = Bytes.of("hearsay.tickets");
+
     private ReservedFacts() {}
 
     /** Returns whether a key is reserved. */
     public static boolean contains(Bytes key) {
-        return key.equals(SERVICES_INCARNATION) || key.text().startsWith(SERVICE_PREFIX);
+        return key.equals(SERVICES_INCARNATION)
+                || key.equals(TICKETS)
+                || key.text().startsWith(SERVICE_PREFIX);
     }
 }

@@ -56,6 +56,11 @@ record ConfirmedState(NodeSharedState state, Quorum.Others quorum, Duration writ
     }
 
     @Override
+    public <V> MemberValue<V> memberValue(String key, Codec<V> codec) {
+        return new SharedTypes.TypedFact<>(state, writer, key, codec);
+    }
+
+    @Override
     public <V> SharedMap<V> map(String name, Codec<V> codec) {
         return new SharedTypes.TypedMap<>(state, writer, name, codec);
     }

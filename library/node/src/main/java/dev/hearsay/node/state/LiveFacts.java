@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Joins the facts in shared state with the member list. Any thread, unless said otherwise. */
@@ -36,7 +37,7 @@ final class LiveFacts {
         this.state = state;
     }
 
-    List<MemberFact> read(String prefix) {
+    List<MemberFact> read(Predicate<String> keys) {
         NavigableMap<EntryId, Entry> entries = state.published();
         long now = state.factMillis();
         List<MemberFact> found = new ArrayList<>();
@@ -44,7 +45,7 @@ final class LiveFacts {
             if (member.status().live() && !member.restarting() && hasWrittenItsFacts(member, entries)) {
                 Views.facts(entries, member.name(), now).forEach((key, value) -> {
                     String text = KeyText.text(key);
-                    if (text.startsWith(prefix) && !ReservedFacts.contains(key)) {
+                    if (keys.test(text) && !ReservedFacts.contains(key)) {
                         found.add(new MemberFact(member.name(), text, value));
                     }
                 });
@@ -60,13 +61,10 @@ final class LiveFacts {
         return boot != null && (process == 0 || process == ProcessId.ofReplica(boot.writer()));
     }
 
-    Subscription watch(String prefix, Consumer<List<MemberFact>> listener) {
-        Watcher watcher = new Watcher(prefix, listener);
+    Subscription watch(Predicate<String> keys, Consumer<List<MemberFact>> listener) {
+        Watcher watcher = new Watcher(keys, listener);
         Subscription facts = state.watchers()
-                .add(
-                        change -> change.type() == StateType.FACT
-                                && KeyText.text(change.key()).startsWith(prefix),
-                        watcher);
+                .add(change -> change.type() == StateType.FACT && keys.test(KeyText.text(change.key())), watcher);
         watchers.add(watcher);
         watcher.wake();
         return () -> {
@@ -86,13 +84,13 @@ final class LiveFacts {
 
     /** Reads the list on the application's executor. At most one wake-up waits. */
     private final class Watcher implements StateListener {
-        private final String prefix;
+        private final Predicate<String> keys;
         private final Consumer<List<MemberFact>> listener;
         private final ListenerQueue<String> queue;
         private @Nullable List<MemberFact> delivered;
 
-        Watcher(String prefix, Consumer<List<MemberFact>> listener) {
-            this.prefix = prefix;
+        Watcher(Predicate<String> keys, Consumer<List<MemberFact>> listener) {
+            this.keys = keys;
             this.listener = listener;
             this.queue = new ListenerQueue<>(
                     any -> deliver(), any -> 1, 1, context.callbacks(), new AtomicLong(), () -> watchers.remove(this));
@@ -103,7 +101,7 @@ final class LiveFacts {
         }
 
         private void deliver() {
-            List<MemberFact> facts = read(prefix);
+            List<MemberFact> facts = read(keys);
             if (!facts.equals(delivered)) {
                 delivered = facts;
                 listener.accept(facts);

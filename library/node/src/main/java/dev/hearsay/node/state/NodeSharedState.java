@@ -46,6 +46,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,6 +71,7 @@ public final class NodeSharedState implements State, Feature {
     private final StateWatchers watchers;
     private final LiveFacts liveFacts;
     private final UnreadableValues unreadable;
+    private final RegisterUpdates updates;
 
     /** Tombstones of registers, which the store gets after the turn's values. On the loop, like the fields below. */
     private final List<EntryId> replacedValues = new ArrayList<>();
@@ -79,6 +81,7 @@ public final class NodeSharedState implements State, Feature {
 
     private @Nullable Confirmations confirmations;
     private @Nullable ConfirmQueue confirmQueue;
+    private @Nullable Tickets tickets;
 
     private boolean changed;
 
@@ -144,6 +147,7 @@ public final class NodeSharedState implements State, Feature {
         this.watchers = new StateWatchers(context);
         this.liveFacts = new LiveFacts(context, this);
         this.unreadable = new UnreadableValues(context);
+        this.updates = new RegisterUpdates(context);
         this.pace = new WritePace(config.maxBacklogBytes());
         this.writer = new StateWriter(context, store, pace);
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
@@ -155,13 +159,14 @@ public final class NodeSharedState implements State, Feature {
         setAside = saver;
     }
 
-    /** Lets the member confirm the writes and cooldowns of other members. */
+    /** Lets the member confirm the writes and cooldowns of other members, and keep their tickets. */
     public static void answer(FeatureContext context, Requests requests) {
         Supplier<EntryExchange> exchange =
                 () -> context.feature(NodeSharedState.class).confirmations().exchange;
         requests.register(EntryExchange.REQUEST, request -> exchange.get().onRequest(request.payload()));
         requests.register(
                 EarlierCooldowns.REQUEST, request -> exchange.get().earlier.onRequest(request.payload()));
+        Tickets.answer(requests, () -> context.feature(NodeSharedState.class).tickets());
     }
 
     // ---- on the loop
@@ -171,6 +176,13 @@ public final class NodeSharedState implements State, Feature {
             confirmations = new Confirmations(context, new EntryExchange(context, this, store));
         }
         return confirmations;
+    }
+
+    private Tickets tickets() {
+        if (tickets == null) {
+            tickets = new Tickets(context, core);
+        }
+        return tickets;
     }
 
     private ConfirmQueue confirmQueue() {
@@ -183,6 +195,9 @@ public final class NodeSharedState implements State, Feature {
     @Override
     public void onEvents(List<Event> events) {
         liveFacts.onEvents();
+        if (tickets != null) {
+            tickets.onEvents();
+        }
     }
 
     /** Restores the stored entries, before the node starts. */
@@ -316,7 +331,8 @@ public final class NodeSharedState implements State, Feature {
         for (CompletableFuture<Void> promise : comparisons.getOrDefault(compared.member(), List.of())) {
             if (compared.complete()) {
                 // In a later turn: this one publishes its entries only at its end.
-                context.loop().command(() -> context.promises().complete(promise, null));
+                context.loop()
+                        .command(() -> tickets().take(() -> context.promises().complete(promise, null)));
             } else {
                 context.promises()
                         .fail(
@@ -335,7 +351,10 @@ public final class NodeSharedState implements State, Feature {
      * @param atMostNanos how long that may take even while it makes progress
      */
     public void handOff(long atMostNanos, Runnable then) {
-        afterHandoff.add(then);
+        CompletableFuture<Void> deposited = tickets().depositAll();
+        afterHandoff.add(() -> {
+            var unused = deposited.thenRun(then);
+        });
         context.loop().turn((node, now, out) -> node.handOffState(atMostNanos, now, out));
     }
 
@@ -513,6 +532,11 @@ public final class NodeSharedState implements State, Feature {
     }
 
     @Override
+    public <V> MemberValue<V> memberValue(String key, Codec<V> codec) {
+        return new SharedTypes.TypedFact<>(this, writer, key, codec);
+    }
+
+    @Override
     public <V> SharedMap<V> map(String name, Codec<V> codec) {
         return new SharedTypes.TypedMap<>(this, writer, name, codec);
     }
@@ -555,6 +579,15 @@ public final class NodeSharedState implements State, Feature {
         return entry != null && entry.holds(entry.expires() == 0 ? 0 : poolMillis()) ? entry.value() : null;
     }
 
+    /** Returns the published versions of a register's values. */
+    List<Entry> versions(String register) {
+        context.lifecycle().beforeRead();
+        long now = poolMillis();
+        return Views.collection(published(), StateKind.REGISTER, register).stream()
+                .filter(version -> version.holds(now))
+                .toList();
+    }
+
     /** Returns the published values at this moment. */
     EntriesView view() {
         context.lifecycle().beforeRead();
@@ -575,13 +608,22 @@ public final class NodeSharedState implements State, Feature {
 
     @Override
     public List<MemberFact> liveFacts(String prefix) {
+        return liveFacts(startingWith(prefix));
+    }
+
+    List<MemberFact> liveFacts(Predicate<String> keys) {
         context.lifecycle().beforeRead();
-        return liveFacts.read(requireNonNull(prefix, "prefix is null"));
+        return liveFacts.read(keys);
     }
 
     @Override
     public Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
-        return liveFacts.watch(requireNonNull(prefix, "prefix is null"), requireNonNull(listener, "listener is null"));
+        return liveFacts.watch(startingWith(prefix), requireNonNull(listener, "listener is null"));
+    }
+
+    private static Predicate<String> startingWith(String prefix) {
+        requireNonNull(prefix, "prefix is null");
+        return key -> key.startsWith(prefix);
     }
 
     @Override
@@ -680,6 +722,14 @@ public final class NodeSharedState implements State, Feature {
 
     UnreadableValues unreadable() {
         return unreadable;
+    }
+
+    RegisterUpdates updates() {
+        return updates;
+    }
+
+    LiveFacts facts() {
+        return liveFacts;
     }
 
     StateLog log() {

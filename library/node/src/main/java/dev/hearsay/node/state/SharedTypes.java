@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.MemberFact;
+import dev.hearsay.api.State.MemberValue;
+import dev.hearsay.api.State.RegisterValues;
 import dev.hearsay.api.State.SharedCounter;
 import dev.hearsay.api.State.SharedMap;
 import dev.hearsay.api.State.SharedRegister;
@@ -12,6 +15,7 @@ import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
@@ -19,14 +23,19 @@ import dev.hearsay.core.state.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The typed views of shared state. They read what the node has published, and post writes to its loop. */
@@ -260,14 +269,56 @@ final class SharedTypes {
 
         @Override
         public List<V> values() {
+            return decode(new ArrayList<>());
+        }
+
+        /** Returns the values that the codec understands, and adds the ids of their writes to a collection. */
+        private List<V> decode(Collection<Long> writes) {
             List<V> values = new ArrayList<>();
-            for (byte[] stored : state.view().register(name)) {
-                V value = state.unreadable().decodeOrOmit(codec, stored, () -> "a value of register '" + name + "'");
+            for (Entry version : state.versions(name)) {
+                V value = state.unreadable()
+                        .decodeOrOmit(codec, version.value().toArray(), () -> "a value of register '" + name + "'");
                 if (value != null) {
                     values.add(value);
+                    writes.add(version.writeId());
                 }
             }
             return values;
+        }
+
+        @Override
+        public RegisterValues<V> read() {
+            List<Long> writes = new ArrayList<>();
+            List<V> values = decode(writes);
+            return new RegisterValues<>(List.copyOf(values), RegisterContext.encode(writes));
+        }
+
+        @Override
+        public CompletableFuture<Void> replace(String context, V value, Duration timeToLive) {
+            requireNonNull(context, "context is null");
+            requireNonNull(timeToLive, "timeToLive is null");
+            Bytes content = encode(codec, "value", value);
+            return writer.write(
+                    () -> replacement(RegisterContext.decode(context), content, timeToLive), StateWriter::nothing);
+        }
+
+        @Override
+        public CompletableFuture<V> update(Function<? super List<V>, ? extends V> function, Duration timeToLive) {
+            requireNonNull(function, "function is null");
+            requireNonNull(timeToLive, "timeToLive is null");
+            return state.updates().add(name, applied -> {
+                Set<Long> read = new HashSet<>();
+                V value = function.apply(decode(read));
+                Bytes content = encode(codec, "the function's result", value);
+                return writer.write(() -> replacement(read, content, timeToLive), (entries, shared, now) -> {
+                    applied.run();
+                    return value;
+                });
+            });
+        }
+
+        private Write replacement(Set<Long> read, Bytes content, Duration timeToLive) {
+            return new Write.RegisterReplace(KeyText.name(name), read, content, millis(timeToLive));
         }
 
         @Override
@@ -281,6 +332,55 @@ final class SharedTypes {
         @Override
         public CompletableFuture<Void> clear() {
             return writer.write(() -> new Write.RegisterClear(KeyText.name(name)), StateWriter::nothing);
+        }
+    }
+
+    /** The facts with one key, as values of a type. */
+    static final class TypedFact<V> implements MemberValue<V> {
+        private final NodeSharedState state;
+        private final StateWriter writer;
+        private final String key;
+        private final Codec<V> codec;
+
+        TypedFact(NodeSharedState state, StateWriter writer, String key, Codec<V> codec) {
+            this.state = state;
+            this.writer = writer;
+            this.key = requireNonNull(key, "key is null");
+            this.codec = requireNonNull(codec, "codec is null");
+        }
+
+        @Override
+        public CompletableFuture<Void> set(V value) {
+            return writer.fact(key, encode(codec, "value", value).toArray());
+        }
+
+        @Override
+        public CompletableFuture<Void> remove() {
+            return writer.removeFact(key);
+        }
+
+        @Override
+        public SortedMap<String, V> all() {
+            return decode(state.liveFacts(key::equals));
+        }
+
+        @Override
+        public Subscription watch(Consumer<SortedMap<String, V>> listener) {
+            requireNonNull(listener, "listener is null");
+            return state.facts().watch(key::equals, facts -> listener.accept(decode(facts)));
+        }
+
+        private SortedMap<String, V> decode(List<MemberFact> facts) {
+            SortedMap<String, V> values = new TreeMap<>();
+            for (MemberFact fact : facts) {
+                V value = state.unreadable()
+                        .decodeOrOmit(
+                                codec, fact.value().toArray(), () -> "'" + key + "' of member '" + fact.member() + "'");
+                if (value != null) {
+                    values.put(fact.member(), value);
+                }
+            }
+            return values;
         }
     }
 

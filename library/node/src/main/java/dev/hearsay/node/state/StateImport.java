@@ -232,7 +232,7 @@ public final class StateImport {
                 batch.add(next);
                 bytes += next.bytes();
             }
-            return batch.isEmpty() ? null : new Write.Restore(batch, overwrite);
+            return batch.isEmpty() ? null : new Write.Restore(batch, overwrite, takenMillis);
         }
     }
 

@@ -114,7 +114,7 @@ final class StateWriter {
     private static Bytes factKey(String key) {
         Bytes bytes = KeyText.bytes(key);
         if (ReservedFacts.contains(bytes)) {
-            throw new IllegalArgumentException("the fact '" + key + "' is reserved for services: choose another key");
+            throw new IllegalArgumentException("the fact '" + key + "' is reserved for Hearsay: choose another key");
         }
         return bytes;
     }

@@ -27,6 +27,8 @@ final class WriteFootprint {
             return Views.key(entries, StateKind.SET, remove.set(), remove.element());
         } else if (write instanceof Write.RegisterSet set) {
             return Views.collection(entries, StateKind.REGISTER, set.register());
+        } else if (write instanceof Write.RegisterReplace replace) {
+            return Views.collection(entries, StateKind.REGISTER, replace.register());
         } else if (write instanceof Write.RegisterClear clear) {
             return Views.collection(entries, StateKind.REGISTER, clear.register());
         } else if (write instanceof Write.Delete delete) {

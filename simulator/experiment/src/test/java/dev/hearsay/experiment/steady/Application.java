@@ -73,6 +73,14 @@ final class Application {
         }
     }
 
+    /** Adds to the counters and the set that all processes share for ever. */
+    void count() {
+        for (int i = 0; i < 20; i++) {
+            await(cluster.state().counter("visits-" + i).add(1));
+            await(cluster.state().set("pages", Codec.TEXT).add("page-" + i));
+        }
+    }
+
     /** Uses a new name once in each capability but topics, together with a peer, which may be this process. */
     void use(String name, Application peer) {
         useState(name);

@@ -67,7 +67,7 @@ class SteadyStateTest {
         ONE_REPLACED,
         /** One of three processes runs for ever, and in each round another is replaced. */
         THREE_REPLACED,
-        /** Likewise, by a kill. */
+        /** Likewise, by a kill. Nothing counts for ever, because a killed process leaves its shares behind. */
         THREE_KILLED
     }
 
@@ -87,6 +87,9 @@ class SteadyStateTest {
         compare(deployment.name(), ROUNDS, () -> running.get(0).roots(), skipped, round -> {
             Duration end = sim.now().plus(ROUND);
             deploy(deployment, round);
+            if (deployment != Deployment.THREE_KILLED) {
+                running.forEach(Application::count);
+            }
             for (int i = 0; i < NAMES_PER_ROUND; i++) {
                 running.get(i % running.size())
                         .use("name-" + (100_000 + round * NAMES_PER_ROUND + i), running.get((i + 1) % running.size()));

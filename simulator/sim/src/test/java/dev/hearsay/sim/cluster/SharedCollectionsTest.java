@@ -121,7 +121,7 @@ class SharedCollectionsTest {
         for (int node = 0; node < 2; node++) {
             assertEquals(Map.of("k0", "concurrent"), map(node).all());
             assertEquals(List.of("concurrent"), at(node).set("s", Codec.TEXT).all());
-            assertEquals(11, at(node).counter("c").value());
+            assertEquals(1, at(node).counter("c").value());
         }
     }
 

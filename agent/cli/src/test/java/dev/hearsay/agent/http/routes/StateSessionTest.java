@@ -27,6 +27,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,9 +42,14 @@ class StateSessionTest {
     private static final boolean REWRITE = Boolean.getBoolean("transcripts.rewrite");
     private static final Duration BOUND = Duration.ofSeconds(REWRITE ? 2 : 60);
 
+    private static final Pattern CONTEXT = Pattern.compile("(?<=\"context\":\")[^\"]+");
+
     private final HttpClient client = HttpClient.newHttpClient();
     private final Map<String, HttpServer> servers = new LinkedHashMap<>();
     private final Set<String> used = new TreeSet<>();
+
+    /** The last register's context that was read. The file has the word CONTEXT in its place. */
+    private String context = "";
 
     /** A request of the file, after the agent's name. */
     private record Line(String method, String target, Map<String, String> headers, Bytes body) {
@@ -152,17 +159,22 @@ class StateSessionTest {
     }
 
     /** Status, content type unless it is JSON, and body; without figures, which depend on time. */
-    private static String shown(HttpResponse<byte[]> response) {
+    private String shown(HttpResponse<byte[]> response) {
         String type = response.headers().firstValue("Content-Type").orElse("");
         String text = JsonBytes.text(Bytes.of(response.body()));
         String body = text == null ? "base64:" + Base64.getEncoder().encodeToString(response.body()) : text;
+        Matcher found = CONTEXT.matcher(body);
+        if (found.find()) {
+            context = found.group();
+            body = found.replaceFirst("CONTEXT");
+        }
         return response.statusCode() + " "
                 + (type.equals("application/json") ? "" : type + " ")
                 + body.replaceFirst("\"stats\":\\{[^}]*}", "\"stats\":{}");
     }
 
     private HttpResponse<byte[]> send(HttpServer server, Line line) throws Exception {
-        HttpRequest.Builder request = Site.request(server, line.target());
+        HttpRequest.Builder request = Site.request(server, line.target().replace("CONTEXT", context));
         line.headers().forEach(request::header);
         return client.send(
                 request.method(

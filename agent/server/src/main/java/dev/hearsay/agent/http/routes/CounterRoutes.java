@@ -13,15 +13,20 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.state.RegisterContext;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The counters and registers that all members share. */
 final class CounterRoutes {
+    /** The context of a register that was empty, whose GET has no answer that could carry one. */
+    private static final String NO_VALUES = "none";
+
     private final Cluster cluster;
 
     CounterRoutes(Cluster cluster) {
@@ -51,11 +56,15 @@ final class CounterRoutes {
             @Field("The register") String register,
 
             @Field("Its values: none if it is empty, several if they were set without knowledge of each other")
-            List<RegisterValue> values) {}
+            List<RegisterValue> values,
+
+            @Field("Names these values, for a PUT that replaces them and no others")
+            String context) {}
 
     /** A value of a register. */
     record RegisterValue(
-            @Field(value = "The value, if it is UTF-8", optional = true) @Nullable String value,
+            @Field(value = "The value, if it is UTF-8", optional = true) @Nullable
+            String value,
 
             @Field("The value in Base64") String valueBase64) {}
 
@@ -76,6 +85,10 @@ final class CounterRoutes {
                         .answers(200, RegisterBody.class)
                         .answersRaw(),
                 Route.of(PUT, "/v1/state/registers/{name}", "Sets a register in place of what is known here", this::put)
+                        .parameter(
+                                "context",
+                                "from a GET: replaces only the values of that answer, and keeps all others; "
+                                        + NO_VALUES + " after a 404")
                         .takesValue(StateCall.ValueBody.class)
                         .answers(200, WrittenBody.class),
                 Route.of(DELETE, "/v1/state/registers/{name}", "Empties a register of what is known here", this::delete)
@@ -101,7 +114,12 @@ final class CounterRoutes {
     private void get(Call call) throws Problem, IOException {
         StateCall asked = new StateCall(cluster, call);
         Place at = asked.register("name");
-        List<byte[]> values = asked.values(at);
+        State.RegisterValues<byte[]> read =
+                asked.state().register(at.collection(), Codec.BYTES).read();
+        List<byte[]> values = read.values();
+        if (values.isEmpty()) {
+            throw StateCall.absent(at.type());
+        }
         if (values.size() > 1 && asked.wantsRaw()) {
             throw new Problem(
                     409,
@@ -113,12 +131,24 @@ final class CounterRoutes {
                 .map(Bytes::of)
                 .map(value -> new RegisterValue(JsonBytes.text(value), JsonBytes.base64(value)))
                 .toList();
-        asked.reply(values.get(0), new RegisterBody(at.collection(), shown));
+        asked.reply(values.get(0), new RegisterBody(at.collection(), shown, read.context()));
     }
 
     private void put(Call call) throws Problem, IOException {
         StateCall asked = new StateCall(cluster, call);
-        asked.put(asked.register("name"));
+        Place at = asked.register("name");
+        String given = call.parameter("context");
+        if (given == null) {
+            asked.put(at);
+            return;
+        }
+        String context = given.equals(NO_VALUES) ? RegisterContext.EMPTY : given;
+        Problem.parse("context", () -> RegisterContext.decode(context));
+        StateCall.Value value = asked.value(at);
+        asked.await(asked.state()
+                .register(at.collection(), Codec.BYTES)
+                .replace(context, value.bytes().toArray(), value.timeToLive()));
+        call.reply(200, new WrittenBody(true));
     }
 
     private void clear(Call call) throws Problem, IOException {

@@ -85,11 +85,14 @@ final class StateCall {
 
     /** A value, or an element of a set. */
     record ValueBody(
-            @Field(value = "The value as text", optional = true) @Nullable String value,
+            @Field(value = "The value as text", optional = true) @Nullable
+            String value,
 
-            @Field(value = "The value in Base64, instead", optional = true) @Nullable String valueBase64,
+            @Field(value = "The value in Base64, instead", optional = true) @Nullable
+            String valueBase64,
 
-            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable String ttl) {}
+            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable
+            String ttl) {}
 
     /** A write took place. */
     record WrittenBody(
@@ -160,6 +163,15 @@ final class StateCall {
 
     /** Puts the value that the request gives there, its body if that is text or bytes, else in JSON; and says so. */
     void put(Place at) throws Problem, IOException {
+        Value given = value(at);
+        put(at, given.bytes().toArray(), given.timeToLive());
+    }
+
+    /** What a request asks to write. */
+    record Value(Bytes bytes, Duration timeToLive) {}
+
+    /** Returns the value that the request gives for that place. */
+    Value value(Place at) throws Problem, IOException {
         byte[] value = call.rawBody();
         String ttl = call.parameter("ttl");
         if (value == null) {
@@ -182,7 +194,7 @@ final class StateCall {
         if (at.type() == StateType.FACT && !timeToLive.isZero()) {
             throw Problem.invalid("ttl", "a fact has none: it holds as long as this process is a member");
         }
-        put(at, value, timeToLive);
+        return new Value(Bytes.adopt(value), timeToLive);
     }
 
     /** Adds an element to a set, and says so. */
@@ -224,7 +236,7 @@ final class StateCall {
         call.reply(200, new WrittenBody(true));
     }
 
-    private static Problem absent(StateType type) {
+    static Problem absent(StateType type) {
         String what = switch (type) {
             case FACT -> "this agent has no fact with that key";
             case MAP -> "the map has no such key";

@@ -6,6 +6,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.PnCount;
 import dev.hearsay.core.state.RestorePlan;
+import dev.hearsay.core.state.Share;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
@@ -13,6 +14,7 @@ import dev.hearsay.core.state.Write;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns an application's write into entries: the deltas of the shared types. It only advances the clock, and leaves the
@@ -24,10 +26,12 @@ public final class DeltaMutator {
 
     private final StateContext context;
     private final Merging merging;
+    private final OwnShares shares;
     private final long now;
     private final long wallMillis;
 
-    public DeltaMutator(StateContext context, Merging merging, long now) {
+    public DeltaMutator(StateContext context, Merging merging, OwnShares shares, long now) {
+        this.shares = shares;
         this.merging = merging;
         this.context = context;
         this.now = now;
@@ -49,44 +53,123 @@ public final class DeltaMutator {
             boolean needed = remove.evenIfAbsent() || (known != null && known.holds(wallMillis));
             return needed ? List.of(end(version(id, 0, Bytes.EMPTY))) : List.of();
         } else if (write instanceof Write.SetAdd add) {
-            return List.of(value(
-                    id(StateKind.SET, add.set(), add.element(), context.replica()), Bytes.EMPTY, add.ttlMillis()));
+            return List.of(added(add));
         } else if (write instanceof Write.SetRemove remove) {
             return deletions(id(StateKind.SET, remove.set(), remove.element(), 0), 0);
         } else if (write instanceof Write.CounterAdd add) {
-            return List.of(counted(add));
+            return counted(add);
         } else if (write instanceof Write.RegisterSet set) {
             EntryId id = id(StateKind.REGISTER, set.register(), Bytes.EMPTY, context.replica());
             List<Entry> entries = deletions(id, context.replica());
             entries.add(value(id, set.value(), set.ttlMillis()));
             return entries;
+        } else if (write instanceof Write.RegisterReplace replace) {
+            return replaced(replace);
         } else if (write instanceof Write.Delete delete) {
-            Entry version = delete.version();
-            return version.holds(wallMillis) && context.table().contains(version.hash())
-                    ? List.of(end(version))
-                    : List.of();
+            return deleted(delete.version());
         } else if (write instanceof Write.Restore restore) {
-            return restored(RestorePlan.of(context.table().entries(), restore, wallMillis));
+            return restored(restore);
         }
         return deletions(id(StateKind.REGISTER, ((Write.RegisterClear) write).register(), Bytes.EMPTY, 0), 0);
     }
 
-    private List<Entry> restored(RestorePlan plan) {
+    /** A value of this process that the writer has not read keeps its entry, and the new value takes the next owner number. */
+    private List<Entry> replaced(Write.RegisterReplace replace) {
+        EntryId id = id(StateKind.REGISTER, replace.register(), Bytes.EMPTY, context.replica());
+        for (Entry own = findLive(id); own != null && !replace.read().contains(own.writeId()); own = findLive(id)) {
+            // The number stays odd, and so is never 0.
+            id = new EntryId(id.kind(), id.collection(), id.key(), id.owner() + 2);
+        }
+        List<Entry> entries = new ArrayList<>();
+        for (Entry known : Views.collection(context.table().entries(), id.kind(), id.collection())) {
+            if (known.holds(wallMillis)
+                    && replace.read().contains(known.writeId())
+                    && !known.id().equals(id)) {
+                entries.add(end(known));
+            }
+        }
+        entries.add(value(id, replace.value(), replace.ttlMillis()));
+        return entries;
+    }
+
+    private List<Entry> deleted(Entry version) {
+        if (!version.holds(wallMillis)) {
+            return List.of();
+        }
+        if (context.table().contains(version.hash())) {
+            return List.of(end(version));
+        }
+        Entry later = Share.of(version) == null ? null : context.table().find(version.id());
+        Entry rest = later == null ? null : Shares.join(later, end(version));
+        return rest == null ? List.of() : List.of(rest);
+    }
+
+    private List<Entry> restored(Write.Restore restore) {
+        RestorePlan plan = RestorePlan.of(context.table().entries(), restore, wallMillis);
         List<Entry> entries = new ArrayList<>();
         for (Entry known : plan.ended()) {
             entries.add(end(known));
         }
         for (Entry saved : plan.written()) {
-            entries.add(version(saved.id(), saved.expires(), saved.value()));
+            entries.add(rewritten(saved, restore));
         }
         return entries;
     }
 
-    private Entry counted(Write.CounterAdd add) {
-        EntryId id = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, context.replica());
+    private Entry rewritten(Entry saved, Write.Restore restore) {
+        Entry known = saved.id().kind() == StateKind.COUNTER ? context.table().find(saved.id()) : null;
+        Share share = continuable(known);
+        if (known != null && share != null) {
+            Share restored = RestorePlan.restored(share, known, saved, restore);
+            boolean later = known.deleted() || restored.total().isAheadOf(share.total());
+            return restored.in(known.successor(later ? saved.expires() : known.expires()));
+        }
+        Entry version = version(saved.id(), saved.expires(), saved.value());
+        // A series of its own keeps the versions that have ended from being taken for later ones.
+        return known == null || known.holds(wallMillis)
+                ? version
+                : Share.begunBy(version, PnCount.of(saved.value()), true).in(version);
+    }
+
+    /** Returns the share on which the next version can build. A clear leaves one, but an expiry does not. */
+    private @Nullable Share continuable(@Nullable Entry known) {
+        return known != null && (known.deleted() || known.holds(wallMillis)) ? Share.of(known) : null;
+    }
+
+    private Entry added(Write.SetAdd add) {
+        EntryId own = id(StateKind.SET, add.set(), add.element(), shares.owner());
+        Entry inherited = add.ttlMillis() != 0 || findLive(own) != null ? null : shares.findInherited(own);
+        return value(inherited == null ? own : inherited.id(), Bytes.EMPTY, add.ttlMillis());
+    }
+
+    private List<Entry> counted(Write.CounterAdd add) {
+        EntryId own = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, shares.owner());
+        Entry inherited = findLive(own) == null ? shares.findInherited(own) : null;
+        if (inherited == null) {
+            return List.of(plus(own, add.amount(), add.ttlMillis()));
+        }
+        if (add.ttlMillis() == 0) {
+            return List.of(plus(inherited.id(), add.amount(), 0));
+        }
+        // A time to live covers all that this process has counted, and nothing that earlier processes have.
+        long moved = shares.ownCount(inherited);
+        Entry expiring = plus(own, moved + add.amount(), add.ttlMillis());
+        return moved == 0 ? List.of(expiring) : List.of(expiring, plus(inherited.id(), -moved, 0));
+    }
+
+    private Entry plus(EntryId id, long amount, long ttlMillis) {
         Entry known = context.table().find(id);
-        PnCount before = PnCount.of(known != null && known.holds(wallMillis) ? known.value() : Bytes.EMPTY);
-        return value(id, before.plus(add.amount()).bytes(), add.ttlMillis());
+        PnCount count = PnCount.of(known != null && known.holds(wallMillis) ? known.value() : Bytes.EMPTY)
+                .plus(amount);
+        Entry version = value(id, count.bytes(), ttlMillis);
+        Share before = continuable(known);
+        Share next = before == null ? null : before.plus(amount);
+        return (next == null ? Share.begunBy(version, count, known != null) : next).in(version);
+    }
+
+    private @Nullable Entry findLive(EntryId id) {
+        Entry known = context.table().find(id);
+        return known != null && known.holds(wallMillis) ? known : null;
     }
 
     /**
@@ -106,7 +189,9 @@ public final class DeltaMutator {
     /** Returns a tombstone for a version. It is dated after that version, unlike those that 0.2 makes up. */
     public Entry end(Entry known) {
         long when = Math.max(stamp(), HybridClock.at(latestMillis()));
-        return known.deletedAt(Math.max(when, known.stamp() + 1), context.replica());
+        Entry tombstone = known.deletedAt(Math.max(when, known.stamp() + 1), context.replica());
+        Share share = Share.of(known);
+        return share == null ? tombstone : share.clear().in(tombstone);
     }
 
     private long stamp() {

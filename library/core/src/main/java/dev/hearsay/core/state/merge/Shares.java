@@ -1,0 +1,39 @@
+package dev.hearsay.core.state.merge;
+
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.PnCount;
+import dev.hearsay.core.state.Share;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges two versions of a counter's {@link Share}. As for all entries, the greater version wins. If the other one says
+ * something that the winner lacks, a third version with both follows. docs/internals/counters.md has the argument.
+ */
+public final class Shares {
+    private Shares() {}
+
+    /** Returns the version that has to replace the winner; null if the loser adds nothing, as is usual. */
+    public static @Nullable Entry join(Entry winner, Entry loser) {
+        Share won = Share.of(winner);
+        Share lost = Share.of(loser);
+        if (lost == null) {
+            return null;
+        }
+        if (won == null) {
+            return isStaleImport(winner, lost) ? lost.in(winner.successor(loser.expires())) : null;
+        }
+        Share both = won.series() == lost.series() ? won.join(lost) : won;
+        if (both.equals(won) || (winner.deleted() && both.count().equals(PnCount.NOTHING))) {
+            return null;
+        }
+        Entry latest = winner.deleted() || lost.total().isAheadOf(won.total()) ? loser : winner;
+        return both.in(winner.successor(latest.expires()));
+    }
+
+    /** A member that lacks a share imports it without its series, and gives an old count the newest stamp. */
+    private static boolean isStaleImport(Entry winner, Share lost) {
+        return !winner.deleted()
+                && winner.writer() != winner.id().owner()
+                && lost.count().isAheadOf(PnCount.of(winner.value()));
+    }
+}
