@@ -15,7 +15,9 @@ public final class Workloads {
             new CacheWorkload(),
             new LeasesWorkload(),
             new DenseWritesWorkload(),
-            new ArrivalWorkload());
+            new ArrivalWorkload(),
+            new RegisterUpdatesWorkload(),
+            new CountersWorkload());
 
     private Workloads() {}
 }
