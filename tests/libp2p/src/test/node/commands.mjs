@@ -1,5 +1,6 @@
 // Runs js-libp2p nodes for JsLibp2p.java. Each line of input is a command in JSON, and gets one line of output.
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { generateKeyPair, privateKeyToProtobuf, publicKeyToProtobuf } from '@libp2p/crypto/keys';
 import { multiaddr } from '@multiformats/multiaddr';
@@ -41,6 +42,10 @@ const commands = {
   subscribe: (node, { topic }) => node.services.pubsub.subscribe(topic),
   unsubscribe: (node, { topic }) => node.services.pubsub.unsubscribe(topic),
   publish: (node, { topic, data }) => node.services.pubsub.publish(topic, Buffer.from(data, 'base64')).then(() => null),
+  async burst(node, { topic, count, bytes }) {
+    await Promise.all(Array.from({ length: count }, () => node.services.pubsub.publish(topic, new Uint8Array(bytes))));
+  },
+  heartbeat: (node) => once(node.services.pubsub, 'gossipsub:heartbeat').then(() => null),
   received: (node) => received.get(node),
   peers: (node) => node.getPeers().map(String),
   mesh: (node, { topic }) => node.services.pubsub.getMeshPeers(topic),

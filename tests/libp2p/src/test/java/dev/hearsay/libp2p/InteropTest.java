@@ -134,6 +134,27 @@ class InteropTest {
         }
     }
 
+    /** A relay without a mesh only announces messages, and answers the request for eight in one frame of 1.6 MB. */
+    @Test
+    void burstsArriveByGossipInLargeFrames() throws Exception {
+        Map<String, ?> meshless = Map.of("D", 0, "Dlo", 0, "Dhi", 0, "Dout", 0, "Dscore", 0);
+        try (Ours ours = new Ours(Peer.builder());
+                JsLibp2p.Node relay = js.start(Map.of("gossip", meshless));
+                JsLibp2p.Node author = js.start(Map.of())) {
+            relay.subscribe(TOPIC);
+            author.dial(relay.address());
+            ours.peer.connect(relay.address()).get();
+            until("the author knows the relay", () -> !author.subscribers(TOPIC).isEmpty());
+            until("the relay knows ours", () -> !relay.subscribers(TOPIC).isEmpty());
+            for (int sent = 8; sent <= 32; sent += 8) {
+                int expected = sent;
+                relay.call("heartbeat", Map.of());
+                author.call("burst", Map.of("topic", TOPIC, "count", 8, "bytes", 200_000));
+                until("ours has " + expected, () -> ours.received.size() == expected);
+            }
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void streamThatJsLibp2pEndsIsReopened(boolean reset) throws Exception {

@@ -34,11 +34,20 @@ public final class Bounds {
     /** Subscriptions and control in one RPC of ours. rust-libp2p ends the stream beyond it, so more is split. */
     static final int MAX_CONTROL_BYTES = 16 * 1_024;
 
+    /** Subscriptions in one RPC of ours. rust-libp2p ignores all of them beyond it, so more are split. */
+    static final int MAX_RPC_SUBSCRIPTIONS = 100;
+
+    /** Ids of IDONTWANT in one RPC of ours. Go ignores further ones, and js-libp2p an RPC with over 512, so more are split. */
+    static final int MAX_RPC_IDONTWANT_IDS = 10;
+
     /** Times in a minute that our GossipSub stream is opened again. Then the connection ends. */
     static final int MAX_REOPENINGS = 8;
 
-    /** An RPC, as in go-libp2p-pubsub, or the largest message if that is more. A larger one is skipped. */
-    static final int MAX_RPC_BYTES = 1 << 20;
+    /**
+     * An RPC, or the largest message if that is more. A larger one is skipped. js-libp2p accepts this much, and answers an IWANT
+     * in one RPC. Go's limit is 1 MiB, and Rust's 64 KiB.
+     */
+    static final int MAX_RPC_BYTES = 4 << 20;
 
     /** Subscriptions, messages, ids and other entries in one RPC. Twice a full IHAVE and IWANT; more is malformed. */
     static final int MAX_RPC_ELEMENTS = 20_000;

@@ -8,7 +8,7 @@ import dev.hearsay.gossipsub.router.Rpc;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes subscriptions and control in frames of at most {@link Bounds#MAX_CONTROL_BYTES}, in their order. */
+/** Writes subscriptions and control in their order, in frames within the {@link Bounds} that Go, Rust and JavaScript accept. */
 final class ControlFrames {
     /** More than the tags and lengths around one entry, and a PRUNE's backoff. */
     private static final int ENTRY_BYTES = 20;
@@ -26,16 +26,28 @@ final class ControlFrames {
 
     static void write(Rpc rpc, Buffer out) {
         ControlFrames frames = new ControlFrames(out);
-        rpc.subscriptions()
-                .forEach(each ->
-                        frames.reserve(size(each.topic())).subscriptions().add(each));
+        rpc.subscriptions().forEach(frames::add);
         rpc.graft().forEach(topic -> frames.reserve(size(topic)).graft().add(topic));
         rpc.prune().forEach(frames::add);
         rpc.ihave().forEach(frames::add);
         rpc.iwant().forEach(id -> frames.reserve(size(id)).iwant().add(id));
-        rpc.idontwant().forEach(id -> frames.reserve(size(id)).idontwant().add(id));
+        rpc.idontwant().forEach(frames::decline);
         frames.flush();
         rpc.messages().forEach(message -> RpcCodec.write(message, out));
+    }
+
+    private void add(Rpc.Subscription subscription) {
+        if (frame.subscriptions().size() == Bounds.MAX_RPC_SUBSCRIPTIONS) {
+            flush();
+        }
+        reserve(size(subscription.topic())).subscriptions().add(subscription);
+    }
+
+    private void decline(MessageId id) {
+        if (frame.idontwant().size() == Bounds.MAX_RPC_IDONTWANT_IDS) {
+            flush();
+        }
+        reserve(size(id)).idontwant().add(id);
     }
 
     /** Leaves out the suggestions that do not fit into one frame. */
@@ -70,7 +82,6 @@ final class ControlFrames {
     private Rpc reserve(int bytes) {
         if (used + bytes > ROOM) {
             flush();
-            frame = emptyFrame();
         }
         used += bytes;
         return frame;
@@ -79,6 +90,7 @@ final class ControlFrames {
     private void flush() {
         if (used > 0) {
             RpcCodec.write(frame, out);
+            frame = emptyFrame();
             used = 0;
         }
     }

@@ -34,9 +34,13 @@ final class GossipReader implements Stream.Handler {
         in.skip(skipped);
         toSkip -= skipped;
         long length = in.peekVarint();
-        if (length > Math.max(Bounds.MAX_RPC_BYTES, maxMessageBytes)) {
+        int limit = Math.max(Bounds.MAX_RPC_BYTES, maxMessageBytes);
+        if (length > limit) {
             toSkip = in.readVarint();
-            session.dropped(DropReason.OVERSIZED, RpcDecoder.oversized(length, maxMessageBytes));
+            session.dropped(
+                    DropReason.OVERSIZED,
+                    "a frame has " + length + " bytes, and the limit is " + limit
+                            + ". A larger maxMessageBytes raises it");
             return true;
         }
         if (length < 0 || in.size() - in.varintLength(0) < length) {

@@ -79,17 +79,15 @@ final class RpcDecoder {
         Rpc.Message message = new Rpc.Message(topic, data, from, seqno, signature, key);
         int size = RpcCodec.size(message);
         if (size > maxMessageBytes) {
-            dropped.accept(DropReason.OVERSIZED, oversized(size, maxMessageBytes));
+            dropped.accept(
+                    DropReason.OVERSIZED,
+                    "a message has " + size + " bytes, and maxMessageBytes is " + maxMessageBytes);
         } else if (unknown && signature != null) {
             // Go signs and relays unknown fields. Without them the signature would fail, and cost an honest peer score.
             dropped.accept(DropReason.MALFORMED, "a signed message has unknown fields");
         } else {
             messages.add(message);
         }
-    }
-
-    static String oversized(long size, int maxMessageBytes) {
-        return "a message has " + size + " bytes, and maxMessageBytes is " + maxMessageBytes;
     }
 
     private void control() throws IOException {

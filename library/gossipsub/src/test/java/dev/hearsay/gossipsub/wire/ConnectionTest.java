@@ -174,7 +174,7 @@ class ConnectionTest {
     @Test
     void anOversizedRpcIsSkippedWithoutBeingHeld() throws IOException {
         connect(false);
-        a.session.send(id(0), message(End.MAX_MESSAGE_BYTES), null);
+        writeFrame(Collections.nCopies(21, message(200_000)));
         a.session.send(id(1), message(1), null);
         a.sendTo(b);
         assertEquals(0, b.session.heldBytes());
@@ -182,6 +182,35 @@ class ConnectionTest {
 
         assertEquals(List.of(DropReason.OVERSIZED), b.drops);
         assertEquals(List.of(Rpc.of(message(1))), b.rpcs);
+    }
+
+    @Test
+    void aFrameOfJsLibp2pLosesOnlyItsOversizedMessage() throws IOException {
+        connect(false);
+        List<Rpc.Message> messages = new ArrayList<>(Collections.nCopies(15, message(200_000)));
+        messages.add(3, message(End.MAX_MESSAGE_BYTES));
+        writeFrame(messages);
+        settle();
+
+        assertEquals(15, received(Rpc::messages).size());
+        assertEquals(List.of(DropReason.OVERSIZED), b.drops);
+    }
+
+    @Test
+    void shortEntriesAreSplitAtTheCountsThatRustAndGoAccept() throws IOException {
+        connect(false);
+        List<Rpc.Subscription> topics = IntStream.range(0, 300)
+                .mapToObj(i -> new Rpc.Subscription("t" + i, true))
+                .toList();
+        List<MessageId> ids = IntStream.range(0, 1_000).mapToObj(i -> id(i)).toList();
+        a.session.send(new Rpc(topics, List.of(), List.of(), List.of(), List.of(), List.of(), ids));
+        settle();
+
+        assertEquals(topics, received(Rpc::subscriptions));
+        assertEquals(ids, received(Rpc::idontwant));
+        for (Rpc rpc : b.rpcs) {
+            assertTrue(rpc.subscriptions().size() <= 100 && rpc.idontwant().size() <= 10);
+        }
     }
 
     @Test
@@ -464,6 +493,13 @@ class ConnectionTest {
         Outcome<Bytes> answer = new Outcome<>();
         a.session.request(ECHO, body, answer);
         return answer;
+    }
+
+    /** Sends several messages in one frame, which our own peers never do. */
+    private void writeFrame(List<Rpc.Message> messages) {
+        Stream gossip = a.session.muxer().find(3, true);
+        RpcCodec.write(new Rpc(List.of(), messages, List.of(), List.of(), List.of(), List.of(), List.of()), gossip.out);
+        gossip.wake();
     }
 
     private static void write(Stream stream, String hex) {
