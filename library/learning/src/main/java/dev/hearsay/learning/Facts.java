@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  * fields of a word, and malformed facts.
  *
  * <pre>
- * hearsay.model/MODEL                 LAYOUT VERSION AGE BYTES SAMPLES STAGE [PLACEHOLDER]   the first two in hexadecimal; 0.3 has only four
- * hearsay.score/MODEL|METRIC|MEMBER   AGE:VALUE AGE:VALUE ...                                a fact of the judge, the latest last
+ * hearsay.model/MODEL                 LAYOUT VERSION AGE BYTES SAMPLES STAGE CALLS   the first two in hexadecimal; 0.3 has only four
+ * hearsay.score/MODEL|METRIC|MEMBER   AGE:VALUE AGE:VALUE ...                        a fact of the judge, the latest last
  * </pre>
+ *
+ * <p>A placeholder has the word {@code PLACEHOLDER} instead of the calls. Releases up to 0.7 state no calls.
  */
 final class Facts {
     private static final String MODEL = "hearsay.model/";
@@ -51,11 +53,11 @@ final class Facts {
                         .noneMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE);
     }
 
-    static CompletableFuture<Void> announce(State state, String model, Version version) {
+    static CompletableFuture<Void> announce(State state, String model, Version version, long calls) {
         HexFormat hex = HexFormat.of();
         String text = hex.toHexDigits(version.layout().hash()) + " " + hex.toHexDigits(version.id()) + " "
                 + version.age() + " " + version.tensors().size() + " " + version.samples() + " "
-                + version.stage().name() + (version.placeholder() ? " " + PLACEHOLDER : "");
+                + version.stage().name() + " " + (version.placeholder() ? PLACEHOLDER : calls);
         return state.fact(MODEL + model, text.getBytes(UTF_8));
     }
 
@@ -64,8 +66,7 @@ final class Facts {
     }
 
     static @Nullable Offer offer(StateView view, String member, String model) {
-        byte[] fact = view.facts(member).get(MODEL + model);
-        String[] words = fact == null ? new String[0] : new String(fact, UTF_8).split(" ", -1);
+        String[] words = words(view, member, model);
         try {
             return words.length < 4
                     ? null
@@ -81,6 +82,23 @@ final class Facts {
         } catch (IllegalArgumentException malformed) {
             return null;
         }
+    }
+
+    /** Returns how far a member says that it has come; {@link Progress#NONE} if it does not say. */
+    static Progress progress(StateView view, String member, String model) {
+        String[] words = words(view, member, model);
+        try {
+            return words.length < 7 || words[6].equals(PLACEHOLDER)
+                    ? Progress.NONE
+                    : new Progress(Long.parseLong(words[6]), Long.parseLong(words[4]));
+        } catch (NumberFormatException malformed) {
+            return Progress.NONE;
+        }
+    }
+
+    private static String[] words(StateView view, String member, String model) {
+        byte[] fact = view.facts(member).get(MODEL + model);
+        return fact == null ? new String[0] : new String(fact, UTF_8).split(" ", -1);
     }
 
     static String scorePrefix(String model) {

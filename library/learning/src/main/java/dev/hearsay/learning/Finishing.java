@@ -66,6 +66,7 @@ final class Finishing extends WaitingCall<FinalModel> {
     }
 
     private void look() {
+        model.rememberProgress();
         Roster roster = new Roster(cluster, model.name, own.version());
         boolean ready = isLate() || (roster.training.isEmpty() && roster.waiting.size() >= terms.minMembers);
         String leader;

@@ -28,7 +28,10 @@ public final class InitialModel {
         return Optional.ofNullable(source);
     }
 
-    /** Returns how many copies this member has posted for averaging, since its node started or it withdrew the model. */
+    /**
+     * Returns how many copies this member has posted for averaging in this run. After a restart of its node under the same name, that is
+     * what a peer has last seen, which may be a few less. It is 0 for a newcomer, and after a withdrawal.
+     */
     public long calls() {
         return calls;
     }

@@ -1,10 +1,14 @@
 package dev.hearsay.learning;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.StateView;
 import dev.hearsay.api.internal.NodeTime;
 import dev.hearsay.learning.HeldVersions.Version;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +41,9 @@ final class LocalModel {
     private int placeholderNumber;
 
     private volatile boolean unannounced;
+
+    /** What each listed member has last announced. A restart deletes a member's facts, but not this. */
+    private Map<String, Progress> progress = Map.of();
 
     LocalModel(Cluster cluster, String name) {
         this.cluster = cluster;
@@ -116,6 +123,33 @@ final class LocalModel {
         return calls;
     }
 
+    /** Notes how far the other trainers have come. */
+    synchronized void rememberProgress() {
+        StateView view = cluster.state().snapshot();
+        Map<String, Progress> latest = new HashMap<>();
+        for (ClusterMember member : cluster.members()) {
+            Progress stated = Facts.progress(view, member.name(), name);
+            latest.put(
+                    member.name(),
+                    stated.equals(Progress.NONE) ? progress.getOrDefault(member.name(), stated) : stated);
+        }
+        progress = latest;
+    }
+
+    synchronized Progress progressOf(String member) {
+        return finalModel != null && finalModel.members().contains(member)
+                ? Progress.NONE
+                : progress.getOrDefault(member, Progress.NONE);
+    }
+
+    /** Goes on where this member's previous process has stopped, unless this one has posted meanwhile. */
+    synchronized void resume(Progress earlier) {
+        if (calls == 0) {
+            calls = earlier.calls();
+            samples = earlier.samples();
+        }
+    }
+
     /** Makes a model this member's offer, and announces it. */
     synchronized Posted post(Checked model, long newSamples, boolean smooth, Stage stage) {
         settle();
@@ -125,6 +159,7 @@ final class LocalModel {
             checkLayout(model, previous);
             model.checkNoNewInfinity(previous);
         }
+        rememberProgress();
         calls += stage == Stage.TRAINING ? 1 : 0;
         age = saturatedSum(age, newSamples);
         samples = saturatedSum(samples, newSamples);
@@ -211,7 +246,7 @@ final class LocalModel {
     private Posted announce(Version version) {
         Version previous = versions.current();
         versions.post(version);
-        CompletableFuture<?> announced = Facts.announce(cluster.state(), name, version)
+        CompletableFuture<?> announced = Facts.announce(cluster.state(), name, version, calls)
                 .handle((done, failure) -> {
                     if (failure != null && !unannounced) {
                         log.warn("Other members may not see model '{}': {}", name, failure.toString());

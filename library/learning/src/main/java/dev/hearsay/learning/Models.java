@@ -6,9 +6,11 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.Request;
 import java.lang.ref.WeakReference;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * for (long call = first.calls(); call < 100; call++) {
  *     weights = model.average(train(weights), 3000).join();
  * }
- * weights = model.finish(weights, 0, Duration.ofHours(1), 5).join().tensors();
+ * weights = model.finish(weights, 0, Duration.ofHours(1), 3).join().tensors();
  * }</pre>
  */
 public final class Models {
@@ -38,6 +40,9 @@ public final class Models {
     final OwnScores scores;
 
     private final Map<String, LocalModel> offered = new ConcurrentHashMap<>();
+
+    /** The names that were withdrawn last. This process resumes no run of such a name. */
+    private final Set<String> withdrawn = new LinkedHashSet<>();
 
     private Models(Cluster cluster) {
         if (!cluster.state().config().enabled()) {
@@ -64,6 +69,7 @@ public final class Models {
             cluster.onRequest(Pull.TYPE, request -> models.answer(request.payload()));
             cluster.onRequest(Standing.ASK, request -> models.standing(request, false));
             cluster.onRequest(Standing.ENLIST, request -> models.standing(request, true));
+            cluster.onRequest(Progress.ASK, models::progress);
             OF_NODE.put(cluster, new WeakReference<>(models));
             return models;
         }
@@ -92,8 +98,9 @@ public final class Models {
     }
 
     synchronized CompletableFuture<InitialModel> start(String name, LocalModel.Checked checked, Starting.Terms terms) {
-        LocalModel model = enterRun(name);
-        Starting call = new Starting(this, model, model.open(checked), terms);
+        boolean mayResume = !withdrawn.contains(name);
+        LocalModel model = mayResume ? local(name) : enterRun(name);
+        Starting call = new Starting(this, model, model.open(checked), terms, mayResume);
         call.start();
         return call.result;
     }
@@ -166,6 +173,9 @@ public final class Models {
         synchronized (this) {
             LocalModel model = offered.remove(name);
             closing = model == null ? null : model.withdraw();
+            if (withdrawn.add(name) && withdrawn.size() > MAX_MODELS) {
+                withdrawn.remove(withdrawn.iterator().next());
+            }
             written = Facts.withdraw(cluster.state(), name)
                     .thenCombine(scores.withdraw(Facts.scorePrefix(name)), (offer, given) -> offer);
         }
@@ -186,6 +196,11 @@ public final class Models {
     private Standing standing(Request<String> request, boolean enlists) {
         LocalModel model = offered.get(request.payload());
         return model == null ? Standing.ABSENT : model.standing(request.from(), enlists);
+    }
+
+    private Progress progress(Request<String> request) {
+        LocalModel model = offered.get(request.payload());
+        return model == null ? Progress.NONE : model.progressOf(request.from());
     }
 
     /** Returns the offer of this member, or null. */

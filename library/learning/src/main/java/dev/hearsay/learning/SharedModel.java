@@ -82,6 +82,8 @@ public final class SharedModel {
     /**
      * Begins or resumes this member's training. It waits for the other trainers, and returns the model to train: this member's last post,
      * or else a peer's, or else the one given. Peers are tried by falling age; with {@link Trust#NONE}, the highest age comes last.
+     * A trainer whose node has restarted gets its {@linkplain InitialModel#calls count of calls} and its weight back from its peers. It may
+     * resume even if they have finished without it.
      *
      * <p>A live member counts from its first call with the same tensor names, types and shapes, and {@link #finish} waits for it from then
      * on. If this call fails or is cancelled, a member that has posted nothing stops counting.
@@ -90,7 +92,7 @@ public final class SharedModel {
      * @param limit how long to wait for other trainers, from zero to 30 days. A transfer takes its own time
      * @param minMembers how many members must take part, this one included; 1 to 256
      * @return fails with {@link TooFewMembersException}, as {@link #fetch} does if peers have posted and none delivers, with
-     *     {@link RunFinishedException} if the run finishes before this member has posted, and with {@link IllegalStateException} if the
+     *     {@link RunFinishedException} if the run has finished and this member has no part left in it, and with {@link IllegalStateException} if the
      *     node has not joined its cluster within the limit, the model is withdrawn or the node closes
      * @throws IllegalArgumentException if an argument is out of range, and as {@link #average} does
      * @throws IllegalStateException as {@link #average} does, which includes {@link RunFinishedException}
@@ -138,7 +140,8 @@ public final class SharedModel {
      *
      * @param samples as for {@link #average}; 0 if the copy is that method's last result
      * @param limit how long to wait for other trainers, from zero to 30 days. Transfers take their own time
-     * @param minMembers how many models the result must be made of, this one included; 1 to 256
+     * @param minMembers how many models the result must be made of, this one included; 1 to 256. Choose a majority of the trainers:
+     *     with all of them, the loss of one fails the call
      * @return fails with {@link TooFewMembersException}, as {@link #fetch} does if no holder of the final model delivers it, and with
      *     {@link IllegalStateException} if the model is withdrawn or the node closes
      * @throws IllegalArgumentException if an argument is out of range, and as {@link #average} does

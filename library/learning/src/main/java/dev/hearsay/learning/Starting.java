@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -15,10 +16,13 @@ import java.util.function.Consumer;
  * it and wait for it. Nobody merges or adopts a placeholder.
  *
  * <pre>
- * look    too few members offer the model, or this one has not joined -&gt; look, or fail when the time is up
+ * look    this member has not posted, and a peer has that it has not asked -&gt; recall
+ *         the run has finished, and this member is no restarted trainer of it -&gt; fail
+ *         too few members offer the model, or this one has not joined -&gt; look, or fail when the time is up
  *         this member has posted -&gt; done, with that post
  *         a peer has posted -&gt; adopt
  *         otherwise -&gt; done, with the given model
+ * recall  asks how far this member had come before a restart -&gt; look
  * adopt   -&gt; done;  the download fails -&gt; look, which takes the next peer
  * </pre>
  */
@@ -27,20 +31,21 @@ final class Starting extends WaitingCall<InitialModel> {
     private final Cluster cluster;
     private final LocalModel model;
     private final Version own;
-    private final long calls;
     private final Terms terms;
     private int downloads;
+    private int recallsLeft;
+    private Progress earlier = Progress.NONE;
 
     /** What the caller demands. */
     record Terms(Duration limit, int minMembers, Trust trust) {}
 
-    Starting(Models models, LocalModel model, Version own, Terms terms) {
+    Starting(Models models, LocalModel model, Version own, Terms terms, boolean mayResume) {
         super(models.cluster, terms.limit);
         this.models = models;
         this.cluster = models.cluster;
         this.model = model;
         this.own = own;
-        this.calls = model.calls();
+        this.recallsLeft = mayResume && own.placeholder() ? PeerChoice.PEERS : 0;
         this.terms = terms;
     }
 
@@ -61,14 +66,19 @@ final class Starting extends WaitingCall<InitialModel> {
         // Until it has joined, a member cannot tell a new run from one whose offers it has not heard of.
         Lifecycle lifecycle = Lifecycle.of(cluster);
         boolean arriving = own.placeholder() && lifecycle.phase().arriving();
-        if (own.placeholder()) {
+        Roster roster = new Roster(cluster, model.name, own);
+        List<Offer> sources = sources(roster);
+        if (recallsLeft > 0 && !sources.isEmpty()) {
+            recall(sources.iterator());
+            return;
+        }
+        if (own.placeholder() && earlier.equals(Progress.NONE)) {
             models.checkNotFinished(model.name);
         }
-        Roster roster = new Roster(cluster, model.name, own);
         List<String> members = roster.present.stream().map(Offer::member).toList();
-        boolean tooFew = members.size() < terms.minMembers;
+        boolean tooFew = members.size() < terms.minMembers && roster.finished.isEmpty();
         if (!tooFew && !arriving) {
-            choose(sources(roster), members);
+            choose(sources, members);
         } else if (!isLate()) {
             after(POLL, this::look);
         } else if (tooFew) {
@@ -77,6 +87,21 @@ final class Starting extends WaitingCall<InitialModel> {
         } else {
             throw new IllegalStateException("this member has not joined its cluster in time: " + lifecycle.reason());
         }
+    }
+
+    /** Asks a few peers in turn, because one may be silent, of an earlier release, or restarted itself. */
+    private void recall(Iterator<Offer> peers) {
+        if (!peers.hasNext() || recallsLeft == 0 || !earlier.equals(Progress.NONE)) {
+            recallsLeft = 0;
+            look();
+            return;
+        }
+        recallsLeft--;
+        then(cluster.request(peers.next().member(), Progress.ASK, model.name), failure -> recall(peers), told -> {
+            // A weight that a liar has made up would escape the cut of the largest.
+            earlier = terms.trust == Trust.NONE ? new Progress(told.calls(), 0) : told;
+            recall(peers);
+        });
     }
 
     /** Returns the offers that may be adopted, by falling age. Without trust the highest age goes last: a liar would claim it. */
@@ -92,9 +117,9 @@ final class Starting extends WaitingCall<InitialModel> {
 
     private void choose(List<Offer> sources, List<String> members) {
         if (!own.placeholder()) {
-            result.complete(new InitialModel(own.tensors(), cluster.self().name(), calls, members));
+            result.complete(new InitialModel(own.tensors(), cluster.self().name(), model.calls(), members));
         } else if (sources.isEmpty()) {
-            result.complete(new InitialModel(own.tensors(), null, calls, members));
+            result.complete(new InitialModel(own.tensors(), null, model.calls(), members));
         } else {
             adopt(sources, members);
         }
@@ -114,7 +139,8 @@ final class Starting extends WaitingCall<InitialModel> {
                 LocalModel.Checked checked = LocalModel.Checked.of(tensors);
                 model.checkLayout(checked, own);
                 checked.checkNoNewInfinity(own);
-                result.complete(new InitialModel(tensors, peer, calls, members));
+                model.resume(earlier);
+                result.complete(new InitialModel(tensors, peer, model.calls(), members));
             } catch (IllegalArgumentException e) {
                 onFailure.accept(new IllegalArgumentException(
                         "the model of member '" + Tensor.printable(peer) + "' is unusable: " + e.getMessage(), e));

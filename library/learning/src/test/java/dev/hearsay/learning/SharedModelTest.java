@@ -423,7 +423,7 @@ class SharedModelTest {
         await(model(1).score("n1", "loss", 0.5));
         Map<String, byte[]> facts = sim.cluster(0).state().snapshot().facts("n1");
         assertEquals(
-                "6fc841f51fb4a20d 000000014398d7f2 300 72 300 TRAINING",
+                "6fc841f51fb4a20d 000000014398d7f2 300 72 300 TRAINING 1",
                 Codec.TEXT.decode(facts.get("hearsay.model/m")));
         assertEquals("300:0.5", Codec.TEXT.decode(facts.get("hearsay.score/m|loss|n1")));
         byte[] pull = HexFormat.of().parseHex("02" + "6fc841f51fb4a20d" + "0000000000000000" + "00000000" + "6d");

@@ -176,7 +176,10 @@ class StartTest {
         await(model(1).finish(FRESH, 1, Duration.ZERO, 1));
         assertInstanceOf(RunFinishedException.class, failure(waiting));
         assertThrows(RunFinishedException.class, () -> start(1, 1));
-        assertThrows(RunFinishedException.class, () -> start(2, 1));
+        assertInstanceOf(RunFinishedException.class, failure(start(2, 1)));
+        sim.run(ofSeconds(1));
+        assertEquals(
+                List.of("n1"), model(2).offers().stream().map(Offer::member).toList());
     }
 
     @ParameterizedTest
