@@ -1,13 +1,34 @@
 /** Starts Hearsay for the scripts beside this file. HEARSAY is its command line as JSON, and WORK an empty folder. */
 import { execFile, spawn } from "node:child_process";
 import { promisify } from "node:util";
+import { Client } from "@modelcontextprotocol/client";
+import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 
 const [command, ...options] = JSON.parse(process.env.HEARSAY);
 
 export const work = process.env.WORK;
 
+/** A command of the project, behind the words that put it into a sandbox. */
+export function hearsay(sandbox, ...words) {
+  const [first, ...args] = [...sandbox, command, ...options, ...words, `-project=${work}`, `-data-dir=${work}/data`];
+  return { command: first, args };
+}
+
 /** The command that an assistant's configuration would name. */
-export const mcp = { command, args: [...options, "mcp", `-project=${work}`, `-data-dir=${work}/data`] };
+export const mcp = hearsay([], "mcp");
+
+/** Connects the TypeScript client to a server of that name. Resolves when that is on the board. A refused call rejects. */
+export async function assistant(name, { revision, sandbox = [] } = {}) {
+  const client = new Client({ name, version: "1" }, { versionNegotiation: { mode: revision ? { pin: revision } : "legacy" } });
+  await client.connect(new StdioClientTransport(hearsay(sandbox, "mcp", `-node=${name}`)));
+  async function call(tool, args = {}) {
+    const { isError, content } = await client.callTool({ name: tool, arguments: args }, { timeout: 180_000 });
+    if (isError) throw new Error(content[0].text);
+    return JSON.parse(content[0].text);
+  }
+  await call("status");
+  return { call, close: () => client.close() };
+}
 
 /** Starts an agent at 127.0.0.N, which ends with this process. Resolves when it runs. */
 export function agent(n, ...flags) {

@@ -26,6 +26,16 @@ class NodeClientsTest {
     }
 
     @Test
+    void theServerThatTheClientEndsAfterNegotiatingDelaysNoMessage() throws Exception {
+        run("probe.mjs");
+    }
+
+    @Test
+    void claimsCountInASandbox() throws Exception {
+        run("sandbox.mjs");
+    }
+
+    @Test
     void theA2aSdkCallsAnAgentThatItFoundThroughAnotherMember() throws Exception {
         run("a2a.mjs");
     }

@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -32,7 +34,7 @@ final class Meeting {
     /** How long a start waits for a process that runs but does not answer, as after Ctrl-Z. A guess. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-    /** The same, once another process has answered and does not count the silent one as live. */
+    /** The same, once another process has answered and does not count the silent one as live, or a join has failed. */
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
     private static final Duration SEED_PATIENCE = Duration.ofSeconds(5);
@@ -45,6 +47,9 @@ final class Meeting {
 
     /** The processes that this one has started without, and whose stores it has read instead. */
     private final List<Sibling> copied;
+
+    /** The processes whose latest join has failed, as it does across the wall of a sandbox. */
+    private final Set<Sibling> unreachable = ConcurrentHashMap.newKeySet();
 
     private List<Sibling> silent = List.of();
 
@@ -80,7 +85,7 @@ final class Meeting {
             if (!folder.others().containsAll(pending.keySet())) {
                 return false;
             }
-            boolean writtenOff = pending.size() < siblings.size()
+            boolean writtenOff = (pending.size() < siblings.size() || unreachable.containsAll(pending.keySet()))
                     && pending.keySet().stream().noneMatch(this::isLive);
             if (!pending.isEmpty() && System.nanoTime() - start > (writtenOff ? SHORT_PATIENCE : PATIENCE).toNanos()) {
                 silent = List.copyOf(pending.keySet());
@@ -88,12 +93,17 @@ final class Meeting {
             }
             pending.replaceAll((sibling, meeting) -> meeting.isCompletedExceptionally() ? meet(sibling) : meeting);
         }
-        meetSeeds();
         return true;
     }
 
     private CompletableFuture<Void> meet(Sibling sibling) {
-        return meet(sibling.name(), sibling.address());
+        return meet(sibling.name(), sibling.address()).whenComplete((met, failure) -> {
+            if (failure == null) {
+                unreachable.remove(sibling);
+            } else {
+                unreachable.add(sibling);
+            }
+        });
     }
 
     CompletableFuture<Void> meet(String name, String address) {
@@ -117,7 +127,7 @@ final class Meeting {
     }
 
     /** A machine that is off must not keep an assistant from starting, so the node goes on looking for it. */
-    private void meetSeeds() throws InterruptedException {
+    void meetSeeds() throws InterruptedException {
         if (seeds.isEmpty()) {
             return;
         }
@@ -139,9 +149,7 @@ final class Meeting {
     List<String> warnings() throws IOException {
         List<String> all = new ArrayList<>();
         for (Sibling sibling : apart()) {
-            all.add(
-                    "'" + sibling.name()
-                            + "' runs in this project but does not answer, as after Ctrl-Z. The board has what it stored earlier, but its claims do not count until it answers.");
+            all.add(warning(sibling));
         }
         JoinResult asked = lastAsked;
         String unreached = asked == null
@@ -160,6 +168,13 @@ final class Meeting {
             all.add("The board is still arriving from " + String.join(", ", seeds) + ". Look again in a moment.");
         }
         return all;
+    }
+
+    static String warning(Sibling apart) {
+        return "'" + apart.name() + "' runs in this project but "
+                + (apart.isSuspended()
+                        ? "is suspended, as after Ctrl-Z. The board has what it stored earlier, but its claims do not count until it resumes."
+                        : "cannot be reached, as when one of you is in a sandbox. Its tasks and paths stay held until it ends, but new tasks, results and messages do not pass between you. Run both with the same network.");
     }
 
     private boolean isReached(JoinResult.Seed seed) {
@@ -199,10 +214,14 @@ final class Meeting {
 
     /** Returns the processes that miss what this one writes. */
     List<Sibling> apart() throws IOException {
-        return folder.others().stream().filter(this::isSilent).toList();
+        List<Sibling> running = folder.others();
+        unreachable.retainAll(running);
+        return running.stream()
+                .filter(sibling -> isSilent(sibling) || (unreachable.contains(sibling) && !isLive(sibling)))
+                .toList();
     }
 
-    private boolean isLive(Sibling sibling) {
+    boolean isLive(Sibling sibling) {
         return cluster.member(sibling.name())
                 .filter(member -> member.status().live())
                 .isPresent();

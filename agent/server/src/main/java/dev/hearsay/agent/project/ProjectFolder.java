@@ -14,6 +14,7 @@ import dev.hearsay.wire.Keyring;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -39,11 +40,11 @@ import org.jspecify.annotations.Nullable;
  * keyring.json   the project's key, as -keyring-file takes it
  * locks          empty. Byte 0 is locked while a process starts, and byte N while slot N is in use
  * N.state        the state store of slot N
- * N.json         how to join the process in slot N; meaningless while the slot is free
+ * N.json         the card: how to join the process in slot N, and its {@link ListedClaims}; meaningless while the slot is free
  * N.behind       empty; others have written while the process in slot N did not answer
  * N.copy*        for a moment, copies of other stores that slot N reads
  * *.name         empty; see {@link StableName}
- * *.starting     empty; see {@link StartMarker}
+ * *.starting     see {@link StartMarker}
  * </pre>
  */
 final class ProjectFolder implements AutoCloseable {
@@ -54,6 +55,8 @@ final class ProjectFolder implements AutoCloseable {
     private static final int LOCK_RETRY_MILLIS = 20;
     private static final int COPY_ATTEMPTS = 10;
     private static final String ABOUT = "project.json";
+    private static final String LOCKS = "locks";
+    private static final String CLAIMS = "claims";
 
     /**
      * Another running process of the project.
@@ -83,10 +86,26 @@ final class ProjectFolder implements AutoCloseable {
     private int slot;
     private @Nullable FileLock slotLock;
 
+    /** This process's card; empty while it has none. */
+    private Map<String, Object> ownCard = Map.of();
+
+    private List<?> ownClaims = List.of();
+
     ProjectFolder(Path folder) throws IOException {
         create(folder);
         this.folder = folder;
-        this.locks = FileChannel.open(folder.resolve("locks"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        this.locks = FileChannel.open(
+                folder.resolve(LOCKS), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    private ProjectFolder(Path folder, FileChannel locks) {
+        this.folder = folder;
+        this.locks = locks;
+    }
+
+    /** Opens an existing folder, which may be read-only, for {@link #others} and {@link #claimsOf}. */
+    static ProjectFolder forReading(Path folder) throws IOException {
+        return new ProjectFolder(folder, FileChannel.open(folder.resolve(LOCKS), StandardOpenOption.READ));
     }
 
     /** Makes the folder if it is missing, and closes it to other users. */
@@ -105,7 +124,7 @@ final class ProjectFolder implements AutoCloseable {
         long end = 0;
         FileLock turn;
         while ((turn = tryLock(0)) == null) {
-            // Each turn ends with a new file in the folder.
+            // Each attempt to start writes a new file in the folder.
             FileTime changed = Files.getLastModifiedTime(folder);
             if (!changed.equals(progress)) {
                 progress = changed;
@@ -257,20 +276,39 @@ final class ProjectFolder implements AutoCloseable {
     }
 
     /** Tells later processes how to join this one. Call it during the turn. */
-    void announce(String name, String address, Map<Setting, List<String>> flags) throws IOException {
+    synchronized void announce(String name, String address, Map<Setting, List<String>> flags) throws IOException {
         Map<String, Object> byFlag = object();
         flags.forEach((setting, values) -> byFlag.put(setting.flag(), values));
-        save(
-                card(slot),
-                object(
-                        "name",
-                        name,
-                        "address",
-                        address,
-                        "flags",
-                        byFlag,
-                        "pid",
-                        ProcessHandle.current().pid()));
+        ownCard = object(
+                "name",
+                name,
+                "address",
+                address,
+                "flags",
+                byFlag,
+                "pid",
+                ProcessHandle.current().pid());
+        listClaims(ownClaims);
+    }
+
+    /** Puts claims on this process's card. A card ends with its process, so it is replaced in one step but not synced. */
+    synchronized void listClaims(List<?> claims) throws IOException {
+        ownClaims = claims;
+        if (!ownCard.isEmpty()) {
+            ownCard.put(CLAIMS, claims);
+            Path draft = Files.createTempFile(folder, ".hearsay-", ".partial");
+            try {
+                Files.move(Files.write(draft, JsonValues.write(ownCard)), card(slot), StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(draft);
+            }
+        }
+    }
+
+    /** Returns the claims on a card as JSON; null if its release lists none. */
+    @Nullable Object claimsOf(Sibling sibling) throws IOException {
+        Map<?, ?> card = read(card(sibling.slot));
+        return card.isEmpty() ? List.of() : card.get(CLAIMS);
     }
 
     /** Returns the other processes that run. */
@@ -288,8 +326,10 @@ final class ProjectFolder implements AutoCloseable {
     }
 
     private synchronized boolean isTaken(int other) throws IOException {
-        try (FileLock free = tryLock(other)) {
+        try (FileLock free = locks.tryLock(other, 1, true)) {
             return free == null;
+        } catch (OverlappingFileLockException heldInThisJvm) {
+            return true;
         }
     }
 
@@ -329,7 +369,9 @@ final class ProjectFolder implements AutoCloseable {
     }
 
     /** Frees the slot. Its node must have stopped. */
-    void leaveSlot() throws IOException {
+    synchronized void leaveSlot() throws IOException {
+        ownCard = Map.of();
+        ownClaims = List.of();
         if (slotLock != null) {
             Files.deleteIfExists(card(slot));
             slotLock.release();

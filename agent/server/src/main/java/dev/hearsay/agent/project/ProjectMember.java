@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A member of a project's cluster, with its board.
  *
- * <p>Processes start in turn. Each takes a slot in the {@link ProjectFolder}, binds a port and writes it down before the next
- * begins. So each knows all earlier ones, joins them, and however many start at once, they form one cluster.
+ * <p>Processes start in turn. Each takes a slot in the {@link ProjectFolder}, binds a port, writes it down and meets the earlier
+ * ones before the next begins. So however many start at once, they form one cluster, and none waits for a process that is
+ * itself about to start over.
  */
 public final class ProjectMember implements AutoCloseable {
     /** The settings that lead to other machines. A process that is given none of them takes those of a running one. */
@@ -124,23 +125,43 @@ public final class ProjectMember implements AutoCloseable {
     }
 
     private static ProjectMember start(Options options) throws IOException, ConfigException, InterruptedException {
-        List<Sibling> silent = new ArrayList<>();
-        for (int starts = 0; starts < MAX_STARTS; starts++) {
-            ProjectMember member = open(options, silent);
-            boolean met = false;
-            try {
-                // If a process does not tell what it knows, the next start reads its store.
-                met = member.meeting.await();
-            } finally {
-                if (!met) {
-                    member.close();
+        ProjectFolder folder = new ProjectFolder(folder(options.dataDir, options.project));
+        ProjectMember member = null;
+        try {
+            member = startInTurn(options, folder);
+            member.meeting.meetSeeds();
+            member.serve(options.dataDir, options.project);
+            return member;
+        } catch (IOException | ConfigException | InterruptedException | RuntimeException e) {
+            if (member != null) {
+                member.stop();
+            }
+            folder.close();
+            throw e;
+        }
+    }
+
+    @SuppressWarnings("try") // The turn is only held.
+    private static ProjectMember startInTurn(Options options, ProjectFolder folder)
+            throws IOException, ConfigException, InterruptedException {
+        try (FileLock turn = folder.awaitTurn()) {
+            List<Sibling> silent = new ArrayList<>();
+            for (int starts = 0; starts < MAX_STARTS; starts++) {
+                ProjectMember member = open(options, folder, silent);
+                boolean met = false;
+                try {
+                    // If a process does not tell what it knows, the next start reads its store.
+                    met = member.meeting.await();
+                } finally {
+                    if (!met) {
+                        member.stop();
+                    }
                 }
+                if (met) {
+                    return member;
+                }
+                silent.addAll(member.meeting.silent());
             }
-            if (met) {
-                member.serve(options.dataDir, options.project);
-                return member;
-            }
-            silent.addAll(member.meeting.silent());
         }
         throw new IOException("the board cannot be read: in each of " + MAX_STARTS
                 + " attempts, another process of this project ended or did not answer. Try again");
@@ -204,51 +225,49 @@ public final class ProjectMember implements AutoCloseable {
         return all;
     }
 
-    @SuppressWarnings("try") // The turn is only held.
-    private static ProjectMember open(Options options, List<Sibling> silent)
-            throws IOException, ConfigException, InterruptedException {
+    private static ProjectMember open(Options options, ProjectFolder folder, List<Sibling> silent)
+            throws IOException, ConfigException {
         Project project = options.project;
         Path path = folder(options.dataDir, project);
-        ProjectFolder folder = new ProjectFolder(path);
-        try (FileLock turn = folder.awaitTurn()) {
-            folder.prepare(project);
-            Path store = folder.takeSlot();
-            List<Sibling> siblings = folder.others();
-            Map<Setting, List<String>> flags = network(options.flags, siblings, folder);
-            AgentSettings settings = new ConfigSource(List.of(), flags).read();
-            List<Sibling> copied = siblings.stream()
-                    .filter(sibling -> silent.contains(sibling) || sibling.isSuspended())
-                    .toList();
-            for (Sibling sibling : copied) {
-                folder.copyStoreOf(sibling);
-            }
-            String fresh = name(options.flags, options.label, siblings);
-            StableName stable = options.client == null
-                    ? null
-                    : StableName.take(
-                            path,
-                            project,
-                            options.client,
-                            fresh,
-                            siblings.stream().map(Sibling::name).toList()::contains);
-            String name = stable == null ? fresh : stable.name();
-            SharedPort port = new SharedPort(folder, settings.address(Setting.BIND), name, flags);
-            HostPort bind = port.choose();
-            Cluster cluster =
-                    builder(settings, bind).name(name).stateStore(store).start();
-            try {
-                Meeting meeting = new Meeting(cluster, folder, siblings, copied, settings.list(Setting.JOIN));
-                CatchUp catchUp = new CatchUp(folder, meeting, () -> builder(settings, new HostPort(bind.host(), 0)));
-                ProjectMember member = new ProjectMember(
-                        folder, cluster, Board.open(cluster, project), meeting, catchUp, port, stable);
-                port.announce(bind.port() == 0 ? cluster.self().address().getPort() : bind.port());
-                return member;
-            } catch (IOException | RuntimeException e) {
-                cluster.close();
-                throw e;
-            }
-        } catch (IOException | ConfigException | InterruptedException | RuntimeException e) {
-            folder.close();
+        folder.prepare(project);
+        Path store = folder.takeSlot();
+        List<Sibling> siblings = folder.others();
+        Map<Setting, List<String>> flags = network(options.flags, siblings, folder);
+        AgentSettings settings = new ConfigSource(List.of(), flags).read();
+        List<Sibling> copied = siblings.stream()
+                .filter(sibling -> silent.contains(sibling) || sibling.isSuspended())
+                .toList();
+        for (Sibling sibling : copied) {
+            folder.copyStoreOf(sibling);
+        }
+        String fresh = name(options.flags, options.label, siblings);
+        StableName stable = options.client == null
+                ? null
+                : StableName.take(
+                        path,
+                        project,
+                        options.client,
+                        fresh,
+                        siblings.stream().map(Sibling::name).toList()::contains);
+        String name = stable == null ? fresh : stable.name();
+        SharedPort port = new SharedPort(folder, settings.address(Setting.BIND), name, flags);
+        HostPort bind = port.choose();
+        Cluster cluster = builder(settings, bind).name(name).stateStore(store).start();
+        try {
+            Meeting meeting = new Meeting(cluster, folder, siblings, copied, settings.list(Setting.JOIN));
+            CatchUp catchUp = new CatchUp(folder, meeting, () -> builder(settings, new HostPort(bind.host(), 0)));
+            ProjectMember member = new ProjectMember(
+                    folder,
+                    cluster,
+                    Board.open(cluster, project, new ListedClaims(folder, meeting::isLive)),
+                    meeting,
+                    catchUp,
+                    port,
+                    stable);
+            port.announce(bind.port() == 0 ? cluster.self().address().getPort() : bind.port());
+            return member;
+        } catch (IOException | RuntimeException e) {
+            cluster.close();
             throw e;
         }
     }
@@ -326,6 +345,12 @@ public final class ProjectMember implements AutoCloseable {
     /** Releases all claims, leaves the cluster, and frees the slot. */
     @Override
     public void close() {
+        stop();
+        attempt(folder::close);
+    }
+
+    /** Does all that {@link #close} does, but keeps the turn. */
+    private void stop() {
         attempt(port::close);
         attempt(this::touchName);
         attempt(this::markSilent);
@@ -340,7 +365,7 @@ public final class ProjectMember implements AutoCloseable {
         }
         cluster.close();
         timer.shutdown();
-        try (folder) {
+        try {
             folder.leaveSlot();
             // Only now can they read this process's store.
             for (Sibling sibling : apart) {

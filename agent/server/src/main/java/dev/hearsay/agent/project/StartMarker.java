@@ -1,10 +1,14 @@
 package dev.hearsay.agent.project;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -15,25 +19,43 @@ import org.slf4j.LoggerFactory;
  * A file in the project's folder that says an assistant is starting. A process answers its client's handshake seconds before
  * it appears on the board. A message in that time would miss the assistant, so senders wait until no marker is left.
  * Thread-safe.
+ *
+ * <p>The owner locks its marker, and the kernel frees that lock however the process ends. A marker is empty until it is
+ * locked. Releases up to 0.7 lock none, so only its age tells whether an empty marker counts.
  */
 public final class StartMarker implements AutoCloseable {
-    /** The longest wait, and the age at which a marker counts as that of a killed or suspended process. A guess. */
+    /** The longest wait, and the age at which a marker counts as that of a suspended process. A guess. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static final String SUFFIX = ".starting";
     private static final int POLL_MILLIS = 50;
 
     private final Path file;
+    private final FileChannel locked;
 
-    private StartMarker(Path file) {
+    private StartMarker(Path file, FileChannel locked) {
         this.file = file;
+        this.locked = locked;
     }
 
-    /** Marks this process as starting, until the marker is closed. */
+    /** Marks this process as starting, until the marker is closed or the process ends. */
     public static StartMarker create(Path folder) throws IOException {
         ProjectFolder.create(folder);
-        Path file = folder.resolve(ProcessHandle.current().pid() + "-" + System.nanoTime() + SUFFIX);
-        return new StartMarker(Files.createFile(file));
+        Path file = folder.resolve(ownPrefix() + System.nanoTime() + SUFFIX);
+        StartMarker marker =
+                new StartMarker(file, FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
+        try {
+            marker.locked.lock();
+            marker.locked.write(ByteBuffer.allocate(1));
+            return marker;
+        } catch (IOException e) {
+            marker.close();
+            throw e;
+        }
+    }
+
+    private static String ownPrefix() {
+        return ProcessHandle.current().pid() + "-";
     }
 
     /** Completes when no assistant of the project is starting, or after 20 s. */
@@ -57,11 +79,11 @@ public final class StartMarker implements AutoCloseable {
         }
     }
 
-    /** Deletes the stale markers that it meets. */
-    private static boolean anyIsStarting(Path folder) throws IOException {
+    /** Deletes the stale markers that it meets. Two threads must not try one lock at the same time. */
+    private static synchronized boolean anyIsStarting(Path folder) throws IOException {
         try (DirectoryStream<Path> markers = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
             for (Path marker : markers) {
-                if (isRecent(marker)) {
+                if (counts(marker)) {
                     return true;
                 }
                 Files.deleteIfExists(marker);
@@ -70,12 +92,23 @@ public final class StartMarker implements AutoCloseable {
         return false;
     }
 
-    private static boolean isRecent(Path marker) throws IOException {
+    private static boolean counts(Path marker) throws IOException {
         try {
-            Instant created = Files.getLastModifiedTime(marker).toInstant();
-            return Duration.between(created, Instant.now()).abs().compareTo(PATIENCE) < 0;
+            BasicFileAttributes about = Files.readAttributes(marker, BasicFileAttributes.class);
+            Duration age = Duration.between(about.lastModifiedTime().toInstant(), Instant.now());
+            return age.abs().compareTo(PATIENCE) < 0 && (about.size() == 0 || isLocked(marker));
         } catch (NoSuchFileException closed) {
             return false;
+        }
+    }
+
+    private static boolean isLocked(Path marker) throws IOException {
+        // Closing a second channel would release this process's own lock.
+        if (String.valueOf(marker.getFileName()).startsWith(ownPrefix())) {
+            return true;
+        }
+        try (FileChannel channel = FileChannel.open(marker, StandardOpenOption.READ)) {
+            return channel.tryLock(0, Long.MAX_VALUE, true) == null;
         }
     }
 
@@ -87,7 +120,7 @@ public final class StartMarker implements AutoCloseable {
     /** Deletes the marker. Further calls have no effect. */
     @Override
     public void close() {
-        try {
+        try (locked) {
             Files.deleteIfExists(file);
         } catch (IOException e) {
             warn(e);

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,7 +48,7 @@ public final class Board implements AutoCloseable {
     private static final int MAX_DOING_BYTES = 200;
     private static final String CLIENT_FACT = ItemMap.PREFIX + "client";
     private static final String DOING_FACT = ItemMap.PREFIX + "doing";
-    private static final String WHERE_FACT = ItemMap.PREFIX + "where";
+    static final String WHERE_FACT = ItemMap.PREFIX + "where";
 
     /**
      * What was claimed, finished or released.
@@ -133,7 +132,12 @@ public final class Board implements AutoCloseable {
     }
 
     private Board(
-            Cluster cluster, Workspace workspace, ScheduledExecutorService loop, Clock clock, RandomGenerator random) {
+            Cluster cluster,
+            Workspace workspace,
+            Claims.Exchange exchange,
+            ScheduledExecutorService loop,
+            Clock clock,
+            RandomGenerator random) {
         this.cluster = cluster;
         this.self = cluster.self().name();
         this.loop = loop;
@@ -143,27 +147,27 @@ public final class Board implements AutoCloseable {
         this.notes = new Notes(cluster.state(), peers, author);
         this.mail = new Mail(cluster.state(), peers, author);
         this.inbox = new Inbox(mail, author, this::changed);
-        this.work = new Work(cluster, loop, graph, peers, inbox, author);
+        this.work = new Work(cluster, loop, graph, peers, inbox, author, exchange);
         this.plan = new Plan(loop, graph, peers, work, mail, author);
     }
 
     /** Opens the board of a node on real sockets that has no access to the project's files. */
     public static Board open(Cluster cluster) {
-        return open(cluster, Workspace.NONE);
+        return open(cluster, Workspace.NONE, Claims.Exchange.NONE);
     }
 
     /** Opens the board of a node on real sockets. Its thread ends when it has been idle for a minute. */
-    public static Board open(Cluster cluster, Workspace workspace) {
+    public static Board open(Cluster cluster, Workspace workspace, Claims.Exchange exchange) {
         ScheduledThreadPoolExecutor loop = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("board"));
         loop.setRemoveOnCancelPolicy(true);
         loop.setKeepAliveTime(1, TimeUnit.MINUTES);
         loop.allowCoreThreadTimeOut(true);
-        return new Board(cluster, workspace, loop, Clock.systemUTC(), new SecureRandom()).subscribe();
+        return new Board(cluster, workspace, exchange, loop, Clock.systemUTC(), new SecureRandom()).subscribe();
     }
 
     /** Opens a node's board, of which it may have one. Open it before the node joins, and use it once that has caught up. */
     public static Board open(Cluster cluster, ScheduledExecutorService loop, Clock clock, RandomGenerator random) {
-        return new Board(cluster, Workspace.NONE, loop, clock, random).subscribe();
+        return new Board(cluster, Workspace.NONE, Claims.Exchange.NONE, loop, clock, random).subscribe();
     }
 
     private Board subscribe() {
@@ -417,19 +421,9 @@ public final class Board implements AutoCloseable {
         return run(peers::claimsArrived);
     }
 
-    /** Completes with the claims that overlap these files or folders. */
-    public CompletableFuture<List<HeldPath>> holders(List<String> paths) {
-        Globs globs = work.paths.globs;
-        return read(() -> {
-            SortedMap<String, String> claims = work.paths.held.holders();
-            return paths.stream()
-                    .map(globs::normalize)
-                    .distinct()
-                    .flatMap(path -> claims.entrySet().stream()
-                            .filter(claim -> globs.overlap(claim.getKey(), path))
-                            .map(claim -> new HeldPath(path, claim.getKey(), claim.getValue())))
-                    .toList();
-        });
+    /** Completes with the claims of this member and of those that it reaches. */
+    public CompletableFuture<List<Claims>> claims() {
+        return read(work::claims);
     }
 
     /** Completes with how many messages and lost claims wait for {@link #await}. */
@@ -503,7 +497,9 @@ public final class Board implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> operation) {
-        return upToDate.get().thenComposeAsync(now -> operation.get(), loop);
+        return upToDate.get()
+                .thenComposeAsync(now -> operation.get(), loop)
+                .whenCompleteAsync((result, failure) -> work.publish(), loop);
     }
 
     /** Merges a burst of changes into one look at the board. */

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The claims of one kind, tasks or paths, that this member and the others hold. Confined to the board's thread. */
 final class Holdings {
@@ -20,10 +21,20 @@ final class Holdings {
     private final String self;
     private final Executor loop;
     private final Consumer<String> onLost;
+    private final Claims.Exchange exchange;
+    private final Function<Claims, List<String>> ofKind;
     private final SortedMap<String, Claim> own = new TreeMap<>();
 
     /** @param onLost hears of a claim that has ended without {@link #release} */
-    Holdings(String kind, Cluster cluster, Executor loop, Consumer<String> onLost) {
+    Holdings(
+            String kind,
+            Cluster cluster,
+            Executor loop,
+            Consumer<String> onLost,
+            Claims.Exchange exchange,
+            Function<Claims, List<String>> ofKind) {
+        this.exchange = exchange;
+        this.ofKind = ofKind;
         this.prefix = ItemMap.PREFIX + kind + "/";
         this.leases = Leases.of(cluster);
         this.self = cluster.self().name();
@@ -91,14 +102,30 @@ final class Holdings {
 
     /** Returns the holder of each key. */
     SortedMap<String, String> holders() {
-        SortedMap<String, String> holders = others();
+        SortedMap<String, String> holders = unreached();
+        holders.putAll(reached());
+        return holders;
+    }
+
+    /** Returns the keys of this member and of those that it reaches, each with its holder. */
+    SortedMap<String, String> reached() {
+        SortedMap<String, String> holders = others(leases.claims());
         own.keySet().forEach(key -> holders.put(key, self));
+        return holders;
+    }
+
+    /** Returns the keys of the processes that run but cannot be reached, each with its holder. */
+    SortedMap<String, String> unreached() {
+        SortedMap<String, String> holders = new TreeMap<>();
+        exchange.unreached().forEach(claims -> ofKind.apply(claims).forEach(key -> holders.put(key, claims.member())));
         return holders;
     }
 
     /** Returns the holder of a key; empty for none. */
     String holder(String key) {
-        return own.containsKey(key) ? self : others(leases.claims(name(key))).getOrDefault(key, "");
+        String holder =
+                own.containsKey(key) ? self : others(leases.claims(name(key))).get(key);
+        return holder != null ? holder : unreached().getOrDefault(key, "");
     }
 
     /** Gives up each claim that overlaps a later one of another member, and reports it as lost. */
@@ -116,7 +143,9 @@ final class Holdings {
 
     /** Returns the keys of the other members, each with its holder. */
     SortedMap<String, String> others() {
-        return others(leases.claims());
+        SortedMap<String, String> holders = unreached();
+        holders.putAll(others(leases.claims()));
+        return holders;
     }
 
     private SortedMap<String, String> others(List<Holder> claims) {

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 
 /**
  * The whole board, as one member sees it at one moment.
@@ -68,22 +67,6 @@ public record Overview(
                 .filter(task -> !task.stage().isClosed() && task.waitsFor().contains(id))
                 .map(Task::id)
                 .toList();
-    }
-
-    /** Returns the worktrees of a member's tasks or, if it holds none, the one in which it was started. */
-    public List<String> worktrees(String member) {
-        List<String> ofTasks = tasks.stream()
-                .filter(task -> task.holder().equals(member))
-                .flatMap(task -> Stream.ofNullable(task.history().openClaim()))
-                .map(Step::where)
-                .distinct()
-                .toList();
-        return ofTasks.isEmpty()
-                ? assistants.stream()
-                        .filter(one -> one.name.equals(member))
-                        .map(Assistant::where)
-                        .toList()
-                : ofTasks;
     }
 
     /** Returns the tasks at a stage, in order. Of those that are done, the last finished comes first. */

@@ -34,10 +34,20 @@ final class PathClaims {
     private final Peers peers;
     private final Inbox inbox;
     private final Holdings tasks;
+    private final Runnable publish;
     private final Map<String, String> taskOfPath = new HashMap<>();
 
-    PathClaims(Cluster cluster, Executor loop, Peers peers, Inbox inbox, Holdings tasks, Workspace workspace) {
-        this.held = new Holdings("path", cluster, loop, inbox::lostPath);
+    PathClaims(
+            Cluster cluster,
+            Executor loop,
+            Peers peers,
+            Inbox inbox,
+            Holdings tasks,
+            Workspace workspace,
+            Claims.Exchange exchange,
+            Runnable publish) {
+        this.held = new Holdings("path", cluster, loop, inbox::lostPath, exchange, Claims::paths);
+        this.publish = publish;
         this.globs = new Globs(workspace);
         this.loop = loop;
         this.peers = peers;
@@ -77,7 +87,8 @@ final class PathClaims {
         for (String path : wanted) {
             all = all.thenCompose(earlier -> takeOne(task, path)).thenAccept(covering::add);
         }
-        return all.whenCompleteAsync(
+        return all.thenRunAsync(() -> checkUnreached(task, wanted), loop)
+                .whenCompleteAsync(
                         (done, failure) -> {
                             if (failure != null) {
                                 release((path, owner) -> !before.contains(path));
@@ -89,6 +100,17 @@ final class PathClaims {
                     wanted.forEach(inbox::unwant);
                     return List.copyOf(covering);
                 });
+    }
+
+    private void checkUnreached(String task, List<String> wanted) {
+        publish.run();
+        Map<String, String> unreached = held.unreached();
+        for (String path : wanted) {
+            String obstacle = obstacle(unreached, path);
+            if (obstacle != null) {
+                throw refuse(task, path, obstacle);
+            }
+        }
     }
 
     private CompletableFuture<String> takeOne(String task, String path) {
@@ -121,7 +143,11 @@ final class PathClaims {
                         + " by you or by another sub-agent of your server";
             }
         }
-        return held.others().entrySet().stream()
+        return obstacle(held.others(), path);
+    }
+
+    private @Nullable String obstacle(Map<String, String> holders, String path) {
+        return holders.entrySet().stream()
                 .filter(other -> globs.overlap(other.getKey(), path))
                 .map(other -> Refusal.quote(other.getKey()) + " is held by " + Refusal.quote(other.getValue()))
                 .findFirst()

@@ -1,9 +1,11 @@
 package dev.hearsay.agent.tasks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.message.RequestType;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -11,11 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Takes, finishes and gives back tasks with their paths. Confined to the board's thread.
@@ -30,6 +34,9 @@ import java.util.function.Supplier;
  *       a member that has just joined, or was out of touch while a change was handed round.
  *   <li>Changes of one task take turns, so that of a result and a cancellation only one succeeds.
  * </ol>
+ *
+ * <p>A process in a sandbox cannot reach the others, and learns their claims from the {@link Claims.Exchange}. Whoever wins a
+ * claim publishes it there before it looks for a rival, so of two that want the same, at least one sees the other.
  */
 final class Work {
     /** Asks for a task's {@linkplain TaskGraph#fingerprint fingerprint}. */
@@ -44,6 +51,10 @@ final class Work {
     private final Peers peers;
     private final Inbox inbox;
     private final Author author;
+    private final Claims.Exchange exchange;
+
+    /** The tasks that this member has finished. */
+    private final Set<String> finished = new TreeSet<>();
 
     /** The tasks that callers work on, each with the number of the step that claimed it. */
     private final Map<String, Integer> begun = new TreeMap<>();
@@ -54,15 +65,23 @@ final class Work {
     /** The last operation. They run one after the other, so that two calls cannot both finish one task. */
     private CompletableFuture<?> last = completedFuture(true);
 
-    Work(Cluster cluster, Executor loop, TaskGraph graph, Peers peers, Inbox inbox, Author author) {
+    Work(
+            Cluster cluster,
+            Executor loop,
+            TaskGraph graph,
+            Peers peers,
+            Inbox inbox,
+            Author author,
+            Claims.Exchange exchange) {
         this.cluster = cluster;
         this.loop = loop;
         this.graph = graph;
         this.peers = peers;
         this.inbox = inbox;
         this.author = author;
-        this.tasks = new Holdings("task", cluster, loop, this::lose);
-        this.paths = new PathClaims(cluster, loop, peers, inbox, tasks, author.workspace);
+        this.exchange = exchange;
+        this.tasks = new Holdings("task", cluster, loop, this::lose, exchange, Claims::tasks);
+        this.paths = new PathClaims(cluster, loop, peers, inbox, tasks, author.workspace, exchange, this::publish);
     }
 
     /** Starts to answer the others' question of the second rule. */
@@ -77,6 +96,49 @@ final class Work {
     List<Task> allTasks() {
         SortedMap<String, String> holders = tasks.holders();
         return graph.tasks(id -> holders.getOrDefault(id, ""));
+    }
+
+    /** Returns the claims of this member and of those that it reaches. */
+    List<Claims> claims() {
+        SortedMap<String, String> ofTasks = tasks.reached();
+        SortedMap<String, String> ofPaths = paths.held.reached();
+        Set<String> members = new TreeSet<>(Set.of(author.name));
+        members.addAll(ofTasks.values());
+        members.addAll(ofPaths.values());
+        List<Claims> all = new ArrayList<>();
+        for (String member : members) {
+            List<String> ids = keysOf(member, ofTasks);
+            List<String> listed = member.equals(author.name)
+                    ? Stream.concat(ids.stream(), finished.stream()).toList()
+                    : ids;
+            all.add(new Claims(member, listed, keysOf(member, ofPaths), worktrees(member, ids)));
+        }
+        return all;
+    }
+
+    private static List<String> keysOf(String member, SortedMap<String, String> holders) {
+        return holders.keySet().stream()
+                .filter(key -> member.equals(holders.get(key)))
+                .toList();
+    }
+
+    private List<String> worktrees(String member, List<String> ids) {
+        List<String> ofTasks = ids.stream()
+                .flatMap(id -> Stream.ofNullable(graph.history(id).openClaim()))
+                .map(Step::where)
+                .distinct()
+                .toList();
+        return ofTasks.isEmpty()
+                ? Stream.ofNullable(cluster.state().snapshot().facts(member).get(Board.WHERE_FACT))
+                        .map(where -> new String(where, UTF_8))
+                        .toList()
+                : ofTasks;
+    }
+
+    void publish() {
+        if (!exchange.equals(Claims.Exchange.NONE)) {
+            exchange.publish(claims());
+        }
     }
 
     private <T> CompletableFuture<T> inTurn(Supplier<CompletableFuture<T>> operation) {
@@ -164,6 +226,7 @@ final class Work {
 
     /** Takes the paths of a task that was just won, and records who works on it and where. */
     private CompletableFuture<Board.Claimed> begin(String id, List<String> given) {
+        finished.remove(id);
         String where = author.workspace.worktree(given.isEmpty() ? ProjectPaths.ROOT : given.get(0));
         Step step = new Step(Step.Kind.CLAIMED, graph.history(id).nextNumber(), author.name, author.stamp(), where, "");
         return freeOnFailure(
@@ -217,7 +280,8 @@ final class Work {
                 .thenCompose(won -> !won
                         ? completedFuture(false)
                         : freeOnFailure(id, refresh(id)).thenApply(fresh -> {
-                            if (!allowed.test(task(id))) {
+                            publish();
+                            if (!allowed.test(task(id)) || tasks.unreached().containsKey(id)) {
                                 tasks.release(id);
                             }
                             return tasks.holds(id);
@@ -240,6 +304,7 @@ final class Work {
         return inTurn(() -> change(
                 id,
                 task -> retake(task, success)
+                        .thenRun(() -> finished.add(id))
                         .thenCompose(held -> end(
                                 id,
                                 named,
@@ -325,9 +390,10 @@ final class Work {
         tasks.own().forEach(tasks::release);
     }
 
-    /** Gives up the tasks that others have finished, cancelled or taken back. */
+    /** Gives up the tasks that others have finished, cancelled or taken back, and publishes what is left. */
     void dropLost() {
         List.copyOf(begun.keySet()).stream().filter(this::isLost).forEach(this::lose);
+        publish();
     }
 
     private boolean isLost(String id) {

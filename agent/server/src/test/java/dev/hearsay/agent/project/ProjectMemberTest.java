@@ -58,6 +58,30 @@ class ProjectMemberTest {
         awaitMembers(10);
     }
 
+    /** The first process's node is down before its slot is free, as at every end. Then the second cannot meet it. */
+    @Test
+    void aProcessThatWillStartOverLetsNoOtherBegin() throws Exception {
+        ProjectMember ending = start(Map.of());
+        ending.cluster().close();
+        Path folder = ProjectMember.folder(data, SHOP);
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<Future<ProjectMember>> starts = Stream.generate(() -> threads.submit(() -> start(Map.of())))
+                .limit(3)
+                .toList();
+        threads.shutdown();
+        Await.until("one of them has started", Duration.ofMinutes(2), () -> {
+            boolean secondBegun = Files.exists(folder.resolve("3.json"));
+            boolean firstDone = starts.stream().anyMatch(Future::isDone);
+            assertTrue(firstDone || !secondBegun, "a starter waits for another starter");
+            return firstDone;
+        });
+        end(ending);
+        for (Future<ProjectMember> started : starts) {
+            started.get();
+        }
+        awaitMembers(3);
+    }
+
     @Test
     void theNextProcessHasWhatOnlyTheLastOneKnew() throws Exception {
         ProjectMember first = start(Map.of());

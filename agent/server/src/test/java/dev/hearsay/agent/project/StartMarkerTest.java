@@ -23,7 +23,20 @@ class StartMarkerTest {
     }
 
     @Test
-    void markerOfAKilledProcessExpires(@TempDir Path folder) throws Exception {
+    void markerOfAKilledProcessDelaysNobody(@TempDir Path folder) throws Exception {
+        Path unlocked = Files.write(folder.resolve("0-1.starting"), new byte[1]);
+        assertTrue(StartMarker.awaitNone(folder).isDone());
+        assertFalse(Files.exists(unlocked));
+    }
+
+    @Test
+    void markerOfAnEarlierReleaseCountsWithoutALock(@TempDir Path folder) throws Exception {
+        Files.createFile(folder.resolve("0-1.starting"));
+        assertTrue(StartMarker.awaitNone(folder).cancel(false));
+    }
+
+    @Test
+    void oldMarkerExpires(@TempDir Path folder) throws Exception {
         Path stale = Files.createFile(folder.resolve("1.starting"));
         Files.setLastModifiedTime(stale, FileTime.from(Instant.now().minusSeconds(60)));
         assertTrue(StartMarker.awaitNone(folder).isDone());

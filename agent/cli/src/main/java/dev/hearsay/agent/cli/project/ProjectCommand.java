@@ -157,7 +157,11 @@ abstract class ProjectCommand extends PlainCommand {
 
     /** Prints why the board may be incomplete. */
     final void warn(ProjectMember member) {
-        member.board().warnings().join().forEach(warning -> err.println("Warning: " + PlainText.line(warning)));
+        member.board().warnings().join().forEach(this::warn);
+    }
+
+    final void warn(String warning) {
+        err.println("Warning: " + PlainText.line(warning));
     }
 
     /** Returns the member's settings. */

@@ -8,6 +8,7 @@ import dev.hearsay.agent.http.routes.TasksBody;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.tasks.Board;
+import dev.hearsay.agent.tasks.Claims;
 import dev.hearsay.agent.tasks.Item;
 import dev.hearsay.agent.tasks.Note;
 import dev.hearsay.agent.tasks.Overview;
@@ -202,10 +203,13 @@ record TaskPrinter(PrintStream out, boolean json) {
                         + " until Ctrl-C."));
     }
 
-    void held(List<Board.HeldPath> paths, Overview board) {
+    void held(List<Board.HeldPath> paths, List<Claims> all) {
         either(new Check(paths), () -> {
             for (Board.HeldPath held : paths) {
-                String where = String.join(" and ", board.worktrees(held.holder()));
+                String where = all.stream()
+                        .filter(claims -> claims.member().equals(held.holder()))
+                        .flatMap(claims -> claims.worktrees().stream())
+                        .collect(Collectors.joining(" and "));
                 line(held.path() + " is held by " + held.holder()
                         + (held.claim().equals(held.path()) ? "" : " as " + held.claim())
                         + (where.isEmpty() ? "" : ", in " + where));

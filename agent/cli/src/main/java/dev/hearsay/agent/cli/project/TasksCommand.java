@@ -8,11 +8,14 @@ import dev.hearsay.agent.cli.args.FlagValues;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.output.StandardOutput;
 import dev.hearsay.agent.config.ConfigException;
+import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.project.ListedClaims;
 import dev.hearsay.agent.project.MovedBoards;
 import dev.hearsay.agent.project.Project;
 import dev.hearsay.agent.project.ProjectDashboard;
 import dev.hearsay.agent.project.ProjectMember;
 import dev.hearsay.agent.tasks.Board;
+import dev.hearsay.agent.tasks.Claims;
 import dev.hearsay.agent.tasks.Item;
 import dev.hearsay.agent.tasks.Note;
 import dev.hearsay.agent.tasks.Overview;
@@ -33,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
@@ -159,6 +163,13 @@ public final class TasksCommand extends ProjectCommand {
             out.println(ProjectMember.folder(dataDir(), project));
             return 0;
         }
+        // Only a member learns the claims of an earlier release, or of a machine that the flags name.
+        if (verb == TaskVerb.CHECK && !flags().containsKey(Setting.JOIN)) {
+            Optional<List<Claims>> listed = ListedClaims.read(dataDir(), project, this::warn);
+            if (listed.isPresent()) {
+                return check(listed.get(), project, printer);
+            }
+        }
         if (verb == TaskVerb.ADOPT) {
             MovedBoards.adopt(dataDir(), Path.of(word(1)), project);
         }
@@ -189,7 +200,7 @@ public final class TasksCommand extends ProjectCommand {
                     changed(board, printer, board.steer(word(1), Board.Action.valueOf(verb.name()), word(2)));
                 case CLAIM -> claim(member, printer);
                 case CHECK -> {
-                    return check(board, project, printer);
+                    return check(board.claims().join(), project, printer);
                 }
                 case SEND -> printer.sent(board.send(word(1), toFlag).join());
                 case MESSAGES -> printer.messages(board.messages().join());
@@ -259,17 +270,17 @@ public final class TasksCommand extends ProjectCommand {
                 .toList();
     }
 
-    private int check(Board board, Project project, TaskPrinter printer) {
-        Overview all = board.overview().join();
+    private int check(List<Claims> all, Project project, TaskPrinter printer) {
         // A link that leads out of the project cannot be claimed, but it can be committed.
         List<String> claimable = paths().stream()
                 .filter(path -> !project.worktree(path).isEmpty() || !Files.isSymbolicLink(Path.of(path)))
                 .toList();
-        List<Board.HeldPath> held = board.holders(claimable).join().stream()
-                .filter(path -> !otherWorktreesFlag
-                        || !all.worktrees(path.holder()).contains(project.root().toString()))
+        List<Claims> counted = all.stream()
+                .filter(claims -> !otherWorktreesFlag
+                        || !claims.worktrees().contains(project.root().toString()))
                 .toList();
-        printer.held(held, all);
+        List<Board.HeldPath> held = Claims.overlapping(counted, claimable, project);
+        printer.held(held, counted);
         return held.isEmpty() ? 0 : HELD;
     }
 
