@@ -25,6 +25,10 @@ class ExplainerTextsTest {
     private static final Path SITE = Path.of("src", "main", "resources", "dev", "hearsay", "web", "site");
     private static final Path EXPLAIN = SITE.resolve("explain");
 
+    /** What shows texts, beside the scripts of the explainer. */
+    private static final List<String> PAGES = List.of(
+            "tour.html", "counter.html", "detectors.html", "lab/scene.js", "lab/counter.js", "lab/detectors.js");
+
     private static final Pattern ENTRY = Pattern.compile(" {2}\"([\\w.]+)\": \"(.*)\",");
     private static final Pattern PLACE = Pattern.compile("\\{(\\w+)}");
     private static final Pattern CYRILLIC = Pattern.compile("\\p{IsCyrillic}");
@@ -40,7 +44,8 @@ class ExplainerTextsTest {
     private static final Pattern NAME = Pattern.compile("\"(\\w+)\"");
 
     /** The same for everybody: formulas, and a word that Russian engineers do not translate. */
-    private static final Set<String> WITHOUT_CYRILLIC = Set.of("rounds.formula1", "rounds.formula2", "step.seed");
+    private static final Set<String> WITHOUT_CYRILLIC =
+            Set.of("rounds.formula1", "rounds.formula2", "step.seed", "scene.seed");
 
     @Test
     void both_languages_say_the_same_things_in_the_same_order() throws IOException {
@@ -122,7 +127,7 @@ class ExplainerTextsTest {
     /** The page and the scripts that show texts. */
     private static List<String> sources() throws IOException {
         try (Stream<Path> files = Files.list(EXPLAIN)) {
-            List<Path> paths = Stream.concat(Stream.of(SITE.resolve("tour.html")), files)
+            List<Path> paths = Stream.concat(PAGES.stream().map(SITE::resolve), files)
                     .filter(file -> !file.getFileName().toString().startsWith("text."))
                     .sorted()
                     .toList();

@@ -135,6 +135,49 @@ class LabPageTest {
     }
 
     @Test
+    void onALaptopTheStageIsLargeAndNoChoiceIsCutOff() throws IOException {
+        browser.size(1366, 768);
+        for (String example : new String[] {"push", "crash", "server"}) {
+            ready("");
+            browser.click("#example-" + example)
+                    .until("it has begun", "return document.querySelector('#clock').textContent !== '0 ms'")
+                    .fits()
+                    .picture("lab-laptop-" + example);
+            long height = (Long) browser.run("return document.querySelector('.picture').clientHeight");
+            assertTrue(height >= (example.equals("server") ? 290 : 400), example + ": " + height + " px");
+            assertEquals("", browser.run("""
+                    const isCut = (select) => {
+                      const given = select.offsetWidth;
+                      select.style.width = select.style.maxWidth = "max-content";
+                      const needed = select.offsetWidth;
+                      select.style.width = select.style.maxWidth = "";
+                      return needed > given;
+                    };
+                    return [...document.querySelectorAll("#settings select")].filter(isCut).map((e) => e.id).join()"""));
+        }
+        browser.size(1280, 900);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"detectors", "counter"})
+    void theTourLeadsToAViewThatShowsProgressAndSpeaksRussian(String view) throws IOException {
+        browser.size(1366, 768).open(server.page("tour.html?lang=ru"));
+        browser.run("document.querySelector('#doors').scrollIntoView()");
+        browser.picture("doors-ru").click(".door[href='" + view + ".html']");
+        String idle = "return document.querySelector('#working')?.hidden === true";
+        browser.until("it has computed", idle).accessible("in Russian").fits().picture(view + "-ru");
+        assertEquals("", browser.run("""
+                return document.querySelector("main").innerText.replace(/SWIM|CRDT|Seed/g, "").match(/[A-Za-z]+/g)?.join() ?? "";"""));
+        assertEquals(true, browser.runLong("""
+                addEventListener("hashchange", () => arguments[0](document.querySelector("#working progress").offsetWidth > 0));
+                location.hash = "seed=2";"""));
+        browser.picture(view + "-working").until("it has computed again", idle);
+        browser.size(375, 1500).fits().picture(view + "-ru-phone").size(1280, 900);
+        browser.click("[data-language=en]").says("h1", view.equals("counter") ? "A counter" : "Three failure");
+        assertTrue(browser.address().endsWith("#seed=2"), browser.address());
+    }
+
+    @Test
     void aLinkWithNonsenseOpensTheLabAndSaysWhatIsWrongWithIt() throws IOException {
         ready("#protocol=gossip&n=banana&fanout=99&colour=red&do=5:crash:900,x:y:z&seed=1");
         String said = browser.text("#messages");

@@ -1,6 +1,6 @@
 /** What all steps look like: a heading, the stage with its figures and its status line, the text, the controls. */
 import { el } from "../common/dom.js";
-import { address, language, text } from "./language.js";
+import { text } from "./language.js";
 import { legend } from "./legend.js";
 
 /**
@@ -64,14 +64,4 @@ export function progress(steps) {
   return el("ol", {}, steps.map(({ id }, i) =>
     el("li", {}, el("a", { href: `#${id}`, "data-dot": id, title: text(`${id}.title`) },
       el("span", { class: "unseen" }, `${text("step.of", { step: i + 1, steps: steps.length })}: ${text(`${id}.title`)}`)))));
-}
-
-/** Points the links of the language switch to where the reader is. */
-export function pointLanguages(links, place) {
-  for (const link of links) {
-    link.setAttribute("href", address(link.dataset.language, place));
-    if (link.dataset.language === language) {
-      link.setAttribute("aria-current", "true");
-    }
-  }
 }

@@ -7,9 +7,11 @@ export class Plot {
   #host;
   #svg;
   #height;
+  #seconds;
 
-  /** @param id of the drawing, and of its parts by class @param height in pixels, kept from the beginning */
-  constructor(host, id, height) {
+  /** @param id of the drawing, and of its parts by class @param height in pixels, kept from the beginning @param seconds labels a time */
+  constructor(host, id, height, seconds = (value) => `${value} s`) {
+    this.#seconds = seconds;
     this.#height = height;
     this.#host = d3.select(host).append("figure").attr("class", "plot").attr("id", id);
     this.#host.append("figcaption");
@@ -40,7 +42,7 @@ export class Plot {
 
   #axes(x, y, width) {
     this.#svg.select(".x").attr("transform", `translate(0,${this.#height - MARGIN.bottom})`)
-      .call(d3.axisBottom(x).ticks(Math.max(3, width / 80)).tickSizeOuter(0).tickFormat((value) => `${value} s`));
+      .call(d3.axisBottom(x).ticks(Math.max(3, width / 80)).tickSizeOuter(0).tickFormat(this.#seconds));
     this.#svg.select(".y").attr("transform", `translate(${MARGIN.left},0)`)
       .call(d3.axisLeft(y).ticks(4, "~s").tickSize(-(width - MARGIN.left - MARGIN.right)));
   }

@@ -2,6 +2,7 @@
 import { byId, setText } from "../common/dom.js";
 import { Engine } from "../common/engine.js";
 import "../common/theme.js";
+import { fill, pointLanguages, text } from "../explain/language.js";
 
 /**
  * Turns samples into the points of a plot. A negative sample stands for no value.
@@ -10,6 +11,11 @@ import "../common/theme.js";
  */
 export function points(samples, step) {
   return samples.map((value, i) => [i * step, value]).filter(([, value]) => value >= 0);
+}
+
+/** Labels a plot's axis of time in the page's language. */
+export function seconds(value) {
+  return text("unit.s", { value });
 }
 
 /**
@@ -22,23 +28,32 @@ export function showScene(name, draw) {
   const inputs = [...form.elements];
   const engine = Engine.start();
   let redraw = () => {};
+  let running = 0;
 
   function readLink() {
     const link = new URLSearchParams(location.hash.slice(1));
     inputs.forEach((input) => (input.value = link.get(input.name) ?? input.defaultValue));
     const unknown = [...link.keys()].find((key) => !form.elements.namedItem(key));
     if (unknown !== undefined) {
-      throw new Error(`The link has “${unknown}”, which is none of the settings: ${inputs.map((input) => input.name).join(", ")}.`);
+      throw new Error(text("scene.unknown", { name: unknown, names: inputs.map((input) => input.name).join(", ") }));
     }
     const wrong = inputs.find((input) => !input.validity.valid);
     if (wrong) {
-      throw new Error(`“${wrong.labels[0].textContent.trim()}” must be a whole number from ${wrong.min} to ${wrong.max}.`);
+      throw new Error(text("scene.range", { name: wrong.labels[0].textContent.trim(), min: wrong.min, max: wrong.max }));
     }
     return Object.fromEntries(inputs.map((input) => [input.name, input.valueAsNumber]));
   }
 
+  function countRuns(change) {
+    running += change;
+    byId("working").hidden = running === 0;
+    byId("scene").classList.toggle("working", running > 0);
+  }
+
   async function run() {
     let problem = "";
+    pointLanguages(byId("languages").children, location.hash.slice(1));
+    countRuns(1);
     try {
       const settings = readLink();
       const scene = await (await engine).scene(name, Object.values(settings));
@@ -47,10 +62,13 @@ export function showScene(name, draw) {
     } catch (e) {
       problem = e.message;
     }
+    countRuns(-1);
     setText(byId("problem"), problem);
     byId("problem").hidden = !problem;
   }
 
+  fill(document);
+  document.title = text("scene.document", { title: document.querySelector("h1").textContent });
   form.addEventListener("change", () => location.replace(`#${new URLSearchParams(new FormData(form))}`));
   addEventListener("hashchange", run);
   addEventListener("resize", () => redraw());
