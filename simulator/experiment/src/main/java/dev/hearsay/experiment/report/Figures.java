@@ -35,26 +35,19 @@ final class Figures {
     private Figures() {}
 
     /** A figure. */
-    record Single(Metric metric, double value) {
-        /** Formats it with its unit. */
-        String shown() {
-            return metric.unit().show(value);
-        }
-    }
+    record Single(Metric metric, String shown) {}
 
     /**
      * A distribution.
      *
      * @param name before the dot
-     * @param unit of all columns
      * @param meaning of all columns
-     * @param columns by quantile, those that were measured
+     * @param columns by quantile, those that were measured, formatted
      */
-    record Spread(String name, Metric.Unit unit, String meaning, Map<String, Double> columns) {
+    record Spread(String name, String meaning, Map<String, String> columns) {
         /** Formats a column with its unit; a dash if it was not measured. */
         String shown(String quantile) {
-            Double value = columns.get(quantile);
-            return value == null ? "-" : unit.show(value);
+            return columns.getOrDefault(quantile, "-");
         }
     }
 
@@ -75,22 +68,23 @@ final class Figures {
     static List<Single> key(RunResult result) {
         List<Single> key = new ArrayList<>();
         for (String name : KEY) {
-            Double value = result.metrics().get(name);
-            if (value != null) {
-                key.add(new Single(Metric.named(name), value));
+            if (result.metrics().containsKey(name)) {
+                Metric metric = Metric.named(name);
+                key.add(new Single(metric, metric.show(result.metrics())));
             }
         }
         return key;
     }
 
-    /** Returns all that were measured, by topic; topics without figures are left out. */
+    /** Returns all that were measured, by topic; topics without figures are left out, and so are counts of no unfinished measurement. */
     static List<Topic> byTopic(RunResult result) {
         Map<String, Topic> topics = new LinkedHashMap<>();
         TOPICS.keySet().forEach(title -> topics.put(title, new Topic(title, new ArrayList<>(), new ArrayList<>())));
         new TreeMap<>(result.metrics()).forEach((name, value) -> {
             Topic topic = topics.get(title(name));
-            if (topic != null) {
-                add(topic, Metric.named(name), value);
+            if (topic != null && (value != 0 || !name.endsWith(Metric.UNFINISHED))) {
+                Metric metric = Metric.named(name);
+                add(topic, metric, metric.show(result.metrics()));
             }
         });
         return topics.values().stream()
@@ -109,7 +103,7 @@ final class Figures {
         return last;
     }
 
-    private static void add(Topic topic, Metric metric, double value) {
+    private static void add(Topic topic, Metric metric, String value) {
         int dot = metric.name().lastIndexOf('.');
         String quantile = metric.name().substring(dot + 1);
         if (dot < 0 || !Metric.QUANTILES.contains(quantile)) {
@@ -122,7 +116,7 @@ final class Figures {
                 : topic.spreads().get(topic.spreads().size() - 1);
         if (last == null || !last.name().equals(name)) {
             String meaning = metric.meaning().replaceFirst(": " + quantile + "$", "");
-            last = new Spread(name, metric.unit(), meaning, new LinkedHashMap<>());
+            last = new Spread(name, meaning, new LinkedHashMap<>());
             topic.spreads().add(last);
         }
         last.columns().put(quantile, value);

@@ -2,6 +2,7 @@ package dev.hearsay.experiment.report;
 
 import dev.hearsay.experiment.run.Metric.Unit;
 import dev.hearsay.experiment.run.RunResult;
+import dev.hearsay.experiment.scenario.Headline;
 import dev.hearsay.experiment.scenario.ScenarioException;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.util.List;
@@ -19,6 +20,11 @@ final class PageHeader {
     String write() {
         Html top = Page.header("Hearsay simulation", result.scenario(), badge(), result.passed())
                 .line();
+        Headline.of(result)
+                .ifPresent(sentence -> top.open("p", "class", "about")
+                        .element("strong", sentence)
+                        .close("p")
+                        .line());
         String about = about();
         if (!about.isEmpty()) {
             top.element("p", about, "class", "about").line();

@@ -152,7 +152,7 @@ final class PageSections {
             html.open("dl", "class", "figures");
             for (Figures.Single figure : key) {
                 html.open("div").element("dt", figure.metric().name());
-                String[] parts = figure.shown().split(" ", 2);
+                String[] parts = figure.shown().split("(?<!≥) ", 2);
                 html.open("dd", "class", "value").text(parts[0]);
                 if (parts.length > 1) {
                     html.element("small", " " + parts[1]);
@@ -243,6 +243,11 @@ final class PageSections {
         if (plot.logarithmic()) {
             html.element("p", "The axis of time is logarithmic, as a few values lie far beyond the others.");
         }
+        if (plot.kind().equals("ecdf")
+                && plot.lines().stream().anyMatch(line -> figure(Metric.unfinished(line.name())) > 0)) {
+            html.element(
+                    "p", "Unfinished measurements are drawn with their time so far, so the true times are longer.");
+        }
         List<Plot.Line> told = plot.lines().stream()
                 .filter(line -> plot.kind().equals("time") && !line.meaning().isEmpty())
                 .toList();
@@ -280,7 +285,8 @@ final class PageSections {
                     samples.quantile(0.99),
                     samples.quantile(1)
                 }) {
-                    html.element("td", Unit.SECONDS.show(value), "class", "number");
+                    String bound = figure(Metric.unfinished(line.name())) > 0 ? "≥ " : "";
+                    html.element("td", bound + Unit.SECONDS.show(value), "class", "number");
                 }
                 html.close("tr").line();
             }

@@ -5,13 +5,14 @@ import dev.hearsay.experiment.run.Metric;
 import dev.hearsay.experiment.run.Metric.Unit;
 import dev.hearsay.experiment.run.RunResult;
 import dev.hearsay.experiment.run.Verdict;
+import dev.hearsay.experiment.scenario.Headline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** A result as lines for a terminal of 100 columns. */
 public final class TextSummary {
-    /** Longest line, but for names that are longer. */
+    /** Longest line, but for names and headlines that are longer. */
     static final int WIDTH = 100;
 
     /** Columns of a curve. */
@@ -45,6 +46,7 @@ public final class TextSummary {
     }
 
     private void head() {
+        Headline.of(result).ifPresent(sentence -> lines.addAll(List.of(bold(sentence), "")));
         lines.add(bold(result.scenario()) + ": " + count(result.members(), "member") + ", "
                 + Unit.SECONDS.show(result.seconds()) + " of virtual time, seed " + result.seed());
         lines.add(

@@ -1,11 +1,10 @@
 package dev.hearsay.experiment.run;
 
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /** Measures how long the other members take to report a member that is gone. */
 final class Detections {
@@ -13,15 +12,14 @@ final class Detections {
     private final BiPredicate<Integer, Integer> believesAlive;
     private final int members;
     private final Map<Integer, Gone> gone = new TreeMap<>();
-    private final List<Double> first = new ArrayList<>();
-    private final List<Double> all = new ArrayList<>();
+    private final Durations first = new Durations();
+    private final Durations all = new Durations();
 
     /** A member whose process has ended. */
     private static final class Gone {
         private final long at;
         private final BitSet told = new BitSet();
         private long lastTold;
-        private boolean complete;
 
         private Gone(long at) {
             this.at = at;
@@ -36,14 +34,26 @@ final class Detections {
         this.believesAlive = believesAlive;
     }
 
-    /** Notes that a process has ended without a farewell. */
+    /** Notes that a process has ended without a farewell. If all running members have given it up before, nothing is left to detect. */
     void gone(int member, long now) {
-        gone.put(member, new Gone(now));
+        if (IntStream.range(0, members).anyMatch(other -> truth.isUp(other) && believesAlive.test(other, member))) {
+            gone.put(member, new Gone(now));
+        }
     }
 
     /** Notes that a new process has started there, which ends the measurement. */
-    void back(int member) {
-        gone.remove(member);
+    void back(int member, long now) {
+        Gone victim = gone.remove(member);
+        if (victim != null && !completes(member, victim, now)) {
+            cutShort(victim, now);
+        }
+    }
+
+    private void cutShort(Gone victim, long now) {
+        all.unfinished(now - victim.at);
+        if (victim.told.isEmpty()) {
+            first.unfinished(now - victim.at);
+        }
     }
 
     /** Notes that a member reports another as failed. */
@@ -53,7 +63,7 @@ final class Detections {
             return;
         }
         if (victim.told.isEmpty()) {
-            first.add((now - victim.at) / 1e9);
+            first.finished(now - victim.at);
         }
         victim.told.set(observer);
         victim.lastTold = now;
@@ -61,12 +71,15 @@ final class Detections {
 
     /** Looks whether all that are well have noticed those that are gone. */
     void look(long now) {
-        gone.forEach((member, victim) -> {
-            if (!victim.complete && !victim.told.isEmpty() && noticedByAll(member, victim, now)) {
-                victim.complete = true;
-                all.add((victim.lastTold - victim.at) / 1e9);
-            }
-        });
+        gone.entrySet().removeIf(victim -> completes(victim.getKey(), victim.getValue(), now));
+    }
+
+    private boolean completes(int member, Gone victim, long now) {
+        boolean complete = !victim.told.isEmpty() && noticedByAll(member, victim, now);
+        if (complete) {
+            all.finished(victim.lastTold - victim.at);
+        }
+        return complete;
     }
 
     private boolean noticedByAll(int member, Gone victim, long now) {
@@ -79,21 +92,12 @@ final class Detections {
         return true;
     }
 
-    /**
-     * Returns how many members have been gone for longer than the longest suspicion, without all healthy members
-     * knowing it.
-     */
-    int undetected(long now) {
-        return (int) gone.values().stream()
-                .filter(victim -> !victim.complete && now - victim.at > truth.grace())
-                .count();
-    }
-
-    Samples first() {
-        return new Samples(first);
-    }
-
-    Samples all() {
-        return new Samples(all);
+    /** Ends all measurements, and puts them into a result. */
+    void report(Measurements measured, long now) {
+        look(now);
+        gone.values().forEach(victim -> cutShort(victim, now));
+        measured.put("undetected", gone.size());
+        measured.spread("detection-first", first);
+        measured.spread("detection-all", all);
     }
 }

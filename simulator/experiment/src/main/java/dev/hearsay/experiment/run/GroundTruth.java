@@ -35,10 +35,6 @@ final class GroundTruth {
         return config.protocolPeriodNanos() * config.suspicionMult() * config.suspicionMaxMult() * digits;
     }
 
-    long grace() {
-        return grace;
-    }
-
     /**
      * Notes that a fault begins on these members.
      *

@@ -75,6 +75,9 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
     /** The statistics of a distribution: the mean, the median, the 99th percentile and the maximum. */
     public static final List<String> QUANTILES = List.of("mean", "p50", "p99", "max");
 
+    /** The end of the name of a metric that counts {@linkplain #unfinished unfinished} measurements. */
+    public static final String UNFINISHED = ".unfinished";
+
     /** Every metric there is, by name. */
     public static final Map<String, Metric> ALL = all();
 
@@ -92,6 +95,22 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
         return known == null ? new Metric(name, Unit.COUNT, Better.NEITHER, "") : known;
     }
 
+    /** Returns the name of the metric that counts the unfinished measurements behind a time, or behind one of its quantiles. */
+    public static String unfinished(String name) {
+        return name.replaceFirst("\\..*", "") + UNFINISHED;
+    }
+
+    /** Returns whether unfinished measurements are behind this metric's value among these, so that the true value may be higher. */
+    public boolean isLowerBound(Map<String, Double> measured) {
+        return unit == Unit.SECONDS && measured.getOrDefault(unfinished(name), 0.0) > 0;
+    }
+
+    /** Formats this metric's value among these for people, with {@code ≥} before a lower bound. */
+    public String show(Map<String, Double> measured) {
+        Double value = measured.get(name);
+        return value == null ? "-" : (isLowerBound(measured) ? "≥ " : "") + unit.show(value);
+    }
+
     private static Map<String, Metric> all() {
         Map<String, Metric> all = new TreeMap<>();
         List<Metric> table = new ArrayList<>();
@@ -105,7 +124,8 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
                 "live-failures",
                 Unit.COUNT,
                 "failure reports about running members, for any reason, counted once per observer"));
-        table.add(lower("suspicions", Unit.COUNT, "suspicions, counted once per observer"));
+        table.add(lower("suspicions", Unit.COUNT, "suspicions, true or false, counted once per observer"));
+        table.add(lower("false-suspicions", Unit.COUNT, "suspicions of healthy members, counted once per accuser"));
         table.add(lower("undetected", Unit.COUNT, "stopped members whose failure was not known to all by the end"));
         table.addAll(spread(
                 "detection-first",
@@ -128,6 +148,15 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
                 "state-versions",
                 Unit.COUNT,
                 "distinct versions of shared state among running members at the end; 1 means converged"));
+        table.add(new Metric(
+                "state-diverged",
+                Unit.COUNT,
+                Better.NEITHER,
+                "entries of maps, sets, counters and registers that differ after the last fault"));
+        table.add(lower(
+                "state-merge",
+                Unit.SECONDS,
+                "after the last fault, until all running members have the same shared state"));
         table.addAll(spread("state-member", Unit.SECONDS, "from a write until it is visible at a member"));
         table.addAll(spread("state-all", Unit.SECONDS, "from a write until it is visible at the last member"));
         table.add(lower("packets", Unit.PER_SECOND, "packets that a member sends"));
@@ -145,6 +174,12 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
                 "inputs", Unit.COUNT, Better.NEITHER, "messages, timers and stream results that members handled"));
         for (Metric metric : table) {
             all.put(metric.name, metric);
+            if (metric.unit == Unit.SECONDS) {
+                String name = unfinished(metric.name);
+                all.put(
+                        name,
+                        lower(name, Unit.COUNT, "measurements that were cut short, and count with their time so far"));
+            }
         }
         return java.util.Collections.unmodifiableMap(all);
     }

@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param seconds of virtual time that passed
  * @param metrics those that could be measured, by name; {@link Metric#ALL} says what they mean
  * @param samples distributions by name ({@code detection-first}, {@code detection-all}, {@code event-member},
- *     {@code event-all}, {@code state-member}, {@code state-all}), in seconds
+ *     {@code event-all}, {@code state-member}, {@code state-all}), in seconds. An unfinished measurement has its time
+ *     so far; {@link Metric#unfinished} counts those
  * @param series by name, sampled once a virtual second
  * @param infections how far each watched user event had spread, beside what theory expects
  * @param faults what the scenario did, in order

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /** The cluster of a run, and the state of each member. Every action on it goes through here, and is recorded. */
 final class ScenarioCluster {
@@ -93,6 +94,11 @@ final class ScenarioCluster {
         }
     }
 
+    /** Returns the members that are up and not paused. */
+    Stream<SimNode> running() {
+        return sim.nodes().stream().filter(node -> node.isUp() && !node.isPaused());
+    }
+
     /** Ends processes, or takes the power from their machines. Returns those that were up. */
     BitSet kill(BitSet members, boolean power) {
         return toEach(members, power ? "power off" : "crash", index -> {
@@ -134,7 +140,7 @@ final class ScenarioCluster {
     private void start(int index, boolean elsewhere) {
         tell(index, elsewhere ? "start at another address" : "start");
         truth.up(index, now());
-        detections.back(index);
+        detections.back(index, now());
         processes.start(index, elsewhere);
     }
 }

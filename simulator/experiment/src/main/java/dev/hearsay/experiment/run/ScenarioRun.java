@@ -15,11 +15,9 @@ import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * One run of a scenario. All invariants are checked after every input; the first violation, or an unexpected exception,
@@ -43,6 +41,7 @@ public final class ScenarioRun implements Simulation.Listener {
     private final ScenarioCluster cluster;
     private final EventSpread events;
     private final StateSpread state;
+    private final StateMerge merge;
     private final Sampler sampler;
     private final long sampleNanos;
     private final Coverage coverage;
@@ -50,6 +49,7 @@ public final class ScenarioRun implements Simulation.Listener {
     private long falseFailuresOfWell;
     private final ExcusedFailures excused = new ExcusedFailures();
     private long suspicions;
+    private long falseSuspicions;
     private Optional<Double> agreement = Optional.empty();
 
     private ScenarioRun(Scenario scenario, long seed, Progress progress, Coverage coverage) {
@@ -70,6 +70,7 @@ public final class ScenarioRun implements Simulation.Listener {
                 writes.map(Load::keys).orElse(1),
                 writes.map(Load::bytes).orElse(4),
                 cluster.truth);
+        merge = new StateMerge(cluster, seconds * LOOK_NANOS);
         sampler = new Sampler(cluster.sim, seconds);
         cluster.sim.listen(this);
     }
@@ -138,6 +139,9 @@ public final class ScenarioRun implements Simulation.Listener {
         new FaultInjector(cluster, seed).schedule();
         new LoadGenerator(cluster, events, state, seed).schedule();
         lookForAgreement(scenario.lastFault().toNanos() + LOOK_NANOS);
+        if (scenario.state().enabled() && !scenario.faults().isEmpty()) {
+            merge.schedule();
+        }
     }
 
     private void sample(long at) {
@@ -206,8 +210,12 @@ public final class ScenarioRun implements Simulation.Listener {
             } else if (cluster.truth.isUp(subject)) {
                 excused.add(subject, cluster.truth.excuse(subject));
             }
-        } else if (event instanceof Event.MemberSuspected) {
+        } else if (event instanceof Event.MemberSuspected suspected) {
             suspicions++;
+            if (suspected.accuser().equals(node.name())
+                    && cluster.truth.well(index(suspected.member().name()), now)) {
+                falseSuspicions++;
+            }
         } else if (event instanceof Event.LeaveCompleted) {
             cluster.truth.down(node.index());
         }
@@ -226,28 +234,25 @@ public final class ScenarioRun implements Simulation.Listener {
 
     private RunResult result(Optional<String> violation) {
         double seconds = cluster.now() / 1e9;
-        events.end();
-        state.end();
-        cluster.detections.look(cluster.now());
+        events.end(cluster.now());
+        state.end(cluster.now());
         Measurements measured = new Measurements();
         sampler.report(measured, seconds);
         measured.put("false-failures", (double) falseFailures);
         measured.put("false-failures-well", (double) falseFailuresOfWell);
         measured.put("live-failures", (double) (falseFailures + excused.times()));
         measured.put("suspicions", (double) suspicions);
-        measured.put("undetected", cluster.detections.undetected(cluster.now()));
-        measured.spread("detection-first", cluster.detections.first());
-        measured.spread("detection-all", cluster.detections.all());
+        measured.put("false-suspicions", (double) falseSuspicions);
+        cluster.detections.report(measured, cluster.now());
         if (scenario.workload().events().isPresent()) {
             events.report(measured);
         }
         if (scenario.workload().state().isPresent()) {
             state.report(measured);
-            measured.put("state-versions", stateVersions());
+            measured.put("state-versions", (double) merge.versions());
         }
-        if (agreement.isPresent() && Agreement.holds(cluster.sim)) {
-            agreement.ifPresent(after -> measured.put("agreement", after));
-        }
+        merge.report(measured);
+        reportAgreement(measured);
         return new RunResult(
                 scenario.name(),
                 scenario.text(),
@@ -266,41 +271,43 @@ public final class ScenarioRun implements Simulation.Listener {
                 violation);
     }
 
-    private double stateVersions() {
-        return running().mapToLong(node -> node.core().state().sum()).distinct().count();
-    }
-
-    private Stream<SimNode> running() {
-        return cluster.sim.nodes().stream().filter(node -> node.isUp() && !node.isPaused());
+    private void reportAgreement(Measurements measured) {
+        double sinceFaults = (cluster.now() - scenario.lastFault().toNanos()) / 1e9;
+        if (agreement.isPresent() && Agreement.holds(cluster.sim)) {
+            measured.finished("agreement", agreement.get());
+        } else if (sinceFaults > 0) {
+            String why = agreement
+                    .map(after -> "as all agreed after " + Metric.Unit.SECONDS.show(after) + ", but not in the end")
+                    .orElse("as there was none to the end");
+            measured.unfinished("agreement", sinceFaults, why + dissent());
+        }
     }
 
     private List<Verdict> verdicts(Measurements measured) {
-        List<Verdict> verdicts = new ArrayList<>();
-        for (Expectation expected : scenario.expectations()) {
-            Double seen = measured.metrics().get(expected.metric());
-            Metric metric = Metric.find(expected.metric());
-            boolean met = seen != null && expected.metBy(seen);
-            String text = seen == null || metric == null
-                    ? nothing(expected)
-                    : metric.unit().show(seen) + (metric.name().equals("false-failures") ? excused.text() : "");
-            verdicts.add(new Verdict(expected.toString(), expected.line(), met, text));
-        }
-        return verdicts;
+        return scenario.expectations().stream()
+                .map(expected -> verdict(expected, measured))
+                .toList();
     }
 
-    private String nothing(Expectation expected) {
-        if (!expected.metric().equals("agreement")) {
-            return "nothing was measured";
+    /** An expectation is met only if it holds however the unfinished measurements end. */
+    private Verdict verdict(Expectation expected, Measurements measured) {
+        Double seen = measured.metrics().get(expected.metric());
+        if (seen == null) {
+            return new Verdict(expected.toString(), expected.line(), false, "nothing was measured");
         }
-        return agreement
-                        .map(after -> "all agreed after " + Metric.Unit.SECONDS.show(after) + ", but not in the end")
-                        .orElse("there was none to the end")
-                + dissent();
+        String text = Metric.named(expected.metric()).unit().show(seen)
+                + (expected.metric().equals("false-failures") ? excused.text() : "");
+        Measurements.Open open = measured.open(expected.metric());
+        return new Verdict(
+                expected.toString(),
+                expected.line(),
+                expected.metBy(seen) && (open == null || expected.metBy(open.atMost())),
+                open == null ? text : "at least " + text + ", " + open.why());
     }
 
     /** Describes a member whose count of live members is wrong. */
     private String dissent() {
-        List<SimNode> running = running().toList();
+        List<SimNode> running = cluster.running().toList();
         return running.stream()
                 .filter(node -> node.members().live() != running.size())
                 .findFirst()

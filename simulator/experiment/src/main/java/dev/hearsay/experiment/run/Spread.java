@@ -1,10 +1,8 @@
 package dev.hearsay.experiment.run;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.List;
 
 /**
  * Follows how an event or a write reaches the other members: who has it, and since when. Only members whose process has
@@ -19,8 +17,8 @@ abstract class Spread<T extends Spread.Thing> {
     final int members;
     private final GroundTruth truth;
     private final Deque<T> order = new ArrayDeque<>();
-    private final List<Double> each = new ArrayList<>();
-    private final List<Double> all = new ArrayList<>();
+    private final Durations each = new Durations();
+    private final Durations all = new Durations();
     private long reached;
     private long meant;
 
@@ -58,9 +56,7 @@ abstract class Spread<T extends Spread.Thing> {
         state.reached.set(member);
         if (member != thing.origin) {
             state.last = now;
-            if (each.size() < Samples.MAX_VALUES) {
-                each.add((now - thing.at) / 1e9);
-            }
+            each.finished(now - thing.at);
         }
         return true;
     }
@@ -73,18 +69,18 @@ abstract class Spread<T extends Spread.Thing> {
     /** Ends what has been followed for long. */
     final void look(long now) {
         while (!order.isEmpty() && now - order.getFirst().at >= FOLLOWED_NANOS) {
-            close(order.removeFirst());
+            close(order.removeFirst(), now);
         }
     }
 
     /** Closes everything at the end of the run. */
-    final void end() {
-        order.forEach(this::close);
+    final void end(long now) {
+        order.forEach(thing -> close(thing, now));
         order.clear();
     }
 
     /** Stops following a thing; no effect if it was closed before. */
-    final void close(T thing) {
+    final void close(T thing, long now) {
         Thing state = thing;
         if (state.closed) {
             return;
@@ -97,11 +93,16 @@ abstract class Spread<T extends Spread.Thing> {
                 meant++;
                 reached += has ? 1 : 0;
                 complete &= has;
+                if (!has) {
+                    each.unfinished(now - thing.at);
+                }
             }
         }
         long last = state.last;
-        if (complete && last > thing.at) {
-            all.add((last - thing.at) / 1e9);
+        if (!complete) {
+            all.unfinished(now - thing.at);
+        } else if (last > thing.at) {
+            all.finished(last - thing.at);
         }
         closed(thing);
     }
@@ -111,8 +112,8 @@ abstract class Spread<T extends Spread.Thing> {
 
     /** Puts what was measured into a result: {@code kind-member}, {@code kind-all} and the share that was delivered. */
     final void report(Measurements measured, String kind, String delivered) {
-        measured.spread(kind + "-member", new Samples(each));
-        measured.spread(kind + "-all", new Samples(all));
+        measured.spread(kind + "-member", each);
+        measured.spread(kind + "-all", all);
         if (meant > 0) {
             measured.put(delivered, (double) reached / meant);
         }

@@ -85,7 +85,7 @@ final class StateSpread extends Spread<StateSpread.Written> {
             }
         }
         // Close the writes that all members have, so that the list holds only those in transit.
-        everywhere.forEach(this::close);
+        everywhere.forEach(write -> close(write, now));
     }
 
     @Override

@@ -75,6 +75,10 @@ final class Checks {
             if (scenario.workload().events().isEmpty()) {
                 problems.add(expectation.line(), key, "there are no events: see workload.events");
             }
+        } else if (metric.startsWith("state-merge") || metric.equals("state-diverged")) {
+            if (!scenario.state().enabled() || scenario.faults().isEmpty()) {
+                problems.add(expectation.line(), key, "needs a fault, and a workload that uses shared state");
+            }
         } else if (metric.startsWith("state-") && scenario.workload().state().isEmpty()) {
             problems.add(expectation.line(), key, "nobody writes: see workload.state");
         }

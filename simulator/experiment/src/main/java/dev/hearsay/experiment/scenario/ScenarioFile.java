@@ -31,6 +31,7 @@ public final class ScenarioFile {
         Section root = Section.of(problems, tree.root(), "");
         String name = root.required("name", "", NAME);
         String about = root.value("about", "", Quantity.TEXT);
+        Headline.read(root);
         long seed = root.value("seed", 1L, Quantity.SEED);
         Duration duration = root.value("duration", Duration.ofMinutes(2), LENGTH);
         if (!root.has("cluster")) {

@@ -3,6 +3,7 @@ package dev.hearsay.experiment.sweep;
 import dev.hearsay.experiment.run.Progress;
 import dev.hearsay.experiment.run.RunResult;
 import dev.hearsay.experiment.run.ScenarioRun;
+import dev.hearsay.experiment.scenario.Expectation;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioException;
 import dev.hearsay.experiment.scenario.ScenarioFile;
@@ -42,6 +43,17 @@ public final class ScenarioRunner implements Runner {
             return read(parameters).name();
         } catch (ScenarioException | IllegalArgumentException e) {
             throw new SweepException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the metrics that the scenario expects, in its order. All points vary the same keys, so one of them tells. */
+    List<String> expectedMetrics(List<Point> points) {
+        try {
+            return read(points.get(0).parameters()).expectations().stream()
+                    .map(Expectation::metric)
+                    .toList();
+        } catch (ScenarioException writtenForAnotherVersion) {
+            return List.of();
         }
     }
 

@@ -34,6 +34,7 @@ final class SweepPage {
     /** Writes the page, with those metrics. */
     static void write(Results results, List<String> metrics, Appendable out) throws IOException {
         SweepPage page = new SweepPage(results, metrics);
+        page.failures();
         page.plots();
         page.table();
         page.scenario();
@@ -60,12 +61,25 @@ final class SweepPage {
         return top.close("dl").close("div").close("header").toString();
     }
 
+    private void failures() {
+        if (results.failed() > 0) {
+            html.open("section").element("h2", "Failed runs");
+            html.element("pre", SweepTable.failures(results), "class", "command")
+                    .close("section")
+                    .line();
+        }
+    }
+
     private void plots() {
         if (results.plan().axes().isEmpty() || metrics.isEmpty()) {
             return;
         }
         html.open("section").element("h2", "Over the parameters");
-        html.element("p", "Means over the seeds, with their 95 % intervals.", "class", "lead");
+        html.element(
+                "p",
+                "Means over the seeds, with their 95 % intervals. ✕ marks a setting at which a run failed. ▲ marks a lower bound: some measurements were unfinished.",
+                "class",
+                "lead");
         html.open("div", "class", "plots");
         for (String metric : metrics) {
             for (Axis axis : results.plan().axes()) {
@@ -111,15 +125,32 @@ final class SweepPage {
         List<@Nullable Double> mean = new ArrayList<>();
         List<@Nullable Double> low = new ArrayList<>();
         List<@Nullable Double> high = new ArrayList<>();
+        List<Integer> failed = new ArrayList<>();
+        List<Boolean> unfinished = new ArrayList<>();
         for (String value : axis.values()) {
             Map<String, String> parameters = new LinkedHashMap<>(other);
             parameters.put(axis.path(), value);
-            Optional<Summary> summary = Summary.of(metric, rows.getOrDefault(parameters, List.of()));
+            List<Row> runs = rows.getOrDefault(parameters, List.of());
+            failed.add(Row.failed(runs).size());
+            unfinished.add(SweepTable.isLowerBound(metric, runs));
+            Optional<Summary> summary = Summary.of(metric, runs);
             mean.add(summary.isPresent() ? summary.get().mean() : null);
             low.add(summary.isPresent() ? summary.get().low() : null);
             high.add(summary.isPresent() ? summary.get().high() : null);
         }
-        return Map.of("name", Point.show(other, " "), "mean", mean, "low", low, "high", high);
+        return Map.of(
+                "name",
+                Point.show(other, " "),
+                "mean",
+                mean,
+                "low",
+                low,
+                "high",
+                high,
+                "failed",
+                failed,
+                "unfinished",
+                unfinished);
     }
 
     private void table() {
@@ -134,7 +165,7 @@ final class SweepPage {
         metrics.forEach(metric -> html.element("th", metric, "class", "number"));
         html.close("tr").close("thead").open("tbody").line();
         rows.entrySet().stream().limit(MAX_POINTS).forEach(point -> {
-            html.open("tr");
+            html.open("tr", "class", Row.failed(point.getValue()).isEmpty() ? "" : "bad");
             point.getKey().values().forEach(value -> html.element("td", value));
             SweepTable.figures(metrics, point.getValue()).forEach(cell -> html.element("td", cell, "class", "number"));
             html.close("tr").line();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A sweep's results for a terminal: a line for each point, with the means of some metrics and their confidence
@@ -54,10 +55,15 @@ public final class SweepTable {
         return names;
     }
 
-    /** Returns the metrics to show by default. */
+    /** Returns the metrics to show by default: all that the scenario expects, and then some usual ones. */
     public static List<String> usual(Results results) {
         List<String> measured = results.metrics();
-        return USUAL.stream().filter(measured::contains).limit(MAX_COLUMNS).toList();
+        List<String> expected =
+                ScenarioRunner.of(results.plan()).expectedMetrics(results.plan().points());
+        return Stream.concat(expected.stream(), USUAL.stream().filter(measured::contains))
+                .distinct()
+                .limit(Math.max(MAX_COLUMNS, expected.size()))
+                .toList();
     }
 
     /** Returns the table with line ends, and the failures below it. */
@@ -102,10 +108,19 @@ public final class SweepTable {
         Metric.Unit unit = Metric.named(metric).unit();
         double half = s.high() - s.mean();
         String some = s.n() < runs.size() ? " (" + s.n() + " runs)" : "";
-        return unit.show(s.mean()) + (half > 0 ? " ±" + unit.show(half) : "") + some;
+        return (isLowerBound(metric, runs) ? "≥ " : "")
+                + unit.show(s.mean())
+                + (half > 0 ? " ±" + unit.show(half) : "")
+                + some;
     }
 
-    private static String failures(Results results) {
+    /** Returns whether unfinished measurements are behind a metric's mean. */
+    static boolean isLowerBound(String metric, List<Row> runs) {
+        return runs.stream().anyMatch(run -> Metric.named(metric).isLowerBound(run.metrics()));
+    }
+
+    /** Returns the first failed runs, each with its reason, in lines. */
+    static String failures(Results results) {
         List<Point> points = results.plan().points();
         StringBuilder text = new StringBuilder();
         List<Row> failed = Row.failed(results.rows());

@@ -2,6 +2,7 @@ name: anti-entropy
 about: >
   Gossip is nearly switched off: a member tells one other member once, and a fifth of the packets is lost. Comparisons
   between pairs of members must deliver every write all the same.
+headline: "{state-delivered} of the writes arrived, and reached the last member within {state-all.max}."
 duration: 60s
 
 cluster:

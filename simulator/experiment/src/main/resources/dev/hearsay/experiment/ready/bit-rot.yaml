@@ -2,6 +2,7 @@ name: bit-rot
 about: >
   One packet in fifty arrives with flipped bits, one in a hundred twice, and some late. Checksums should make it nothing
   worse than loss.
+headline: "Despite damaged packets, {events-delivered} of the events and {state-delivered} of the writes arrived."
 duration: 4m
 
 cluster:

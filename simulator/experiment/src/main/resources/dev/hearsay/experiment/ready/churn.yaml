@@ -2,6 +2,7 @@ name: churn
 about: >
   Twelve processes a minute are killed, each back after 20 seconds, for five minutes. The others keep up, and nobody
   who runs is given up.
+headline: "All noticed 99 % of the kills within {detection-all.p99}, with {false-failures} false failure reports."
 duration: 7m
 
 cluster:

@@ -2,6 +2,7 @@ name: clock-drift
 about: >
   A fifth of the members has a clock that runs 2 % fast, and another fifth one that runs 2 % slow. Timeouts should bear
   that; one process is killed to see that detection still works.
+headline: "With drifting clocks, all noticed the kill after {detection-all.max}, with {false-failures} false failure reports."
 duration: 5m
 
 cluster:

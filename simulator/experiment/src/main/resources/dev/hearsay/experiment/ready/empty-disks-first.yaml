@@ -2,6 +2,7 @@ name: empty-disks-first
 about: >
   The cluster is switched off overnight. In the morning two new machines with empty disks meet first, and those with stores
   follow. Nothing that was written may be lost.
+headline: "No stored write was lost, and all members had the same data {state-merge} after the last start."
 duration: 13h
 
 cluster:

@@ -2,6 +2,7 @@ name: event-storm
 about: >
   Fifty user events a second, from anybody, for a minute, and a member that is killed in the middle of it: news of it
   must not wait behind the events.
+headline: "{events-delivered} of {events-sent} events arrived, and all noticed the kill after {detection-all.max}."
 duration: 90s
 
 cluster:

@@ -2,6 +2,7 @@ name: flow-control
 about: >
   One member writes 100 kB a second, and may send only 50 kB a second. Flow control must pace the
   sending, and refuse what the backlog cannot hold. Every accepted write must arrive.
+headline: "Flow control refused {state-refused} writes, and delivered {state-delivered} of the {state-writes} that it accepted."
 duration: 60s
 
 cluster:

@@ -2,6 +2,7 @@ name: gc-storm
 about: >
   Every member stands still every 15 seconds on average, for 50 ms to 2 s, and half of all at once after two minutes.
   Nobody dies. Nobody may be told failed.
+headline: "The pauses caused {live-failures} failure reports among {members} members."
 duration: 5m
 
 cluster:

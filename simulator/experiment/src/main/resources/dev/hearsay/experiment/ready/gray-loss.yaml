@@ -2,6 +2,7 @@ name: gray-loss
 about: >
   One member in a hundred loses 80 % of what it sends and of what reaches it, for three minutes (Rapid's second gray
   failure). It should go; no healthy member may be given up because of it.
+headline: "Healthy members made {false-failures-well} false failure reports, and all agreed {agreement} after the loss ended."
 duration: 14m
 
 cluster:

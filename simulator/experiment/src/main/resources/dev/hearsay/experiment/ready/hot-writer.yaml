@@ -2,6 +2,7 @@ name: hot-writer
 about: >
   One member writes the same ten keys of shared state, fifty times a second, and another is killed meanwhile. Writes
   should be visible everywhere soon, and failure detection should not notice them.
+headline: "99 % of the writes reached all within {state-all.p99}, and all noticed the kill after {detection-all.max}."
 duration: 60s
 
 cluster:

@@ -2,6 +2,7 @@ name: lossy-network
 about: >
   A network that loses packets all the time, and three processes that are killed in it. How much later is a failure
   known, what does it cost, and is anybody given up who is well? Vary it: --members 500 --set network.loss=10%
+headline: "All noticed each kill within {detection-all.max}, with {false-failures} false failure reports."
 duration: 4m
 
 cluster:

@@ -2,6 +2,7 @@ name: mass-restart
 about: >
   Nine tenths of all processes are killed at the same moment and come back 20 seconds later, all at once. The others give
   them up, and take them back.
+headline: "All {members} members agreed again {agreement} after the restart."
 duration: 4m
 
 cluster:

@@ -2,6 +2,7 @@ name: old-backup
 about: >
   A member's store is replaced with a copy that is half an hour old. The member must catch up, and the keys that were
   deleted since the copy must stay deleted.
+headline: "The restored member had caught up after {state-merge}, and no deleted key came back."
 duration: 45m
 
 cluster:

@@ -1,7 +1,8 @@
 name: one-write
 about: >
-  One write spreads among 1,000 members, in rounds of a second. Set config.state.mode to push, pull, push-pull or
-  push-then-pull, and compare the time until all members have the write.
+  One write spreads among 1,000 members, in rounds of a second, with one partner a round. Set config.state.mode to
+  push, pull, push-pull or push-then-pull, and compare the time until all members have the write.
+headline: "The write reached all {members} members after {state-all.max}."
 duration: 30s
 
 cluster:
@@ -9,7 +10,7 @@ cluster:
 
 config:
   forwardDelay: 1s
-  state: {mode: push, round: 1s, exchange: 1s}
+  state: {mode: push, fanout: 1, rounds: 16, round: 1s, exchange: 1s}
 
 workload:
   state: {every: 1m, keys: 1, from: n0, start: 1s}

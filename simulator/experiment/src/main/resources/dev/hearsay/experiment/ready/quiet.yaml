@@ -1,6 +1,7 @@
 name: quiet
 about: >
   Nothing happens. What a member costs while it waits: packets, bytes, and that nobody suspects anybody.
+headline: "An idle member among {members} sent {bytes} of UDP payload, and {false-suspicions} suspicions were false."
 duration: 3m
 
 cluster:

@@ -2,6 +2,7 @@ name: rack-loss
 about: >
   A rack with a fifth of the members loses its power at once, and has it back two minutes later. All others should
   notice within seconds, nobody else should be given up, and the rack should come back as if nothing had been.
+headline: "All noticed each lost machine within {detection-all.max}, and agreed again {agreement} after the power returned."
 duration: 5m
 
 cluster:

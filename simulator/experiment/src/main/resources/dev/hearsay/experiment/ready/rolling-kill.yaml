@@ -2,6 +2,7 @@ name: rolling-kill
 about: >
   The same deploy with kill -9 instead of a goodbye, each process back after eight seconds: some are told failed before
   they return, but nobody who runs.
+headline: "Half of the kills were first noticed within {detection-first.p50}, with {false-failures} false failure reports."
 duration: 6m
 
 cluster:

@@ -1,6 +1,7 @@
 name: scale-in
 about: >
   Half of the members say goodbye at the same moment. They should be seen as left, not as failed, and soon.
+headline: "The remaining members agreed {agreement} after the others had begun to leave."
 duration: 2m
 
 cluster:

@@ -2,6 +2,7 @@ name: scale-to-zero
 about: >
   A deployment without stores on most machines is scaled to one, then to zero, and back. The one store must bring
   back all that it had.
+headline: "The one store brought back all that it had, and all members had it {state-merge} after the scale-up."
 duration: 2h
 
 cluster:

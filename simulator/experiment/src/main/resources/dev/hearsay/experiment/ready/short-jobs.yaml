@@ -2,6 +2,7 @@ name: short-jobs
 about: >
   One machine runs short jobs that join, write 2,000 keys and leave at once. Each leave must hand over all that the job
   has written.
+headline: "The jobs handed over all their writes, and the members agreed {agreement} after the last job."
 duration: 10m
 
 cluster:

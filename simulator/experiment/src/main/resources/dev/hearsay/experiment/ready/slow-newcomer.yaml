@@ -2,6 +2,7 @@ name: slow-newcomer
 about: >
   A new machine fetches 3 MB of shared state over links of 400 kbit/s. That takes longer than any timeout, and must
   arrive all the same.
+headline: "The new machine had the whole shared state {state-merge} after its start."
 duration: 45m
 
 cluster:

@@ -2,6 +2,7 @@ name: split-and-deploy
 about: >
   The network is split for three hours, and one side is deployed meanwhile, two members at a time. Both sides write and
   delete. Afterwards all must have the writes of both, and no deleted key may be back.
+headline: "The sides differed in {state-diverged} CRDT entries, and merged them {state-merge} after the split, without a lost write."
 duration: 3h20m
 
 cluster:

@@ -2,6 +2,7 @@ name: split-and-heal
 about: >
   A partition cuts the cluster in two unequal parts for two minutes. Each side gives the other up; when the partition
   heals they find each other again by themselves.
+headline: "The sides agreed on the members {agreement} after the split, and on the data after {state-merge}."
 duration: 6m
 
 cluster:

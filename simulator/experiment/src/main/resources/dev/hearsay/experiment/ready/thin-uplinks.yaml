@@ -2,6 +2,7 @@ name: thin-uplinks
 about: >
   Every member's uplink carries 128 kbit/s, and for a minute there are five user events a second. Queues fill; failure
   detection should get through.
+headline: "All noticed the kill after {detection-all.max}, while up to {queue-peak} messages waited at a member."
 duration: 3m
 
 cluster:

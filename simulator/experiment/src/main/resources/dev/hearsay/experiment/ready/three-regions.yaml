@@ -2,6 +2,7 @@ name: three-regions
 about: >
   Three regions with a fast network inside and 40 to 90 ms between them, where 1 % of the packets is lost; then one
   region is cut off for a minute. With the WAN preset.
+headline: "All regions agreed again {agreement} after the cut had healed."
 duration: 8m
 
 cluster:

@@ -1,6 +1,6 @@
 // Draws the small multiples of a sweep: a metric over the values of one parameter, with the interval of each mean.
 
-const EDGE = { top: 16, right: 14, bottom: 30, left: 66 };
+const EDGE = { top: 28, right: 14, bottom: 30, left: 66 };
 const TALL = 230;
 
 function multiple(figure, spec) {
@@ -33,15 +33,23 @@ function multiple(figure, spec) {
     spec.lines.forEach((line, i) => {
       // Beside each other, so that intervals do not hide each other.
       const shift = (i - (spec.lines.length - 1) / 2) * 5;
-      const at = spec.values.map((value, k) => ({ x: x(value) + shift, mean: line.mean[k], low: line.low[k], high: line.high[k] }));
+      const at = spec.values.map((value, k) => ({ x: x(value) + shift, mean: line.mean[k], low: line.low[k], high: line.high[k],
+        failed: line.failed[k], unfinished: line.unfinished[k] }));
       const there = at.filter((point) => point.mean !== null);
       const path = d3.line((point) => point.x, (point) => y(point.mean)).defined((point) => point.mean !== null);
       svg.append("path").attr("class", "series").attr("stroke", colour(i)).attr("stroke-dasharray", DASHES[i % DASHES.length]).attr("d", path(at));
       svg.append("g").selectAll("line").data(there).join("line").attr("stroke", colour(i)).attr("stroke-width", 1.5)
         .attr("x1", (point) => point.x).attr("x2", (point) => point.x).attr("y1", (point) => y(point.low)).attr("y2", (point) => y(point.high));
-      svg.append("g").selectAll("circle").data(there).join("circle").attr("r", 3.5).attr("fill", colour(i))
-        .attr("cx", (point) => point.x).attr("cy", (point) => y(point.mean))
-        .append("title").text((point) => show(spec.unit, point.mean) + " (" + show(spec.unit, point.low) + " to " + show(spec.unit, point.high) + ")");
+      svg.append("g").selectAll("path").data(there).join("path").attr("fill", colour(i))
+        .attr("d", (point) => (point.unfinished ? d3.symbol(d3.symbolTriangle, 70) : d3.symbol(d3.symbolCircle, 40))())
+        .attr("transform", (point) => "translate(" + point.x + "," + y(point.mean) + ")")
+        .append("title").text((point) => (point.unfinished ? "at least " : "") + show(spec.unit, point.mean)
+          + " (" + show(spec.unit, point.low) + " to " + show(spec.unit, point.high) + ")");
+      // Above the point, or at the top if the failed runs measured nothing.
+      svg.append("g").selectAll("text").data(at.filter((point) => point.failed > 0)).join("text").attr("class", "failed")
+        .attr("fill", "var(--bad)").attr("font-size", 17).attr("font-weight", 700).attr("text-anchor", "middle")
+        .attr("x", (point) => point.x).attr("y", (point) => (point.mean === null ? EDGE.top : y(point.high)) - 9).text("✕")
+        .append("title").text((point) => "failed runs: " + point.failed);
     });
   };
   draw();

@@ -18,15 +18,16 @@ class FiguresTest {
         all.put("novel", 2.0);
         all.put("novel.p50", 3.0);
         RunResult result = SampleRun.measured(all);
-        TreeMap<String, Double> shown = new TreeMap<>();
+        TreeMap<String, String> shown = new TreeMap<>();
         for (Figures.Topic topic : Figures.byTopic(result)) {
-            topic.singles().forEach(each -> shown.merge(each.metric().name(), each.value(), Double::sum));
+            topic.singles().forEach(each -> shown.merge(each.metric().name(), each.shown(), String::concat));
             topic.spreads()
                     .forEach(each -> each.columns()
                             .forEach((quantile, value) ->
-                                    shown.merge(each.name() + "." + quantile, value, Double::sum)));
+                                    shown.merge(each.name() + "." + quantile, value, String::concat)));
         }
-        assertEquals(all, shown);
+        assertEquals(all.keySet(), shown.keySet());
+        shown.forEach((name, text) -> assertEquals(Metric.named(name).show(all), text));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.hearsay.experiment.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.experiment.report.TextSummary;
 import dev.hearsay.experiment.run.Progress;
 import dev.hearsay.experiment.run.RunResult;
 import dev.hearsay.experiment.run.ScenarioRun;
@@ -40,6 +41,10 @@ class ReadyScenariosTest {
         boolean small = ReadyScenarios.scenario(name).members().count() < 20;
         Scenario scenario = ScenarioFile.read(name, ReadyScenarios.file(name), small ? List.of() : List.of(SMALL));
         RunResult result = ScenarioRun.run(scenario, scenario.seed(), Progress.SILENT);
+        String headline = TextSummary.lines(result, false).get(0);
+        if (headline.startsWith(name + ":") || headline.contains("unknown")) {
+            return name + " does not begin with its result: " + headline;
+        }
         return result.passed() ? null : name + ": " + result.verdicts() + " " + result.violation();
     }
 }

@@ -70,8 +70,33 @@ class SweepToolTest {
         new SweepTool(stream(out), stream(err), false).finish(dir.resolve("shards"), merged.results(), List.of());
         same("one", "shards");
         String table = out.toString(StandardCharsets.UTF_8);
-        assertTrue(table.contains("network.loss  runs  failed  detection-first.mean"), table);
+        assertTrue(table.contains("network.loss  runs  failed  undetected  detection-first.mean"), table);
         assertTrue(table.contains("8 runs, all as expected. In "), table);
+    }
+
+    @Test
+    void theExpectedMetricsComeFirstAndAFailedSettingIsMarked() throws Exception {
+        Files.writeString(dir.resolve("small.yaml"), """
+                name: small
+                duration: 40s
+                cluster: {members: 6}
+                faults:
+                  - {at: 2s, for: 12s, pause: n1}
+                  - {at: 20s, power-off: n3}
+                expect:
+                  live-failures: 0
+                """);
+        Path folder = dir.resolve("out");
+        sweep(parse(
+                dir.resolve("small.yaml").toString(), "-vary=config.suspicionMult=2,40", "-seeds=1", "-out=" + folder));
+
+        String table = out.toString(StandardCharsets.UTF_8);
+        assertTrue(table.contains("runs  failed  live-failures  detection-first.mean"), table);
+        assertTrue(table.contains("≥ 20 s"), table);
+        String page = Files.readString(folder.resolve("report.html"));
+        assertTrue(page.indexOf("<h3>live-failures over") < page.indexOf("<h3>detection-first.mean over"));
+        assertTrue(page.contains("\"failed\":[1,0]") && page.contains("\"unfinished\":[false,true]"));
+        assertTrue(page.contains("config.suspicionMult=2") && page.contains("not met: live-failures: 0"));
     }
 
     @Test

@@ -138,6 +138,10 @@ final class SimRumorCommand extends SimTask {
         line(
                 "  %-22s %.1f rounds to the last, if all march in step and never stop (Pittel 1987)",
                 "theory", RumorResult.pittelRounds(result.nodes(), result.fanout()));
+        if (rounds(plain) < RumorResult.pittelRounds(result.nodes(), result.fanout())) {
+            line("The members beat the theory because their rounds overlap. Each has its own timer, so it passes the");
+            line("rumor on after half a round on average. In the theory, it waits for the next whole round.");
+        }
     }
 
     private static double rounds(RumorResult plain) {

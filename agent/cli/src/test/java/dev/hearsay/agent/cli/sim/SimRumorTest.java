@@ -37,6 +37,7 @@ class SimRumorTest {
         String first = printed();
         assertTrue(first.startsWith("2,000 members, fan-out 3, seed 5; trace "), first);
         assertTrue(first.contains("  never hear             0\n"), first);
+        assertTrue(first.contains("beat the theory because their rounds overlap"), first);
         out.reset();
         assertEquals(0, run("--members", "2000", "--fanout", "3", "--seed", "5"), err::toString);
         assertEquals(first.lines().findFirst(), printed().lines().findFirst());
