@@ -40,13 +40,18 @@ final class LocalService {
         return port > 0 ? port : null;
     }
 
-    /** Returns null if the application offers no service. */
-    @Nullable Service describe(boolean web) {
+    /**
+     * Returns null if the application offers no service.
+     *
+     * @param web whether a missing port deserves a warning
+     * @param needsNoPort whether to offer a service with port 0 if the application has no port
+     */
+    @Nullable Service describe(boolean web, boolean needsNoPort) {
         if (!properties.enabled() || !CLOUD_SWITCHES.stream().allMatch(this::isOn)) {
             return null;
         }
-        Integer port = port();
-        if (port == null) {
+        Integer own = port();
+        if (own == null && !needsNoPort) {
             if (web) {
                 log.warn(
                         "The application is not registered as a service: it has no embedded web server that tells its port."
@@ -60,19 +65,21 @@ final class LocalService {
                         properties.name(), environment.getProperty("spring.application.name", ""))
                 .strip();
         if (name.isEmpty()) {
-            log.warn(
-                    "The application is not registered as a service. Set spring.application.name, or {}enabled=false",
-                    PREFIX);
+            if (own != null) {
+                log.warn(
+                        "The application is not registered as a service. Set spring.application.name, or {}enabled=false",
+                        PREFIX);
+            }
             return null;
         }
-        if (port < 1 || port > 0xFFFF) {
-            throw new InvalidPropertyException(PREFIX + "port", port + " is out of range: must be 1 to 65535");
+        if (own != null && (own < 1 || own > 0xFFFF)) {
+            throw new InvalidPropertyException(PREFIX + "port", own + " is out of range: must be 1 to 65535");
         }
         InvalidPropertyException.requireResolved(PREFIX + "name", name);
         InvalidPropertyException.requireResolved(PREFIX + "address", address());
         InvalidPropertyException.requireResolved(PREFIX + "tags", properties.tags());
         InvalidPropertyException.requireResolved(PREFIX + "metadata", properties.metadata());
-        Service named = part("name", () -> Service.of(name, port));
+        Service named = part("name", () -> Service.of(name, own == null ? 0 : own));
         Service located = part("address", () -> named.withAddress(address()));
         Service tagged = part("tags", () -> located.withTags(properties.tags().toArray(String[]::new)));
         return part("metadata", () -> tagged.withMeta(metadata()));

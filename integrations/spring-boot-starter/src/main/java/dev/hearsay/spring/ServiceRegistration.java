@@ -55,7 +55,10 @@ final class ServiceRegistration extends LifecycleStep
     @Override
     synchronized void onStart() {
         boolean test = context.getEnvironment() instanceof ConfigurableEnvironment own && TestContexts.isTest(own);
-        service = local.describe(context.containsBean("servletContext") && !test);
+        // Partitions among the service need an instance, even with a mock server. In a running cluster it would get
+        // calls.
+        boolean needsNoPort = test && cluster.members().size() == 1;
+        service = local.describe(context.containsBean("servletContext") && !test, needsNoPort);
         group = service == null || checkInterval.isZero() ? null : ReadinessGroup.of(context);
         if (group != null) {
             checks = Executors.newSingleThreadScheduledExecutor(task -> {

@@ -1,0 +1,60 @@
+package dev.hearsay.boot;
+
+import static dev.hearsay.boot.Fixtures.eventually;
+import static dev.hearsay.boot.Fixtures.node;
+import static dev.hearsay.boot.Fixtures.port;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.spring.test.Applications;
+import dev.hearsay.spring.test.HearsayTest;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+/** The manual's readiness path, over HTTP and outside Kubernetes. */
+@HearsayTest(
+        value = ProbesTest.App.class,
+        instances = 0,
+        properties = {"spring.cloud.bus.enabled=false", "spring.main.cloud-platform=none"})
+class ProbesTest {
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class App {}
+
+    @Test
+    void health_and_readiness_answer_503_until_the_member_is_ready(Applications applications) throws Exception {
+        try (var context = applications.start("hearsay.bootstrap=never", "hearsay.join-timeout=50ms")) {
+            assertThat(status(context, "/actuator/health/readiness")).isEqualTo(503);
+            assertThat(status(context, "/actuator/health")).isEqualTo(503);
+            assertThat(status(context, "/actuator/health/liveness")).isEqualTo(200);
+
+            node(context).lifecycle().bootstrap(Bootstrap.ALWAYS);
+            eventually(() ->
+                    assertThat(status(context, "/actuator/health/readiness")).isEqualTo(200));
+            assertThat(status(context, "/actuator/health")).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void an_application_can_turn_the_probes_off(Applications applications) throws Exception {
+        try (var context = applications.start("management.endpoint.health.probes.enabled=false")) {
+            assertThat(status(context, "/actuator/health/readiness")).isEqualTo(404);
+        }
+    }
+
+    private int status(ApplicationContext context, String path) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port(context) + path))
+                .timeout(Fixtures.PATIENCE)
+                .build();
+        return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+}
