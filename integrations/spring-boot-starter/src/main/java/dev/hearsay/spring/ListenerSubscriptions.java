@@ -12,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -30,6 +32,7 @@ import org.springframework.util.ClassUtils;
  * A lazy bean whose declared type hides its listeners is subscribed when it is created.
  */
 final class ListenerSubscriptions extends LifecycleStep implements BeanPostProcessor {
+    private static final Logger log = LoggerFactory.getLogger(ListenerSubscriptions.class);
     private static final Set<String> WEB_SCOPES = Set.of("request", "session", "websocket");
 
     /** An overriding method is the same listener. */
@@ -38,6 +41,9 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
     private final ConfigurableApplicationContext context;
     private final Map<Key, ListenerMethod> listeners = new ConcurrentHashMap<>();
     private final Map<Class<?>, Map<Method, HearsayListener>> methodsByType = new ConcurrentHashMap<>();
+
+    /** Whether the listeners of all declared types have subscribed, so that any further one is late. */
+    private volatile boolean declaredTypesListen;
 
     ListenerSubscriptions(ConfigurableApplicationContext context) {
         super(LISTEN);
@@ -50,6 +56,7 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
                 && List.of(context.getBeanNamesForType(Cluster.class, true, false))
                         .equals(List.of(name))) {
             subscribe(cluster, context.getBeanNamesForType(Object.class, true, false), this::declaredType);
+            declaredTypesListen = true;
         } else if (isRunning() && isSingletonWithListeners(bean, name)) {
             subscribe(context.getBean(Cluster.class), new String[] {name}, any -> AopUtils.getTargetClass(bean));
             startListeners(name, bean);
@@ -120,11 +127,19 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
         for (String bean : beans) {
             Class<?> type = types.apply(bean);
             if (type != null && !ScopedProxyUtils.isScopedTarget(bean)) {
+                int known = listeners.size();
                 methodsByType
                         .computeIfAbsent(type, ListenerSubscriptions::annotated)
                         .forEach((method, annotation) -> listeners.computeIfAbsent(
                                 new Key(bean, method.getName(), List.of(method.getParameterTypes())),
                                 key -> subscribe(cluster, method, annotation)));
+                if (declaredTypesListen && listeners.size() > known) {
+                    log.warn(
+                            "Bean '{}' listens only from now on, and may have missed events, because its declared type"
+                                    + " hides its @HearsayListener. Declare the concrete class, {}",
+                            bean,
+                            ClassUtils.getUserClass(type).getName());
+                }
             }
         }
     }
@@ -169,5 +184,6 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
     void onStop() {
         listeners.values().forEach(ListenerMethod::close);
         listeners.clear();
+        declaredTypesListen = false;
     }
 }

@@ -14,6 +14,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -23,6 +25,8 @@ import org.springframework.util.ReflectionUtils;
 
 /** A listener method on its bean. It is called through the bean's proxy, if there is one, and inside an observation. Thread-safe. */
 final class ListenerTarget {
+    private static final Logger log = LoggerFactory.getLogger(ListenerTarget.class);
+
     private final Object bean;
     private final Method method;
     private final String name;
@@ -78,6 +82,13 @@ final class ListenerTarget {
                 || AnnotatedElementUtils.hasAnnotation(type, Async.class);
         if (async && method.getReturnType() != void.class && !Future.class.isAssignableFrom(method.getReturnType())) {
             throw ListenerMethod.refusal(declared, "is @Async, and so must return void or a CompletableFuture");
+        }
+        if (async && method.getReturnType() == void.class) {
+            log.warn(
+                    "The @HearsayListener {} is @Async and returns void, so each call counts as done at once: events lose"
+                            + " their order, a request succeeds even if the method fails, and a shutdown does not wait."
+                            + " Return a CompletableFuture, or remove @Async",
+                    name);
         }
     }
 

@@ -5,6 +5,7 @@ import static dev.hearsay.boot.Fixtures.runner;
 import static dev.hearsay.boot.Fixtures.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.UserEvent;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.topic.Gap;
@@ -182,6 +183,41 @@ class DeclarationsTest {
             context.getBean("hidden");
             assertThat(ask(context)).isEqualTo("here");
         });
+    }
+
+    static class HidingEagerly {
+        @Bean
+        Object eager(Cluster cluster) {
+            return new SampleListener();
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void only_a_listener_that_starts_late_is_warned_of(CapturedOutput output) {
+        runner().withBean(SampleListener.class)
+                .run(context -> assertThat(output).doesNotContain("concrete class"));
+        runner().withUserConfiguration(HidingEagerly.class)
+                .run(context -> assertThat(output).contains("Bean 'eager'", "concrete class"));
+        runner().withUserConfiguration(Hiding.class).run(context -> {
+            context.getBean("hidden");
+            assertThat(output).contains("Bean 'hidden'");
+        });
+    }
+
+    static class Detached {
+        @Async
+        @HearsayListener("ask")
+        void hear(Request<String> request) {}
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void an_async_listener_without_a_future_is_warned_of(CapturedOutput output) {
+        runner().withBean(Detached.class).run(context -> assertThat(output).doesNotContain("@Async"));
+        runner().withUserConfiguration(Proxies.class)
+                .withBean(Detached.class)
+                .run(context -> assertThat(output).contains("Detached#hear is @Async", "CompletableFuture"));
     }
 
     static class Threads {
