@@ -75,9 +75,11 @@ class Build:
         # Releases before 0.5 promise less about a member that joins or leaves.
         self.legacy = bool(re.match(r"hearsay-0\.[0-4]\.", self.tarball.name))
         self.before_0_6 = bool(re.match(r"hearsay-0\.[0-5]\.", self.tarball.name))
-        self.state_format = 1 if re.match(r"hearsay-0\.[0-6]\.", self.tarball.name) else 2
-        variant = "before-0.6" if self.before_0_6 else "current"
-        self.applications = sorted([*HERE.glob("applications/*.java"), *HERE.glob(f"applications/{variant}/*.java")])
+        self.before_0_7 = bool(re.match(r"hearsay-0\.[0-6]\.", self.tarball.name))
+        self.before_0_8 = bool(re.match(r"hearsay-0\.[0-7]\.", self.tarball.name))
+        self.state_format = 1 if self.before_0_7 else 2
+        folders = "", "before-0.6" if self.before_0_6 else "current", "before-0.7" if self.before_0_7 else "since-0.7"
+        self.applications = sorted(file for each in folders for file in (HERE / "applications" / each).glob("*.java"))
         inputs = [self.tarball, *self.archives, *self.applications, Path(__file__), JDK / "release"]
         digest = hashlib.sha256(b"".join(file.read_bytes() for file in inputs)).hexdigest()
         self.home = ROOT / "target/system-builds" / digest[:12]

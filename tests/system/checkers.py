@@ -23,6 +23,8 @@ FAILOVER_DELAY, SPRING_DRAIN, GRACE_PERIOD = 15, 2, 30
 NEWS_TIME = 10
 # Writes of two processes that are closer than this count as concurrent: a hybrid clock can run ahead.
 CLOCK_MARGIN = 1
+# A period begins when the run is recorded. The job can start this much later, after the longest pause.
+RUN_DELAY = 60
 
 
 @dataclass
@@ -66,6 +68,10 @@ class Context:
         self.partitions = 0
         self.disturbed_until = -math.inf
         self.healed = 0.0
+        self.jobs: dict[str, list[Event]] = defaultdict(list)
+
+    def on_competes(self, event: Event) -> None:
+        self.jobs[event["process"]].append(event)
 
     def on_setup(self, event: Event) -> None:
         self.partitions = event["partitions"]
@@ -125,6 +131,16 @@ class Context:
 
     def applications(self) -> list[str]:
         return [name for name, process in self.processes.items() if process.application and not process.stop]
+
+    def running_jobs(self) -> list[Event]:
+        """The jobs that some running application competes for. A leader's period is 0."""
+        return list({job["job"]: job for process in self.applications() for job in self.jobs[process]}.values())
+
+    def excuse_for_duplicate(self, event: Event) -> str:
+        """A claim excludes only the members that list each other. A lease has no excuse."""
+        if event["lock"] == "lease":
+            return ""
+        return "claim in an outage" if self.outage else "no seed runs" if self.fault["name"] in COLD_STARTS else ""
 
     def excuse_for_loss(self, write: Event) -> str:
         writer = self.of(write)
@@ -610,6 +626,52 @@ class Leases(Checker):
             yield "the lease has no holder", list(self.spans.values())[-1:]
 
 
+class Jobs(Checker):
+    """A job of "every" runs once in its period, whoever starts or stops. A frequent one runs again after each fault."""
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(context)
+        self.last: dict[str, Event] = {}
+
+    def on_ran(self, run: Event) -> None:
+        last = self.last.get(run["job"], {})
+        if last and run["at"] < last["at"] + run["period"] - RUN_DELAY:
+            excuse = self.context.excuse_for_duplicate(run)
+            self.require(False, "a job has run twice in one period", last, run, excuse=excuse)
+        self.last[run["job"]] = run
+
+    def on_audit(self, _: Event) -> None:
+        self.judged += sum(job["period"] > 0 for job in self.context.running_jobs())
+
+    def unsettled(self, audit: Event) -> Iterator[Violation]:
+        for job in self.context.running_jobs():
+            last = self.last.get(job["job"], {})
+            since = self.context.recovered if job["period"] < RUN_DELAY else -math.inf
+            if job["period"] and last.get("at", -math.inf) <= since:
+                yield f"the job {job['job']} does not run", [last or job]
+
+
+class Leaders(Checker):
+    """A job of "lead" runs in one process at a time, and runs after each fault."""
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(context)
+        self.latest: dict[str, dict[str, Event]] = defaultdict(dict)
+
+    def on_led(self, span: Event) -> None:
+        others = [other for process, other in self.latest[span["job"]].items() if process != span["process"]]
+        rivals = [other for other in others if other["since"] <= span["until"] and span["since"] <= other["until"]]
+        excuse = self.context.excuse_for_duplicate(span) if rivals else ""
+        self.require(not rivals, "a job has two leaders", *rivals, span, excuse=excuse)
+        self.latest[span["job"]][span["process"]] = span
+
+    def unsettled(self, audit: Event) -> Iterator[Violation]:
+        for job in self.context.running_jobs():
+            spans = list(self.latest[job["job"]].values())
+            if not job["period"] and not any(span["until"] > self.context.recovered for span in spans):
+                yield f"the job {job['job']} has no leader", spans[-1:] or [job]
+
+
 class Resources(Checker):
     """A process holds about as much in the last third of its life as in the second. The first is for warming up."""
 
@@ -642,7 +704,7 @@ class Judge:
         self.context = Context()
         self.resources = Resources(self.context)
         kinds = [Processes, Success, Members, Maps, Counters, Readiness, Watches, Services]
-        kinds += [Requests, Topics, Partitions, Leases]
+        kinds += [Requests, Topics, Partitions, Leases, Jobs, Leaders]
         self.checkers = [*(kind(self.context) for kind in kinds), self.resources]
         self.origin = 0.0
         self.ended = False

@@ -165,9 +165,11 @@ class Pool:
     def application_properties(self, revision: Revision) -> list[str]:
         largest = MAX_STATE // 16 if self.workload.large else 0
         late = revision.build.before_0_6 and revision.build != self.build
+        jobs = "late" if revision.build.before_0_8 and revision.build != self.build else "early"
         count = [] if self.partitions == DEFAULT_PARTITIONS else [f"-Dpartitions={self.partitions}"]
         return [
             f"-DsubscribesLate={late}",
+            f"-Djobs={jobs}",
             f"-DslowDatabase={self.setup.slow_database}",
             f"-DstateBytes={largest}",
             *count,

@@ -2,7 +2,7 @@
 
 import unittest
 
-from checkers import Judge
+from checkers import Jobs, Judge, Leaders
 from history import Event
 from pool import LOGGED_ERROR
 from syscalls import acknowledgements
@@ -244,6 +244,42 @@ class CheckersTest(unittest.TestCase):
         self.expect("", event("held", "b", token=6, since=4, until=5), first)
         self.expect("Leases", first, event("held", "b", token=6, since=2, until=5))
         self.expect("Leases", first, event("held", "b", token=5, since=4, until=5))
+
+    def test_job_runs_once_in_its_period(self) -> None:
+        for lock in "lease", "claim":
+            first, second = (event("ran", process, job="report", lock=lock, period=100) for process in "ab")
+            self.expect("", first, *wait(100), second)
+            self.expect("Jobs", first, second)
+            self.expect("Jobs", first, kill("a"), second)
+            self.expect("Jobs" if lock == "lease" else "", first, SHORT_OUTAGE, second)
+            self.expect("Jobs" if lock == "lease" else "", first, event("fault", name="kill_all"), second)
+            self.expect("Jobs", SHORT_OUTAGE, first, event("fault", name="terminate"), second)
+
+    def test_job_has_one_leader(self) -> None:
+        for lock in "lease", "claim":
+            first = event("led", job="billing", lock=lock, since=1, until=3)
+            rival = first | {"process": "b", "since": 2, "until": 2}
+            self.expect("", first, first | {"since": 3, "until": 4}, rival | {"since": 5, "until": 6})
+            self.expect("", first, rival | {"job": "other"})
+            self.expect("Leaders", first, rival)
+            self.expect("Leaders", rival, kill("stored"), first)
+            self.expect("Leaders" if lock == "lease" else "", first, SHORT_OUTAGE, rival)
+
+    def test_jobs_and_leaders_go_on_after_a_fault(self) -> None:
+        def stalled(period: int, *events: Event) -> list[str]:
+            judge = judged(start("app"), event("competes", "app", job="j", lock="claim", period=period), *events)
+            checkers = [checker for checker in judge.checkers if isinstance(checker, Jobs | Leaders)]
+            return [problem for checker in checkers for problem, _ in checker.unsettled(audit())]
+
+        ran, recovered = event("ran", "app", job="j", lock="claim", period=3), event("recovered")
+        self.assertEqual([], stalled(3, recovered, ran))
+        self.assertEqual(["the job j does not run"], stalled(3, ran, recovered))
+        self.assertEqual([], stalled(3600, ran, recovered))
+        self.assertEqual(["the job j does not run"], stalled(3600, recovered))
+        self.assertEqual([], stalled(3, term("app"), recovered))
+        led = event("led", "app", job="j", lock="claim", since=0, until=1)
+        self.assertEqual([], stalled(0, recovered, led | {"until": 1000}))
+        self.assertEqual(["the job j has no leader"], stalled(0, led, recovered))
 
     def test_resources_may_grow_only_at_first(self) -> None:
         low, high = (event("usage", heap_kib=1, threads=n, descriptors=1, store_kib=1) for n in (20, 40))

@@ -27,6 +27,9 @@ final class Callbacks {
     /** Whether the Spring application subscribes only once it has joined, as it does with a release before 0.6. */
     private static final boolean SUBSCRIBES_LATE = Boolean.getBoolean("subscribesLate");
 
+    /** When the jobs start: {@code early} as in the manual, or {@code late}, after the join, as Spring needs with 0.7. */
+    private static final String JOBS = System.getProperty("jobs", "never");
+
     /** The least size of the next state that is released, in bytes. */
     static final AtomicInteger NEXT_STATE = new AtomicInteger();
     /** The size of the largest state that was acquired, in bytes. */
@@ -89,6 +92,16 @@ final class Callbacks {
         if (!SUBSCRIBES_LATE) {
             subscribe(cluster);
         }
+        if (JOBS.equals("early")) {
+            Jobs.start(Leases.of(cluster));
+        }
+    }
+
+    /** For the plain application, which has joined when {@code open()} returns. */
+    static void startJobs(Cluster cluster) {
+        if (!JOBS.equals("never")) {
+            Jobs.start(Leases.of(cluster));
+        }
     }
 
     static void subscribe(Cluster cluster) {
@@ -119,6 +132,9 @@ final class Callbacks {
         }
         if (SUBSCRIBES_LATE) {
             subscribe(cluster);
+        }
+        if (JOBS.equals("late")) {
+            Jobs.start(Leases.of(cluster));
         }
         return true;
     }

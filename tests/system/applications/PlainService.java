@@ -30,6 +30,7 @@ public final class PlainService {
         }
         cluster.onRequest("echo", Callbacks::echo);
         Callbacks.subscribe(cluster);
+        Callbacks.startJobs(cluster);
         Routes routes = new Routes(cluster, Callbacks.partitions(cluster));
         cluster.services().register(Service.of(Callbacks.SERVICE, Routes.PORT)).join();
         routes.serve(() -> true);

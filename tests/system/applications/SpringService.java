@@ -45,7 +45,7 @@ public class SpringService {
     }
 
     @Bean
-    InitializingBean news(Cluster cluster) {
+    InitializingBean newsAndJobs(Cluster cluster) {
         return () -> Callbacks.beforeJoin(cluster);
     }
 
@@ -59,7 +59,7 @@ public class SpringService {
     @Configuration(proxyBeanMethods = false)
     @EnableScheduling
     @EnableSchedulerLock(defaultLockAtMostFor = "1h")
-    public static class Jobs {
+    public static class ShedLockJobs {
         @Scheduled(cron = "*/10 * * * * *")
         @SchedulerLock(name = "report", lockAtLeastFor = "9s")
         public void report() {
