@@ -34,8 +34,6 @@ final class StateWords {
             return "want all" + (all.after() == null ? "" : " behind " + of(all.after()));
         } else if (frame instanceof StateFrame.Chunk chunk) {
             return "chunk" + entries(chunk.entries()) + (chunk.more() ? " and more" : "") + " of " + chunk.total();
-        } else if (frame instanceof StateFrame.Receipt receipt) {
-            return "receipt up to " + receipt.upTo();
         } else if (frame instanceof StateFrame.Relayed batch) {
             return "relayed" + entries(batch.entries());
         }

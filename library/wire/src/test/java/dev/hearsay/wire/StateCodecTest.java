@@ -10,7 +10,6 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
-import dev.hearsay.core.state.StateFrame.Receipt.Copies;
 import dev.hearsay.core.state.StateKind;
 import java.util.HexFormat;
 import java.util.List;
@@ -84,36 +83,23 @@ class StateCodecTest {
         golden(
                 "03" + "01" + "0a0b0c0d" + "0102030405060708" + "ac02" + SETTLED_HEX,
                 new StateFrame.Summary(0x0A0B0C0D, true, 0x0102030405060708L, 300, SETTLED));
+        golden(
+                "03" + "01" + "0a0b0c0d" + "0102030405060708" + "ac02" + SETTLED_HEX + "901c",
+                new StateFrame.Summary(0x0A0B0C0D, true, 0x0102030405060708L, 300, SETTLED, 3600));
     }
 
     @Test
     void a_packet_with_a_summary_has_at_most_50_bytes_with_its_checksum() {
-        // 4 of user message and extension frame, 2 + 4 + 8 + 5 + 22 of summary, 5 of checksum.
+        // At the default limits: 4 of user message and extension frame, 2 + 4 + 8 + 3 + 22 + 2 of summary, 5 of
+        // checksum.
         StateFrame.Settled most = new StateFrame.Settled(-1, -1, (1L << 48) - 1);
-        Message summary = new Message.State(new StateFrame.Summary(-1, true, -1, Integer.MAX_VALUE, most));
+        Message summary = new Message.State(new StateFrame.Summary(-1, true, -1, 1_100_000, most, 3600));
         assertEquals(50, packets.encode(summary, true).length);
     }
 
     @Test
     void more_cells_are_asked_for_by_number() throws WireException {
         golden("04" + "fffffffe" + "8008", new StateFrame.MoreCells(-2, 1024));
-    }
-
-    @Test
-    void a_receipt_is_its_flags_and_two_stamps() throws WireException {
-        golden(
-                "09" + "01" + "0000000000000007" + "0000000000000005",
-                new StateFrame.Receipt(7, 5, true, Copies.UNCOVERED));
-        golden(
-                "09" + "02" + "ffffffffffffffff" + "0000000000000000",
-                new StateFrame.Receipt(-1, 0, false, Copies.STORED));
-        golden(
-                "09" + "04" + "0000000000000007" + "0000000000000005",
-                new StateFrame.Receipt(7, 5, false, Copies.AWAITED));
-        golden("09" + "07" + "0000000000000007" + "0000000000000005", new StateFrame.Receipt(7, 5, true, Copies.LIVE));
-        golden(
-                "09" + "08" + "0000000000000007" + "0000000000000005",
-                new StateFrame.Receipt(7, 5, false, Copies.ENDING));
     }
 
     @Test
@@ -186,7 +172,7 @@ class StateCodecTest {
 
     @Test
     void a_type_of_a_later_version_is_an_extension_frame_that_nobody_understands() throws WireException {
-        for (String body : List.of("00", "0f", "ff0102")) {
+        for (String body : List.of("00", "090100000000000000070000000000000005", "0f", "ff0102")) {
             Message unknown = new Message.Extension(1, 5, bytes(body));
             assertEquals(unknown, read(HEAD + body));
             assertEquals(
@@ -211,6 +197,19 @@ class StateCodecTest {
             if (frame instanceof StateFrame.Relayed batch
                     && cut == packets.encode(new Message.State(new StateFrame.Offer(batch.entries())), false).length) {
                 continue; // Without its route, a batch is an offer.
+            }
+            if (frame instanceof StateFrame.Summary said
+                    && cut
+                            == packets.encode(
+                                            new Message.State(new StateFrame.Summary(
+                                                    said.number(),
+                                                    said.answer(),
+                                                    said.sum(),
+                                                    said.count(),
+                                                    said.settled())),
+                                            false)
+                                    .length) {
+                continue; // Releases up to 0.7 end a summary here.
             }
             WireException refused = assertThrows(WireException.class, () -> packets.decode(packet, 0, cut));
             assertEquals(DropReason.TRUNCATED, refused.reason(), "of " + frame + " the first " + cut + " bytes");

@@ -4,7 +4,6 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
-import dev.hearsay.core.state.StateFrame.Receipt.Copies;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -17,8 +16,7 @@ final class StateSamples {
 
     /** What is said in packets and in streams. */
     static Arbitrary<StateFrame> frames() {
-        return Arbitraries.oneOf(
-                news(), wants(), summaries(), moreCells(), receipts(), cells(), fetches(), chunks(), offers());
+        return Arbitraries.oneOf(news(), wants(), summaries(), moreCells(), cells(), fetches(), chunks(), offers());
     }
 
     private static Arbitrary<StateFrame> news() {
@@ -37,17 +35,18 @@ final class StateSamples {
     }
 
     private static Arbitrary<StateFrame> summaries() {
-        return Combinators.combine(Arbitraries.integers(), flags(), Arbitraries.longs(), counts(), settled())
+        return Combinators.combine(
+                        Arbitraries.integers(),
+                        flags(),
+                        Arbitraries.longs(),
+                        counts(),
+                        settled(),
+                        Arbitraries.integers().greaterOrEqual(StateFrame.Summary.EARLIER_RELEASE))
                 .as(StateFrame.Summary::new);
     }
 
     private static Arbitrary<StateFrame> moreCells() {
         return Combinators.combine(Arbitraries.integers(), counts()).as(StateFrame.MoreCells::new);
-    }
-
-    private static Arbitrary<StateFrame> receipts() {
-        return Combinators.combine(Arbitraries.longs(), Arbitraries.longs(), flags(), Arbitraries.of(Copies.class))
-                .as(StateFrame.Receipt::new);
     }
 
     private static Arbitrary<StateFrame> cells() {

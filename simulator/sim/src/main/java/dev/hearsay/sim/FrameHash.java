@@ -33,6 +33,7 @@ public final class FrameHash {
                     .number(summary.sum())
                     .number(summary.count())
                     .settled(summary.settled())
+                    .number(summary.steadySeconds())
                     .hash;
         } else if (frame instanceof StateFrame.MoreCells more) {
             return new FrameHash(5).number(more.number()).number(more.count()).hash;
@@ -50,12 +51,6 @@ public final class FrameHash {
                     .entries(chunk.entries())
                     .number(chunk.total())
                     .settled(chunk.settled())
-                    .hash;
-        } else if (frame instanceof StateFrame.Receipt receipt) {
-            return new FrameHash(receipt.nearlyFull() ? 13 : 14)
-                    .number(receipt.upTo())
-                    .number(receipt.horizon())
-                    .number(receipt.copies().name().hashCode())
                     .hash;
         } else if (frame instanceof StateFrame.Relayed relayed) {
             return new FrameHash(12).entries(relayed.entries()).hashes(relayed.route()).hash;

@@ -124,7 +124,7 @@ class IdleTest {
         Simulation sim = pool(StateConfig.DEFAULTS)
                 .peers((member, ability) -> ability != Peers.Ability.COMPACT_ACKS)
                 .start();
-        assertRates(Map.of("Ping", 94L, "Ack", 182L, "State", 148L), rates(sim.run(MINUTE)));
+        assertRates(Map.of("Ping", 94L, "Ack", 182L, "State", 150L), rates(sim.run(MINUTE)));
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.hearsay.core.state.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -34,14 +35,17 @@ class TombstonesTest {
         return pool(maxEntries, Codec.NONE);
     }
 
-    /** The last member neither sends nor understands receipts, as in releases up to 0.6. */
-    private Simulation withoutReceiptsOfTheLast(IntUnaryOperator maxEntries) {
-        return pool(maxEntries, new Codec() {
+    /** The last member's summaries are those of releases up to 0.7. */
+    private Simulation besideAnEarlierRelease(AtomicBoolean upgraded) {
+        return pool(node -> 1000, new Codec() {
             @Override
             public Message packet(SimNode from, SimNode to, Message message) {
-                boolean receipt = message instanceof Message.State state && state.frame() instanceof StateFrame.Receipt;
-                return receipt && (from.index() == 2 || to.index() == 2)
-                        ? new Message.State(StateFrame.News.NOTHING)
+                return from.index() == 2
+                                && !upgraded.get()
+                                && message instanceof Message.State state
+                                && state.frame() instanceof StateFrame.Summary said
+                        ? new Message.State(new StateFrame.Summary(
+                                said.number(), said.answer(), said.sum(), said.count(), said.settled()))
                         : message;
             }
 
@@ -109,8 +113,8 @@ class TombstonesTest {
     }
 
     @Test
-    void beside_an_earlier_release_a_crowded_member_drops_tombstones_after_the_grace_says_so_and_the_others_follow() {
-        Simulation sim = withoutReceiptsOfTheLast(node -> node == 1 ? 100 : 1000);
+    void a_crowded_member_drops_tombstones_after_the_grace_says_so_and_the_others_follow() {
+        Simulation sim = pool(node -> node == 1 ? 100 : 1000);
         putAndRemove(sim, 0, 99);
 
         assertEquals(99, vitals(sim.run(GRACE.minusSeconds(1)), 0).entries());
@@ -151,6 +155,36 @@ class TombstonesTest {
         sim.heal().join(2, 0).runUntil(() -> equal(sim), ABSENCE);
 
         assertEquals(0, vitals(sim, 2).live());
+    }
+
+    @Test
+    void nothing_lapses_beside_an_earlier_release_until_it_is_upgraded() {
+        AtomicBoolean upgraded = new AtomicBoolean();
+        Simulation sim = besideAnEarlierRelease(upgraded);
+        write(sim, 0, new Write.MapPut("map", bytes("before it is heard"), bytes("v"), 20_000));
+        write(sim.run(GRACE), 0, new Write.MapPut("map", bytes("afterwards"), bytes("v"), 1000));
+        sim.run(GRACE.multipliedBy(2));
+        assertEquals(2, vitals(sim, 2).entries());
+        assertEquals(0, vitals(sim, 2).live());
+        assertTrue(equal(sim));
+
+        upgraded.set(true);
+        write(sim.run(GRACE), 0, new Write.MapPut("map", bytes("after the upgrade"), bytes("v"), 1000));
+
+        assertEquals(2, vitals(sim.run(GRACE), 2).entries());
+        assertTrue(equal(sim));
+    }
+
+    @Test
+    void a_clear_deletes_a_version_that_was_pinned_since_the_clear_began() {
+        Simulation sim = pool(node -> 1000);
+        write(sim, 0, new Write.MapPut("map", bytes("k"), bytes("v"), 60_000));
+        Entry read = sim.node(0).core().state().entries().firstEntry().getValue();
+        sim.command(0, "pin", (core, now, out) -> core.state().merge(read.pinned(), true, now, out));
+
+        write(sim, 0, new Write.Delete(read));
+
+        assertEquals(0, vitals(sim.run(GRACE), 1).live());
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.Sketch;
 import dev.hearsay.core.state.StateFrame;
-import dev.hearsay.core.state.StateFrame.Receipt.Copies;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Write;
 import java.util.ArrayList;
@@ -56,11 +55,7 @@ final class StateScript {
             case 5 -> new StateFrame.MoreCells(input.choice(4), number());
             case 6, 7 -> new StateFrame.Cells(input.choice(4), number(), settled(), cells());
             case 12 ->
-                new StateFrame.Receipt(
-                        settled().keeps(),
-                        settled().keeps(),
-                        input.choice(2) == 0,
-                        List.of(Copies.values()).get(input.choice(Copies.values().length)));
+                new StateFrame.Summary(input.choice(4), false, hash(), number(), settled(), Math.max(0, number()));
             case 8 -> {
                 Entry after = known();
                 yield new StateFrame.FetchAll(after == null ? null : after.id());

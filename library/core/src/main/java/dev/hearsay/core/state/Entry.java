@@ -19,6 +19,15 @@ public final class Entry {
     /** The heap that a plain entry takes beside its name, key, value and extra, with its place in all indexes. */
     public static final int OVERHEAD_BYTES = 200;
 
+    /** The {@link #hidesUntil} of a version that needs a tombstone. */
+    public static final long FOREVER = Long.MAX_VALUE;
+
+    /** The bytes of a lapse: a time (6) and a salt (1). Earlier releases read only whole numbers of the extra. */
+    private static final int LAPSE_BYTES = 7;
+
+    /** The time in the lapse of a {@linkplain #pinned pinned} version. */
+    private static final long PINNED = (1L << 48) - 1;
+
     private record Details(boolean deleted, long timeAfterStamp, long expires, Bytes extra) {
         static final Details PLAIN = new Details(false, 0, 0, Bytes.EMPTY);
     }
@@ -48,6 +57,7 @@ public final class Entry {
      * @param value empty in a tombstone
      * @param extra up to three numbers: {@link #origin}, {@link #issued}, and one less than the {@link #floor}.
      *     Usually empty. Fields of later releases may follow, which this one keeps without understanding them
+     *     Seven bytes at the end are a {@linkplain #hidesUntil lapse}
      * @param hash of everything above, computed by the writer. It serves as a checksum, and names the version in messages
      */
     public Entry(
@@ -135,7 +145,65 @@ public final class Entry {
 
     /** Returns the tombstone that replaces this version after its expiry. Every member computes the same one. */
     public Entry expiryTombstone() {
-        return deletedAt(Math.max(endStamp(), stamp + 1), writer | 1);
+        return deletedAt(Math.max(endStamp(), stamp + 1), writer | 1).hidingUntil(hidesUntil());
+    }
+
+    /**
+     * Returns the time by which this version and all that it hides have expired, in milliseconds since 1970; or
+     * {@link #FOREVER}. The version then lapses: it can go without a tombstone.
+     */
+    public long hidesUntil() {
+        Bytes extra = extra();
+        if (extra.length() % Long.BYTES != LAPSE_BYTES) {
+            return FOREVER;
+        }
+        long millis = 0;
+        for (int i = extra.length() - LAPSE_BYTES; i < extra.length() - 1; i++) {
+            millis = millis << Byte.SIZE | (extra.at(i) & 0xFF);
+        }
+        return millis > HybridClock.MAX_MILLIS ? FOREVER : millis;
+    }
+
+    /** Returns the stamp at which this version lapses, which is never before its end; {@link Long#MAX_VALUE} for none. */
+    public long lapseStamp() {
+        long millis = hidesUntil();
+        return millis == FOREVER ? Long.MAX_VALUE : Math.max(endStamp(), HybridClock.at(millis));
+    }
+
+    /** Returns this new entry, which is otherwise complete, with that {@link #hidesUntil}. */
+    public Entry hidingUntil(long millis) {
+        return millis > HybridClock.MAX_MILLIS ? this : withLapse(millis);
+    }
+
+    /** Returns the form of this version that does not lapse, and replaces it. Every member computes the same one. */
+    public Entry pinned() {
+        return withLapse(PINNED);
+    }
+
+    /** Returns whether both stem from one write. One may be the other's {@link #pinned} form, or its tombstone. */
+    public boolean isSameWrite(Entry other) {
+        return stamp == other.stamp && writer == other.writer && id.equals(other.id);
+    }
+
+    /**
+     * All releases order the two forms of a version by their hashes. So the salt is the least that sets the hash's highest
+     * bit in the pinned form, and clears it in the other.
+     */
+    private Entry withLapse(long millis) {
+        int fields = extra().length() - extra().length() % Long.BYTES;
+        byte[] bytes = Arrays.copyOf(extra().toArray(), fields + LAPSE_BYTES);
+        int last = bytes.length - 1;
+        for (int i = fields; i < last; i++) {
+            bytes[i] = (byte) (millis >>> ((last - 1 - i) * Byte.SIZE));
+        }
+        for (int salt = 0; ; salt++) {
+            bytes[last] = (byte) salt;
+            Bytes added = Bytes.of(bytes);
+            long sealed = hash(id, stamp, deleted(), time(), writer, expires(), value(), added);
+            if ((sealed < 0) == (millis == PINNED) || salt == 0xFF) {
+                return new Entry(id, stamp, deleted(), time(), writer, expires(), value(), added, sealed);
+            }
+        }
     }
 
     /** Identifies the clock that issued the stamp. Only the corrections of release 0.3 refer to it. */

@@ -31,8 +31,9 @@ import dev.hearsay.core.state.spread.RequestedEntries;
 import dev.hearsay.core.state.spread.Sending;
 import dev.hearsay.core.state.spread.Spreading;
 import dev.hearsay.core.state.table.StateTable;
+import dev.hearsay.core.state.time.EarlierReleases;
+import dev.hearsay.core.state.time.Lapses;
 import dev.hearsay.core.state.time.PoolTime;
-import dev.hearsay.core.state.time.Receipts;
 import dev.hearsay.core.state.time.TombstoneCollector;
 import java.util.Collection;
 import java.util.List;
@@ -60,7 +61,8 @@ public final class SharedState {
     private final RequestedEntries requested;
     private final Spreading spreading;
     private final UnreplicatedWrites unreplicated = new UnreplicatedWrites();
-    private final Receipts receipts;
+    private final EarlierReleases earlier;
+    private final Lapses lapses;
     private final TombstoneCollector tombstones;
     private final Offers offers;
     private final Responder responder;
@@ -99,9 +101,10 @@ public final class SharedState {
         requested = new RequestedEntries(context, sending);
         spreading = new Spreading(
                 context, partners, sending, requested, node.config().forwardDelayNanos());
-        receipts = new Receipts(context, partners, sending, node.config().reapFailedAfterNanos());
+        earlier = new EarlierReleases(partners);
+        lapses = new Lapses(context, earlier);
         tombstones = new TombstoneCollector(
-                context, merging, time, receipts, node.config().reapFailedAfterNanos());
+                context, merging, time, partners, earlier, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
         shares = new OwnShares(context);
         offers = new Offers(sending, merging, partners, unreplicated);
@@ -132,10 +135,9 @@ public final class SharedState {
         if (!config.enabled()) {
             return;
         }
-        receipts.start(now);
         exchange.start(now, out);
         for (Entry fact : List.copyOf(Views.collection(table.entries(), StateKind.FACT, self))) {
-            put(ownFacts.answer(fact, mutator(now)), now, out);
+            put(lapses.dated(ownFacts.answer(fact, mutator(now))), now, out);
         }
     }
 
@@ -166,7 +168,6 @@ public final class SharedState {
             }
         }
         time.onSynced(HybridClock.millis(inStep), now);
-        receipts.onRestored();
         merging.restoreHorizon(tombstones.horizonAt(inStep));
         return refused;
     }
@@ -201,8 +202,8 @@ public final class SharedState {
         }
         spreading.admit(now);
         DeltaMutator mutator = mutator(now);
-        List<Entry> entries =
-                write instanceof Write.Fact fact ? ownFacts.entries(fact, mutator) : mutator.entries(write);
+        List<Entry> entries = lapses.dated(
+                write instanceof Write.Fact fact ? ownFacts.entries(fact, mutator) : mutator.entries(write));
         refuseIfFull(entries, now, out);
         if (write instanceof Write.Fact fact) {
             ownFacts.wrote(fact, clock.latestMillis(now));
@@ -253,20 +254,23 @@ public final class SharedState {
         requested.remove(arrived.hash());
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : arrived.sharingId(before);
-        Outcome outcome = merging.merge(entry, now, out);
+        entry = before != null && lapses.needsPin(entry, before) ? entry.pinned() : entry;
+        Outcome outcome = tombstones.merge(entry, before, now, out);
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
-            receipts.onTaken(entry.stamp(), now);
             spreading.spread(entry, hops, now, out);
             if (entry.id().kind() == StateKind.FACT) {
-                put(ownFacts.answer(entry, mutator(now)), now, out);
+                put(lapses.dated(ownFacts.answer(entry, mutator(now))), now, out);
             }
             tombstones.makeRoom(now, out);
         }
         if (before != null && outcome != Outcome.REFUSED && entry.id().kind() == StateKind.COUNTER) {
             joinShare(outcome == Outcome.TAKEN ? before : entry, now, out);
         }
-        exchange.arrived(entry.hash(), now, out);
+        if (before != null && lapses.needsPin(before, arrived)) {
+            receive(before.pinned(), StateFrame.Pushed.OLD - 1, now, out);
+        }
+        exchange.arrived(arrived.hash(), now, out);
     }
 
     /** Keeps what a version of a counter's share has to add, although it has lost against the table's. */
@@ -298,7 +302,7 @@ public final class SharedState {
     /** Updates what depends on the pool's time, which may have jumped. */
     private void followTime(long now, Outbox out) {
         tombstones.onClock(now);
-        put(ownFacts.renewal(mutator(now)), now, out);
+        put(lapses.dated(ownFacts.renewal(mutator(now))), now, out);
         exchange.pollClocks(now, out);
     }
 
@@ -315,6 +319,8 @@ public final class SharedState {
             spreading.sendTo(member, found, now, out);
         } else if (frame instanceof StateFrame.Summary summary) {
             hearClock(member, summary.settled(), now, out);
+            earlier.onSummary(member.name(), summary);
+            tombstones.onSummary(summary, now);
             exchange.onSummary(member, summary, now, out);
             if (!summary.answer()) {
                 responder.onSummary(member, summary, now, out);
@@ -324,8 +330,6 @@ public final class SharedState {
             exchange.onCells(member, cells, now, out);
         } else if (frame instanceof StateFrame.MoreCells more) {
             responder.onMoreCells(member, more, now, out);
-        } else if (frame instanceof StateFrame.Receipt receipt) {
-            tombstones.onReceipt(member, receipt, now, out);
         } else {
             counters.count(Counter.STATE_STRANGERS);
         }
@@ -374,7 +378,6 @@ public final class SharedState {
      * @param limitNanos how long that may take, even if it makes progress
      */
     public void handOff(long limitNanos, long now, Outbox out) {
-        tombstones.onStopping(now, out);
         handoff.begin(limitNanos, now, out);
     }
 

@@ -52,8 +52,18 @@ public sealed interface StateFrame {
      * @param sum of the hashes of all entries
      * @param count of entries
      * @param settled the sender's horizon and clock
+     * @param steadySeconds for how long that clock has been the pool's time without a jump, as far as the sender knows
      */
-    record Summary(int number, boolean answer, long sum, int count, Settled settled) implements StateFrame {}
+    record Summary(int number, boolean answer, long sum, int count, Settled settled, int steadySeconds)
+            implements StateFrame {
+        /** The {@link #steadySeconds} of releases up to 0.7, which send none. */
+        public static final int EARLIER_RELEASE = -1;
+
+        /** Creates a summary as releases up to 0.7 send it. */
+        public Summary(int number, boolean answer, long sum, int count, Settled settled) {
+            this(number, answer, sum, count, settled, EARLIER_RELEASE);
+        }
+    }
 
     /**
      * Which tombstones a node has dropped, and by which clock.
@@ -75,30 +85,6 @@ public sealed interface StateFrame {
         /** Returns the stamp up to which the sender has dropped tombstones; 0 for an older member, which drops them too early to follow. */
         public long dropped() {
             return horizon == NO_CLAIM ? keeps : 0;
-        }
-    }
-
-    /**
-     * Tells which deletions the sender has. Sent in packets, which releases up to 0.6 skip.
-     *
-     * @param upTo the sender has all that was deleted or had expired at any member by this stamp
-     * @param horizon the stamp up to which the sender has dropped tombstones
-     * @param nearlyFull whether the sender needs the receipts of all members
-     * @param copies what the sender knows of copies of the state that may still hold deleted values
-     */
-    record Receipt(long upTo, long horizon, boolean nearlyFull, Copies copies) implements StateFrame {
-        /** Where copies of the state may be. */
-        public enum Copies {
-            /** The sender cannot rule out a copy that no receipt covers. */
-            UNCOVERED,
-            /** The sender has a store, which can be copied, and outlasts a leave. */
-            STORED,
-            /** Only at members for which the sender's receipt waits. Some of those may be absent. */
-            AWAITED,
-            /** Only in the memory of live members. */
-            LIVE,
-            /** The sender is stopping and has no store, so its copy ends. */
-            ENDING
         }
     }
 

@@ -182,7 +182,7 @@ public class AdmissionTest {
                 IllegalStateException.class,
                 () -> state.write(new Write.MapPut("m", VALUE, VALUE, 0), 0, new Silent()));
         assertEquals(
-                "the shared state is full: 1 entries with 203 bytes, of at most 1 and 268435456 (maxEntries and maxBytes, whose defaults follow the heap). A deleted entry frees its place after 61 minutes, or after 2 minutes if all members confirm the deletion",
+                "the shared state is full: 1 entries with 203 bytes, of at most 1 and 268435456 (maxEntries and maxBytes, whose defaults follow the heap). A deleted entry frees its place after 61 minutes",
                 refused.getMessage());
         state.write(new Write.MapPut("m", KEY, KEY, 0), 0, new Silent());
         assertEquals(

@@ -26,10 +26,21 @@ class LoneWriterTest {
     @Test
     void an_expired_write_gives_way_to_its_tombstone_and_is_forgotten_with_it() {
         for (int minute = 0; minute < KEYS; minute++) {
+            writeAt(minute, new Write.MapPut("tokens", Bytes.of("key" + minute), Bytes.of("replaced"), 0));
             writeAt(minute, new Write.MapPut("tokens", Bytes.of("key" + minute), Bytes.of("value"), 60_000));
         }
 
         assertTrue(state.entries().values().stream().anyMatch(Entry::deleted));
+        assertUnreplicatedWritesMatchTable();
+    }
+
+    @Test
+    void a_write_that_has_lapsed_is_forgotten() {
+        for (int minute = 0; minute < KEYS; minute++) {
+            writeAt(minute, new Write.MapPut("tokens", Bytes.of("key" + minute), Bytes.of("value"), 60_000));
+        }
+
+        assertTrue(state.entries().size() <= 4);
         assertUnreplicatedWritesMatchTable();
     }
 

@@ -67,8 +67,14 @@ public final class StateChanges {
         switch (subject.id().kind()) {
             case StateKind.FACT -> tellFacts(event, subject, entries, told);
             case StateKind.SET -> tellElement(event, subject, entries, told);
-            case StateKind.MAP, StateKind.COUNTER, StateKind.REGISTER ->
-                tell(subject, value(event.before()), value(event.after()), told);
+            case StateKind.MAP, StateKind.COUNTER, StateKind.REGISTER -> {
+                // Pinning a version is no write.
+                if (event.before() != null && event.before().isSameWrite(subject)) {
+                    tellIfOther(subject, value(event.before()), value(event.after()), told);
+                } else {
+                    tell(subject, value(event.before()), value(event.after()), told);
+                }
+            }
             default -> {
                 // A kind of a later release, which nobody here can read.
             }

@@ -6,7 +6,6 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Hashes;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
-import dev.hearsay.core.state.StateFrame.Receipt.Copies;
 import dev.hearsay.wire.Limits;
 import dev.hearsay.wire.WireException;
 import dev.hearsay.wire.msgpack.RawWriter;
@@ -30,20 +29,12 @@ public final class StateCodec {
     static final int FETCH_ALL = 6;
     static final int CHUNK = 7;
     public static final int OFFER = 8;
-    static final int RECEIPT = 9;
+    // Type 9 is taken: release 0.7 sends it.
     static final int PACKED_CHUNK = CHUNK + 16;
     static final int PACKED_OFFER = OFFER + 16;
 
     /** After the entries of an offer: a route follows. */
     private static final int ROUTED = 1;
-
-    /** The flags of a receipt. */
-    private static final int NEARLY_FULL = 1;
-
-    private static final int COPIES_SHIFT = 1;
-    private static final int COPIES_MASK = 7;
-    private static final List<Copies> COPIES =
-            List.of(Copies.UNCOVERED, Copies.STORED, Copies.AWAITED, Copies.LIVE, Copies.ENDING);
 
     private static final int DELETED = 1;
     private static final int OWNED = 1 << 1;
@@ -109,14 +100,15 @@ public final class StateCodec {
             out.fixed(summary.sum(), Long.BYTES);
             out.varint(summary.count());
             settled(summary.settled(), out);
+            if (summary.steadySeconds() >= 0) {
+                out.varint(summary.steadySeconds());
+            }
         } else if (frame instanceof StateFrame.MoreCells more) {
             out.octet(MORE_CELLS);
             out.fixed(more.number(), Integer.BYTES);
             out.varint(more.count());
         } else if (frame instanceof StateFrame.Cells cells) {
             cells(cells, out);
-        } else if (frame instanceof StateFrame.Receipt receipt) {
-            receipt(receipt, out);
         } else if (frame instanceof StateFrame.FetchAll all) {
             out.octet(FETCH_ALL);
             EntryId after = all.after();
@@ -154,13 +146,6 @@ public final class StateCodec {
             out.fixed(cell.check(), Integer.BYTES);
             out.varint(zigzag(cell.count()));
         }
-    }
-
-    private static void receipt(StateFrame.Receipt receipt, RawWriter out) {
-        out.octet(RECEIPT);
-        out.octet((receipt.nearlyFull() ? NEARLY_FULL : 0) | (COPIES.indexOf(receipt.copies()) << COPIES_SHIFT));
-        out.fixed(receipt.upTo(), Long.BYTES);
-        out.fixed(receipt.horizon(), Long.BYTES);
     }
 
     private static void settled(StateFrame.Settled settled, RawWriter out) {
@@ -279,11 +264,10 @@ public final class StateCodec {
         } else if (frame instanceof StateFrame.Want want) {
             return 1 + sizeOfHashes(want.hashes()) + (want.packed() ? 1 : 0);
         } else if (frame instanceof StateFrame.Summary summary) {
-            return 2 + Integer.BYTES + Long.BYTES + varint(summary.count()) + SETTLED;
+            int steady = summary.steadySeconds() < 0 ? 0 : varint(summary.steadySeconds());
+            return 2 + Integer.BYTES + Long.BYTES + varint(summary.count()) + SETTLED + steady;
         } else if (frame instanceof StateFrame.MoreCells more) {
             return 1 + Integer.BYTES + varint(more.count());
-        } else if (frame instanceof StateFrame.Receipt) {
-            return 2 + 2 * Long.BYTES;
         } else if (frame instanceof StateFrame.Cells cells) {
             int size = 1
                     + Integer.BYTES
@@ -372,7 +356,13 @@ public final class StateCodec {
             case WANT -> new StateFrame.Want(hashes(in), (in.appended() & 1) != 0);
             case SUMMARY -> {
                 boolean answer = in.octet() != 0;
-                yield new StateFrame.Summary(in.u32(), answer, in.u64(), in.count(), settled(in));
+                yield new StateFrame.Summary(
+                        in.u32(),
+                        answer,
+                        in.u64(),
+                        in.count(),
+                        settled(in),
+                        in.appendedCount(StateFrame.Summary.EARLIER_RELEASE));
             }
             case MORE_CELLS -> new StateFrame.MoreCells(in.u32(), in.count());
             case CELLS -> new StateFrame.Cells(in.u32(), in.count(), settled(in), cells(in));
@@ -391,15 +381,6 @@ public final class StateCodec {
                         : new StateFrame.Offer(entries);
             }
             case PACKED_OFFER -> new StateFrame.Offer(entries(in, true), true);
-            case RECEIPT -> {
-                int flags = in.octet();
-                int copies = (flags >> COPIES_SHIFT) & COPIES_MASK;
-                yield new StateFrame.Receipt(
-                        in.u64(),
-                        in.u64(),
-                        (flags & NEARLY_FULL) != 0,
-                        copies < COPIES.size() ? COPIES.get(copies) : Copies.UNCOVERED);
-            }
             default -> null;
         };
     }

@@ -37,6 +37,11 @@ final class StateReader {
         return at < to ? octet() : 0;
     }
 
+    /** Reads a count that a later release has appended to a frame, unless the frame ends here. */
+    int appendedCount(int otherwise) throws WireException {
+        return at < to ? count() : otherwise;
+    }
+
     int u32() throws WireException {
         return (int) fixed(Integer.BYTES);
     }

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Expired and deleted values make room, and stay gone. The limits are small, and all times are the defaults. */
 @Tag("slow")
 class StateMemoryTest {
-    /** With 1,000, the test of fresh keys runs at the default limits. */
-    private static final int KEYS_PER_SECOND = Integer.getInteger("hearsay.keysPerSecond", 2);
+    /** A crowded state keeps a tombstone for 61 minutes. */
+    private static final Duration TOMBSTONES_GONE = ofMinutes(62);
 
     private SimulatedClusters pool;
     private int tokens;
@@ -42,9 +42,9 @@ class StateMemoryTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void freshKeysAtAThousandthOfTheLimitEachSecondAreNeverRefused(int members) {
-        start(SimulatedClusters.of(members).state(limit(1000 * KEYS_PER_SECOND)));
+        start(SimulatedClusters.of(members).state(limit(2000)));
 
-        writeTokens(KEYS_PER_SECOND, 16, ofMinutes(25));
+        writeTokens(2, 16, ofMinutes(25));
 
         assertEquals(0, figure(members - 1, "refused_full"));
     }
@@ -68,7 +68,7 @@ class StateMemoryTest {
         start(SimulatedClusters.of(members).state(limit(500)));
         fill(0, "old", 500);
         await(map(0).clear());
-        pool.run(ofSeconds(150));
+        pool.run(TOMBSTONES_GONE);
 
         fill(0, "new", 500);
 
@@ -80,7 +80,7 @@ class StateMemoryTest {
         start(SimulatedClusters.of(2).stateOf(node -> limit(node == 0 ? 6000 : 60_000)));
         fill(0, "old", 6000);
         await(map(0).clear());
-        pool.run(ofSeconds(150));
+        pool.run(TOMBSTONES_GONE);
 
         fill(0, "new", 6000);
 
@@ -101,6 +101,26 @@ class StateMemoryTest {
         assertEquals(map(1).all(), map(0).all());
     }
 
+    /** Each side fills its state, and the keys that one side has deleted sort behind those that the other has added. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fullStateGivesUpTombstonesForLiveValuesAndBringsNoDeletedValueBack(boolean stored) {
+        start(SimulatedClusters.of(3).durable(node -> stored).state(limit(100)));
+        fill(0, "old", 50);
+        pool.isolate(2);
+        fill(2, "gone", 50);
+        await(map(2).clear());
+        fill(0, "new", 50);
+        Map<String, String> added = new TreeMap<>(map(0).all());
+        added.keySet().removeIf(key -> key.startsWith("old"));
+
+        pool.run(ofMinutes(3)).heal().run(ofMinutes(3));
+
+        for (int node = 0; node < 3; node++) {
+            assertEquals(added, map(node).all());
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"split", "pause", "crash", "leave"})
     void fullStateKeepsDeletionsForAnAbsentMemberThatANewcomerHasNeverMet(String absence) {
@@ -119,7 +139,7 @@ class StateMemoryTest {
         pool.run(ofMinutes(50));
         String refusal =
                 assertThrows(CompletionException.class, () -> fill(0, "new", 1)).getMessage();
-        assertTrue(refusal.endsWith("in about 11 minutes" + (stored ? "" : ", or sooner if 'n2' confirms")), refusal);
+        assertTrue(refusal.endsWith("in about 11 minutes"), refusal);
         assertEquals(100, figure(1, "entries"));
 
         switch (absence) {
@@ -130,7 +150,7 @@ class StateMemoryTest {
         pool.run(ofMinutes(3));
 
         assertEquals(Map.of(), map(2).all());
-        pool.run(ofMinutes(stored ? 9 : 0));
+        pool.run(ofMinutes(9));
         fill(0, "new", 100);
     }
 
@@ -171,21 +191,6 @@ class StateMemoryTest {
     }
 
     @Test
-    void shortJobHoldsNothingUp() {
-        start(SimulatedClusters.of(3).state(limit(100)));
-        fill(0, "old", 100);
-        await(pool.terminate(2));
-        await(pool.restart(2).ready());
-        await(pool.terminate(2));
-
-        await(map(0).clear());
-        pool.run(ofSeconds(150));
-        fill(0, "new", 100);
-
-        assertEquals(100, map(1).size());
-    }
-
-    @Test
     void fullStateKeepsDeletionsForARestoredCopyOfAStore() {
         start(SimulatedClusters.of(2).durable(node -> node == 1).state(limit(100)));
         fill(0, "old", 100);
@@ -211,7 +216,7 @@ class StateMemoryTest {
     }
 
     @Test
-    void roomReturnsWithinMinutesAfterAllMembersOfAFullStateWereReplaced() {
+    void roomReturnsAfterAllMembersOfAFullStateWereReplaced() {
         pool = SimulatedClusters.of(3).state(limit(100)).seed(1).seeds(0, 1).start();
         pool.run(ofSeconds(20));
         fill(0, "old", 100);
@@ -220,7 +225,7 @@ class StateMemoryTest {
         }
 
         await(map(0).clear());
-        pool.run(ofSeconds(150));
+        pool.run(TOMBSTONES_GONE);
 
         fill(0, "new", 100);
     }

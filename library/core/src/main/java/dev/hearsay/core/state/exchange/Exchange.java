@@ -138,7 +138,7 @@ public final class Exchange {
     }
 
     private boolean rests(long now) {
-        return pace.rests(now) && awaited.isEmpty() && !context.tombstones().needsExchanges(now);
+        return pace.rests(now) && awaited.isEmpty();
     }
 
     /** Asks members for their clocks if the pool's time is in doubt. Every release answers a summary with its clock. */
@@ -416,7 +416,7 @@ public final class Exchange {
     private void caughtUp(Comparison running, long now, Outbox out) {
         failures = 0;
         unfinished = null;
-        context.tombstones().onFetched(running.with.name(), begunAt);
+        context.tombstones().onExchanged();
         boolean complete = context.merging().refusals() == refusalsBefore;
         if (complete) {
             HybridClock clock = context.state().clock();

@@ -27,6 +27,11 @@ public record ExchangeContext(
     /** Returns a summary of this node's state. */
     StateFrame.Summary summary(int number, boolean answer, long now) {
         return new StateFrame.Summary(
-                number, answer, state.table().sum(), state.table().size(), tombstones.settled(now));
+                number,
+                answer,
+                state.table().sum(),
+                state.table().size(),
+                tombstones.settled(now),
+                tombstones.steadySeconds(now));
     }
 }

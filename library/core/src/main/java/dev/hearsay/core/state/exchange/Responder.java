@@ -44,7 +44,7 @@ public final class Responder {
             boolean busy = exchange.fetchesInChunks() && summary.count() >= table.size();
             // If its surplus is tombstones, it has to finish an exchange, or it would never adopt this node's horizon.
             boolean lags =
-                    summary.count() > table.size() && context.tombstones().isAheadOf(summary.settled());
+                    summary.count() > table.size() && context.tombstones().isAheadOf(summary.settled(), now);
             int cells = (more > BULK || busy) && !lags
                     ? 0
                     : Math.min(packetCells(), FIRST_CELLS + 2 * Math.min(more, BULK));

@@ -96,7 +96,9 @@ public final class DeltaMutator {
         if (!version.holds(wallMillis)) {
             return List.of();
         }
-        if (context.table().contains(version.hash())) {
+        if (context.table().contains(version.hash())
+                || (version.hidesUntil() != Entry.FOREVER
+                        && context.table().contains(version.pinned().hash()))) {
             return List.of(end(version));
         }
         Entry later = Share.of(version) == null ? null : context.table().find(version.id());

@@ -33,7 +33,7 @@ public final class Merging {
         /** The table already had this version or a greater one. */
         KNOWN,
 
-        /** It was deleted or expired before the horizon. */
+        /** It was deleted or expired before the horizon, or has lapsed. */
         OVER,
 
         /** It was refused, because there is no room or it fails a check. */
@@ -58,11 +58,7 @@ public final class Merging {
     /** Up to this stamp an earlier process with this node's store may have dropped tombstones. */
     private long earlierHorizon;
 
-    private long subscriptionHorizon;
-
     private int refusals;
-
-    private long earliestRefusedEnd = Long.MAX_VALUE;
 
     public Merging(StateContext context, Quarantine quarantine) {
         this.config = context.config();
@@ -125,25 +121,9 @@ public final class Merging {
         out.emit(drop(first));
     }
 
-    /** Sets a second horizon, only for the tombstones of subscriptions; 0 for none. */
-    public void purgeSubscriptionsUpTo(long stamp) {
-        subscriptionHorizon = stamp;
-    }
-
-    /** Drops the entry if it is behind that second horizon. */
-    public void dropIfPurged(EntryId id, Outbox out) {
-        Entry entry = table.find(id);
-        if (entry != null && isSubscriptionDeletedBy(entry, subscriptionHorizon)) {
-            out.emit(drop(entry));
-        }
-    }
-
-    /** Returns whether the entry is the tombstone of a subscription to a topic, from that stamp or earlier. */
-    public static boolean isSubscriptionDeletedBy(Entry entry, long stamp) {
-        return entry.deleted()
-                && entry.endStamp() <= stamp
-                && entry.id().kind() == StateKind.FACT
-                && OwnFacts.isSubscription(entry.id().key());
+    /** Drops an entry that has lapsed. The horizon stays. */
+    public void dropLapsed(Entry entry, Outbox out) {
+        out.emit(drop(entry));
     }
 
     /** Resets the horizon, because it came from a wrong clock. */
@@ -159,16 +139,6 @@ public final class Merging {
     /** Returns how often this node has refused an entry. An exchange during which this grows is incomplete. */
     public int refusals() {
         return refusals;
-    }
-
-    /**
-     * Returns the earliest {@link Entry#endStamp} of the versions that were refused since the last call, and whose
-     * predecessors may therefore still be here.
-     */
-    public long takeEarliestRefusedEnd() {
-        long end = earliestRefusedEnd;
-        earliestRefusedEnd = Long.MAX_VALUE;
-        return end;
     }
 
     /** Merges an entry from another node. */
@@ -187,22 +157,18 @@ public final class Merging {
         if (!entry.intact() || !valid(entry)) {
             quarantine(entry, entry.intact() ? Reason.INVALID : Reason.CORRUPT, out);
             refusals++;
-            earliestRefusedEnd = 0;
             return Outcome.REFUSED;
         }
         Entry known = table.find(entry.id());
         if (LegacyOrder.isDropNotice(entry) || (known != null && !legacy.supersedes(entry, known, now))) {
             return Outcome.KNOWN;
         }
-        if (known == null && (entry.endStamp() <= horizon || isSubscriptionDeletedBy(entry, subscriptionHorizon))) {
+        if (known == null && entry.endStamp() <= horizon) {
             return Outcome.OVER;
         }
         if (limited && full(entry, known, false)) {
             counters.count(Counter.STATE_REFUSED_FULL);
             refusals++;
-            if (known != null) {
-                earliestRefusedEnd = Math.min(earliestRefusedEnd, entry.endStamp());
-            }
             out.emit(new Event.StateFull(entry));
             return Outcome.REFUSED;
         }

@@ -111,7 +111,8 @@ public final class OwnFacts {
         counts.merge(Group.of(write.key()), facts.size() - before, Integer::sum);
     }
 
-    static boolean isSubscription(Bytes key) {
+    /** Returns whether the fact with that key is a subscription to a topic. */
+    public static boolean isSubscription(Bytes key) {
         return Group.of(key) == Group.SUBSCRIPTIONS;
     }
 

@@ -59,13 +59,18 @@ public final class UnreplicatedWrites {
 
     /**
      * Forgets a version that has left the table. The tombstone of an expired write takes that write's place, because
-     * other members may still hold the value that the write replaced.
+     * other members may still hold the value that the write replaced. So does the write's pinned form.
      */
     public void onRemoved(Entry version, @Nullable Entry successor) {
         boolean unreplicated = (writers & bit(version)) != 0 && entries.remove(version);
-        if (unreplicated && successor != null && successor.deleted() && successor.equals(version.expiryTombstone())) {
+        if (unreplicated && successor != null && standsFor(successor, version)) {
             entries.add(successor);
         }
+    }
+
+    private static boolean standsFor(Entry successor, Entry version) {
+        return (successor.deleted() && successor.equals(version.expiryTombstone()))
+                || (version.hidesUntil() != Entry.FOREVER && successor.equals(version.pinned()));
     }
 
     /** Returns a view of the writes, the oldest first. */

@@ -56,6 +56,9 @@ public final class StateTable {
 
     private final EndQueue expiring = new EndQueue();
 
+    /** Those of both that lapse, by that time. */
+    private final EndQueue lapsing = new EndQueue();
+
     private final LazySketch sketch = new LazySketch(this, KEPT_CELLS);
 
     /**
@@ -198,6 +201,9 @@ public final class StateTable {
         tombstoneBytes += entry.deleted() ? entry.bytes() : 0;
         if (entry.endStamp() != Long.MAX_VALUE) {
             (entry.deleted() ? tombstones : expiring).add(slot, entry.endStamp());
+            if (entry.lapseStamp() != Long.MAX_VALUE) {
+                lapsing.add(slot, entry.lapseStamp());
+            }
         }
         return new Event.StateChanged(before, entry, slot);
     }
@@ -228,6 +234,7 @@ public final class StateTable {
         tombstoneBytes -= entry.deleted() ? entry.bytes() : 0;
         tombstones.remove(slot);
         expiring.remove(slot);
+        lapsing.remove(slot);
         listener.onRemoved(entry, successor);
     }
 
@@ -245,6 +252,11 @@ public final class StateTable {
     /** Returns the entry with the earliest expiry, which may be past; null if none has one. */
     public @Nullable Entry firstExpiring() {
         return first(expiring);
+    }
+
+    /** Returns the entry with the earliest {@link Entry#lapseStamp}; null if none lapses. */
+    public @Nullable Entry firstLapsing() {
+        return first(lapsing);
     }
 
     /** Returns the entry with the earliest {@link Entry#endStamp}; null if none is deleted or has an expiry. */

@@ -3,15 +3,17 @@ package dev.hearsay.core.state.time;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
-import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.merge.Merging;
+import dev.hearsay.core.state.merge.Merging.Outcome;
 import dev.hearsay.core.state.merge.StateContext;
+import dev.hearsay.core.state.spread.Partners;
 import dev.hearsay.core.state.table.StateTable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Drops tombstones by their age, as Cassandra does after {@code gc_grace_seconds}.
@@ -20,11 +22,12 @@ import dev.hearsay.core.state.table.StateTable;
  * tombstones outlive the longest absence that is promised, {@code reapFailedAfter}. If A returns after the tombstone is gone, the key comes
  * back: nothing is ever deleted for being old and unknown.
  *
- * <p>A crowded state cannot keep tombstones that long. It drops the oldest once {@link Receipts} show that no
- * copy of the state lacks them, or else after the grace period.
+ * <p>A crowded state cannot keep tombstones that long. It drops the oldest after the grace period, and sooner in a
+ * {@link Shortage}.
  *
  * <p>An expired entry hides the versions that it replaced, so it is buried: it becomes a tombstone, which frees its value.
- * That cannot be undone, and so has to wait while the clock may be ahead.
+ * An entry that has {@linkplain Lapses lapsed} hides nothing, and is dropped. Neither can be undone, so both wait for
+ * {@link ClockTrust}.
  *
  * <p>Members that drop different tombstones would never compare equal. Each therefore adopts the horizon of a member that it has caught up
  * with: the time of the latest tombstone dropped there.
@@ -38,9 +41,6 @@ public final class TombstoneCollector {
 
     /** Tombstones are few while they take no more than a tenth of a limit, and the state is crowded when less is free. A guess. */
     private static final int LIMIT_DIVISOR = 10;
-
-    /** Receipts begin when less than a fifth of a limit is free, so that they have arrived when the state is crowded. */
-    private static final int RECEIPTS_DIVISOR = 5;
 
     /** So many entries are buried or dropped at a time, which bounds how long that keeps the node busy. */
     private static final int BATCH = 128;
@@ -58,31 +58,27 @@ public final class TombstoneCollector {
     private final StateTable table;
     private final Merging merging;
     private final PoolTime time;
-    private final Receipts receipts;
+    private final EarlierReleases earlier;
+    private final ClockTrust trust;
     private final Sweep sweep;
-    private final EndedSubscriptions subscriptions;
+    private final Shortage shortage = new Shortage();
 
     /** How far two accepted clocks can differ. What has ended so long ago has ended for every member. */
     private final long marginMillis;
 
     /**
-     * The age at which a tombstone is dropped from a crowded state without receipts, from one with many tombstones, and from any other.
+     * The age at which a tombstone is dropped from a crowded state, from one with many tombstones, and from any other.
      */
     private final long minAgeMillis;
 
     private final long promisedMillis;
     private final long maxAgeMillis;
 
-    /** Since when the wall clock has been neither set nor in doubt, and its {@link HybridClock#steps} then. */
-    private long steadySince;
-
-    private int steps = -1;
-
     /** The horizon that this node has yet to reach; 0 if there is none. */
     private long target;
 
-    /** The latest horizon that receipts have allowed. */
-    private long confirmedHorizon;
+    /** The horizon after the last {@link Shortage}. */
+    private long shortageHorizon;
 
     /** Whether {@link #NEXT_BATCH} is scheduled. */
     private boolean behind;
@@ -91,28 +87,39 @@ public final class TombstoneCollector {
 
     /** @param absenceNanos the longest absence after which deleted keys stay deleted */
     public TombstoneCollector(
-            StateContext context, Merging merging, PoolTime time, Receipts receipts, long absenceNanos) {
+            StateContext context,
+            Merging merging,
+            PoolTime time,
+            Partners partners,
+            EarlierReleases earlier,
+            long absenceNanos) {
         this.config = context.config();
         this.clock = context.clock();
         this.table = context.table();
         this.merging = merging;
         this.time = time;
         this.sweep = new Sweep(config);
-        this.subscriptions = new EndedSubscriptions(table, merging);
-        this.receipts = receipts;
-        this.minAgeMillis = minAgeMillis(config);
+        this.earlier = earlier;
+        this.trust = new ClockTrust(context, time, partners);
+        this.minAgeMillis = config.graceNanos() / NANOS_PER_MILLI + config.skewNanos() / NANOS_PER_MILLI;
         this.marginMillis = Math.min(minAgeMillis, 2 * clock.skewMillis());
         this.promisedMillis = minAgeMillis + absenceNanos / NANOS_PER_MILLI;
         this.maxAgeMillis = minAgeMillis + SPARE_ABSENCES * (absenceNanos / NANOS_PER_MILLI);
     }
 
-    static long minAgeMillis(StateConfig config) {
-        return config.graceNanos() / NANOS_PER_MILLI + config.skewNanos() / NANOS_PER_MILLI;
-    }
-
     /** Returns what others are told of this node's horizon and clock. */
     public StateFrame.Settled settled(long now) {
         return StateFrame.Settled.droppedUpTo(merging.horizon(), time.machineMillis(now));
+    }
+
+    /** See {@link StateFrame.Summary#steadySeconds}. */
+    public int steadySeconds(long now) {
+        return trust.steadySeconds(now);
+    }
+
+    /** Notes what a member says of its clock. */
+    public void onSummary(StateFrame.Summary summary, long now) {
+        trust.onSummary(summary, now);
     }
 
     /** Returns the stamp up to which a node that was last in sync at {@code stamp} may have dropped tombstones. */
@@ -123,48 +130,70 @@ public final class TombstoneCollector {
     /** Adopts the horizon of a member that this node has caught up with, unless that member's clock is off. */
     public void adopt(StateFrame.Settled theirs, long now, Outbox out) {
         if (Math.abs(theirs.wallMillis() - clock.wallMillis(now)) <= clock.skewMillis()) {
-            follow(theirs.dropped(), now, out);
+            long horizon = merging.horizon();
+            target = Math.max(target, theirs.dropped());
+            approach(BATCH, now, out);
+            reportIfEarly(horizon, now, out);
         }
     }
 
-    /** Takes a member's receipt, and adopts that member's horizon as far as all members have the deletions. */
-    public void onReceipt(Member from, StateFrame.Receipt receipt, long now, Outbox out) {
-        receipts.onReceipt(from, receipt, now);
-        follow(Math.min(receipt.horizon(), confirmedUpTo()), now, out);
+    /** Notes that an exchange has fetched all that a member had. */
+    public void onExchanged() {
+        shortage.onExchanged();
     }
 
-    /** Sends this node's last receipt. */
-    public void onStopping(long now, Outbox out) {
-        receipts.onStopping(hasLessFreeThan(RECEIPTS_DIVISOR), merging.horizon(), now, out);
+    /** Returns whether a member still keeps tombstones that this node has dropped for lack of room. */
+    public boolean isAheadOf(StateFrame.Settled theirs, long now) {
+        return theirs.dropped() < merging.horizon() && isEarly(now);
     }
 
-    /** Notes that an exchange which began at that time has fetched all that the member had. */
-    public void onFetched(String member, long begunAt) {
-        receipts.onFetched(member, Math.min(before(clock.wallMillis(begunAt), 0), merging.takeEarliestRefusedEnd()));
+    /**
+     * Merges another member's version, unless it has lapsed. Tombstones give way to a value.
+     *
+     * @param known the version that the table has
+     */
+    public Outcome merge(Entry entry, @Nullable Entry known, long now, Outbox out) {
+        if (known == null && !earlier.arePresent() && hasPassed(entry.lapseStamp(), entry, now)) {
+            return Outcome.OVER;
+        }
+        long wallMillis = clock.wallMillis(now);
+        if (entry.holds(wallMillis)) {
+            if (known == null || entry.supersedes(known)) {
+                makeRoomFor(entry, now, out);
+            } else if (known.endStamp() <= before(wallMillis, marginMillis)) {
+                shortage.restartWait(now);
+            }
+        }
+        return merging.merge(entry, now, out);
     }
 
-    /** Returns whether tombstones wait for receipts, which only exchanges can advance. */
-    public boolean needsExchanges(long now) {
-        return receipts.isActive() && table.firstEndStamp() <= before(clock.wallMillis(now), 0);
-    }
-
-    /** Returns whether a member still keeps tombstones that this node has dropped on the strength of receipts. */
-    public boolean isAheadOf(StateFrame.Settled theirs) {
-        return theirs.dropped() < Math.min(confirmedHorizon, merging.horizon());
-    }
-
-    private void follow(long theirHorizon, long now, Outbox out) {
+    private void makeRoomFor(Entry value, long now, Outbox out) {
+        if (!lacksRoomFor(value) || !fitsWithoutTombstones(value) || !value.intact() || time.offsetMillis() != 0) {
+            return;
+        }
         long horizon = merging.horizon();
-        target = Math.max(target, theirHorizon);
-        approach(BATCH, now, out);
+        long upTo = shortage.onValueWithoutRoom(now) ? before(clock.wallMillis(now), marginMillis) : droppableUpTo(now);
+        for (int i = 0; i < BATCH && table.firstEndStamp() <= upTo && lacksRoomFor(value); i++) {
+            merging.dropUpTo(table.firstEndStamp(), out);
+            shortageHorizon = merging.horizon();
+        }
         reportIfEarly(horizon, now, out);
+    }
+
+    private boolean lacksRoomFor(Entry value) {
+        return merging.full(value, table.find(value.id()), false);
+    }
+
+    private boolean fitsWithoutTombstones(Entry value) {
+        return table.live() - table.facts() < config.maxEntries()
+                && table.bytes() - table.tombstoneBytes() - table.factBytes() + value.bytes() <= config.maxBytes();
     }
 
     /** Resets the horizon if the clock was set back behind it. New tombstones would otherwise be dropped at once. */
     public void onClock(long now) {
         long wallMillis = clock.wallMillis(now);
         long byAge = before(wallMillis, config.graceNanos() / NANOS_PER_MILLI);
-        if (merging.horizon() > Math.max(byAge, Math.min(confirmedHorizon, before(wallMillis, marginMillis / 2)))) {
+        if (merging.horizon() > Math.max(byAge, Math.min(shortageHorizon, before(wallMillis, marginMillis / 2)))) {
             merging.forgetHorizon();
         }
     }
@@ -172,8 +201,6 @@ public final class TombstoneCollector {
     /** Begins to drop what is old enough. Called each interval. */
     public void onTick(long now, Outbox out) {
         future = table.tombstonesAfter(HybridClock.at(clock.wallMillis(now) + clock.skewMillis()));
-        boolean purging = subscriptions.onTick(clock.wallMillis(now));
-        receipts.onTick(purging || hasLessFreeThan(RECEIPTS_DIVISOR), merging.horizon(), now, out);
         if (!behind) {
             collect(now, out);
         }
@@ -198,19 +225,18 @@ public final class TombstoneCollector {
 
     /** Returns a sentence for the writer to a full state. */
     public String whenRoomReturns(long now) {
-        boolean stored = receipts.anyStore();
-        String rule = "A deleted entry frees its place after " + minutes(minAgeMillis)
-                + (stored ? "" : ", or after " + minutes(marginMillis) + " if all members confirm the deletion");
+        String rule = "A deleted entry frees its place after " + minutes(minAgeMillis);
         Entry first = table.firstEnding();
         // Running members renew their facts, so the end of a fact promises no room.
         if (first == null || (first.id().kind() == StateKind.FACT && table.size() == table.live())) {
             return rule;
         }
-        long untilEnd = HybridClock.millis(table.firstEndStamp()) - clock.wallMillis(now);
-        String awaited = stored ? null : receipts.awaited(before(clock.wallMillis(now), marginMillis));
-        long wait = receipts.isActive() && receipts.coverAllCopies() && awaited == null ? marginMillis : minAgeMillis;
-        return rule + ". Room returns in about " + minutes(untilEnd + wait)
-                + (awaited == null ? "" : ", or sooner if '" + awaited + "' confirms");
+        long room = HybridClock.millis(table.firstEndStamp()) + minAgeMillis;
+        Entry lapsing = table.firstLapsing();
+        if (lapsing != null && (lapsing.deleted() || lapsing.id().kind() != StateKind.FACT)) {
+            room = Math.min(room, HybridClock.millis(lapsing.lapseStamp()) + marginMillis);
+        }
+        return rule + ". Room returns in about " + minutes(room - clock.wallMillis(now));
     }
 
     private static String minutes(long millis) {
@@ -235,39 +261,24 @@ public final class TombstoneCollector {
 
     /** Returns whether nothing more is due. */
     private boolean collectBatch(long now, Outbox out) {
-        if (steps != clock.steps() || time.offsetMillis() != 0) {
-            steps = clock.steps();
-            steadySince = now;
-        }
+        trust.review(now);
         long horizon = merging.horizon();
         int left = BATCH - approach(BATCH, now, out);
         // Burying frees room, which may let tombstones stay longer.
-        boolean done = target == 0 && buryExpired(left, now, out) && dropByAge(left, now, out);
+        boolean done =
+                target == 0 && dropLapsed(left, now, out) && buryExpired(left, now, out) && dropByAge(left, now, out);
         reportIfEarly(horizon, now, out);
-        return done && subscriptions.purge(BATCH, receivedUpTo(), out);
+        return done;
     }
 
-    /** Returns the stamp up to which no copy of the state can bring a deleted value back. */
-    private long confirmedUpTo() {
-        return receipts.coverAllCopies() ? receivedUpTo() : 0;
-    }
-
-    /** Returns the stamp up to which all members have all deletions, whichever clock has dated them. */
-    private long receivedUpTo() {
-        return time.offsetMillis() != 0
-                ? 0
-                : before(HybridClock.millis(Math.max(0, receipts.confirmedUpTo())), marginMillis);
-    }
-
-    /** Returns the stamp beyond which no tombstone is dropped, however full any member is. */
+    /** Returns the stamp beyond which only a {@link Shortage} drops tombstones. */
     private long droppableUpTo(long now) {
-        return Math.max(confirmedUpTo(), before(clock.wallMillis(now), minAgeMillis));
+        return before(clock.wallMillis(now), minAgeMillis);
     }
 
     /** Drops up to {@code most} entries on the way to the target, and returns how many. */
     private int approach(int most, long now, Outbox out) {
         target = Math.min(target, droppableUpTo(now));
-        confirmedHorizon = Math.max(confirmedHorizon, Math.min(target, confirmedUpTo()));
         int dropped = 0;
         for (; table.firstEndStamp() <= target; dropped++) {
             if (dropped == most) {
@@ -280,10 +291,31 @@ public final class TombstoneCollector {
         return dropped;
     }
 
+    /** Drops up to {@code most} lapsed entries, and returns whether that was all. Beside earlier releases, none lapses. */
+    private boolean dropLapsed(int most, long now, Outbox out) {
+        boolean pins = earlier.arePresent();
+        int left = most;
+        for (Entry first = table.firstLapsing();
+                first != null && (pins || hasPassed(first.lapseStamp(), first, now));
+                first = table.firstLapsing()) {
+            if (left-- == 0) {
+                return false;
+            }
+            if (!pins) {
+                merging.dropLapsed(first, out);
+            } else if (merging.sound(first, out)) {
+                merging.put(first.pinned(), out);
+            }
+        }
+        return true;
+    }
+
     /** Replaces up to {@code most} expired entries with tombstones, and returns whether that was all. */
     private boolean buryExpired(int most, long now, Outbox out) {
         int left = most;
-        for (Entry first = table.firstExpiring(); first != null && mayBury(first, now); first = table.firstExpiring()) {
+        for (Entry first = table.firstExpiring();
+                first != null && hasPassed(first.endStamp(), first, now);
+                first = table.firstExpiring()) {
             if (left-- == 0) {
                 return false;
             }
@@ -292,12 +324,13 @@ public final class TombstoneCollector {
         return true;
     }
 
-    private boolean mayBury(Entry entry, long now) {
-        if (entry.endStamp() > before(clock.wallMillis(now), marginMillis) || time.offsetMillis() != 0) {
+    /** Returns whether the end or the lapse of an entry is past for every member. */
+    private boolean hasPassed(long stamp, Entry entry, long now) {
+        if (stamp > before(clock.wallMillis(now), marginMillis) || time.offsetMillis() != 0) {
             return false;
         }
-        long lifetimeMillis = entry.expires() - HybridClock.millis(entry.stamp());
-        return crowded() || isTrusted(now) || hasTimed(lifetimeMillis + marginMillis, now);
+        long lifetimeMillis = HybridClock.millis(stamp) - HybridClock.millis(entry.stamp());
+        return crowded() || trust.confirmsExpiry(lifetimeMillis + marginMillis, now);
     }
 
     /** Drops by this node's own clock, and returns whether nothing more is due. */
@@ -318,36 +351,27 @@ public final class TombstoneCollector {
         boolean many = table.size() - table.live() > config.maxEntries() / LIMIT_DIVISOR
                 || table.tombstoneBytes() > config.maxBytes() / LIMIT_DIVISOR;
         long keptMillis = many ? promisedMillis : maxAgeMillis;
-        return isTrusted(now) || hasTimed(keptMillis, now) ? before(clock.wallMillis(now), keptMillis) : 0;
-    }
-
-    /** A clock that has jumped makes everything look old, and so does a cluster that was switched off. Members get time to meet first. */
-    private boolean isTrusted(long now) {
-        return now - steadySince >= config.graceNanos() && time.agreed();
-    }
-
-    /**
-     * Returns whether the clock has run for so long without a jump or a contradiction. An entry that looks so old is then
-     * really so old, even if the clock is wrong: it was dated by this clock, or written before that run began.
-     */
-    private boolean hasTimed(long millis, long now) {
-        return (now - steadySince) / NANOS_PER_MILLI >= millis && (time.agreed() || receipts.isAlone());
+        return trust.confirmsAge(keptMillis, now) ? before(clock.wallMillis(now), keptMillis) : 0;
     }
 
     private boolean crowded() {
-        return hasLessFreeThan(LIMIT_DIVISOR);
-    }
-
-    private boolean hasLessFreeThan(int divisor) {
-        return table.size() >= config.maxEntries() - config.maxEntries() / divisor
-                || table.bytes() >= config.maxBytes() - config.maxBytes() / divisor;
+        return table.size() >= config.maxEntries() - config.maxEntries() / LIMIT_DIVISOR
+                || table.bytes() >= config.maxBytes() - config.maxBytes() / LIMIT_DIVISOR;
     }
 
     private void reportIfEarly(long horizonBefore, long now, Outbox out) {
-        long ageMillis = clock.wallMillis(now) - HybridClock.millis(merging.horizon());
-        if (merging.horizon() > horizonBefore && ageMillis < promisedMillis - minAgeMillis) {
-            out.emit(new Event.StateTombstonesCut(ageMillis));
+        if (merging.horizon() > horizonBefore && isEarly(now)) {
+            out.emit(new Event.StateTombstonesCut(horizonAgeMillis(now)));
         }
+    }
+
+    /** Returns whether tombstones were dropped within the promised absence. */
+    private boolean isEarly(long now) {
+        return horizonAgeMillis(now) < promisedMillis - minAgeMillis;
+    }
+
+    private long horizonAgeMillis(long now) {
+        return clock.wallMillis(now) - HybridClock.millis(merging.horizon());
     }
 
     /** Returns the stamp that lies {@code millis} before a wall time; 0 if that is before 1970. */
