@@ -27,6 +27,9 @@ final class LiveEntries {
     private long bytes;
     private long staleBytes;
 
+    /** Whether the compaction has yet to repeat the marks. */
+    boolean hasStaleMarks;
+
     synchronized void put(Entry entry, boolean isStale) {
         int tag = entry.id().hash(seed);
         int slot = find(entry.id(), tag);
@@ -72,6 +75,7 @@ final class LiveEntries {
     void setAllStale(boolean isStale) {
         stale.set(0, slots.size(), isStale);
         staleBytes = isStale ? bytes : 0;
+        hasStaleMarks = isStale;
     }
 
     /** Returns stale entries of about that length. */

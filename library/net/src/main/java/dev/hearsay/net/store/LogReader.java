@@ -90,11 +90,12 @@ final class LogReader {
 
     /** Adds a record to the batch, and returns whether its body is well formed. */
     private boolean decode(ByteBuffer body, long at) {
+        boolean stale = header.round() > header.start() && at < header.round();
         try {
             switch (body.get() & ~LogRecords.COMMIT) {
                 case LogRecords.PUT -> {
                     Entry entry = decoder.readVersion(decoder.readId(body), body);
-                    batch.add(() -> live.put(entry, header.round() > header.start() && at < header.round()));
+                    batch.add(() -> live.put(entry, stale));
                 }
                 case LogRecords.DROP -> {
                     EntryId id = decoder.readId(body);
@@ -102,7 +103,10 @@ final class LogReader {
                 }
                 case LogRecords.MARKS -> {
                     Marks read = LogRecords.readMarks(body);
-                    batch.add(() -> marks = read);
+                    batch.add(() -> {
+                        marks = read;
+                        live.hasStaleMarks = stale;
+                    });
                 }
                 case LogRecords.END -> syncedByEndRecord = Math.max(syncedByEndRecord, body.getLong());
                 default -> {

@@ -214,9 +214,11 @@ final class LogStore implements EntryStore {
     }
 
     private void repeat(List<Entry> entries) throws IOException {
-        records.append(entries, List.of(), entries.isEmpty() ? marks : null, false);
-        entries.forEach(entry -> live.put(entry, false));
-        if (entries.isEmpty()) {
+        if (!entries.isEmpty() || live.hasStaleMarks) {
+            records.append(entries, List.of(), live.hasStaleMarks ? marks : null, false);
+            entries.forEach(entry -> live.put(entry, false));
+            live.hasStaleMarks = false;
+        } else {
             records.endRound();
             pauseLogged = false;
         }
@@ -241,7 +243,7 @@ final class LogStore implements EntryStore {
 
     /** Returns the length in which the log can reach the front after some more bytes, even if the process restarts. */
     private long lengthToCompact(long appended, long stale, long logBytes) {
-        long rest = records.isInRound() ? LogRecords.logBytes(stale, marks) - END_BYTES : 0;
+        long rest = live.hasStaleMarks ? LogRecords.logBytes(stale, marks) - END_BYTES : stale;
         long end = records.endOffset() + appended + rest;
         long start = records.nextStartOffset();
         boolean fitsInFront = end - start <= start - FRONT;

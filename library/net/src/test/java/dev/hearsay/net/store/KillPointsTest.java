@@ -8,6 +8,7 @@ import dev.hearsay.net.store.StoreWorkload.Content;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,12 @@ class KillPointsTest {
         Set<Boolean> compacted = new HashSet<>();
         new StoreWorkload(seed, false).run(false, disk -> compacted.add(StoreWorkload.isCompacted(disk)));
         assertTrue(compacted.contains(true));
+    }
+
+    /** The kill falls between the last record of a round and the header that ends the round. */
+    @Test
+    void aResumedCompactionNeedsNoMoreRoomThanItHad() {
+        new StoreWorkload(148, true).run(false, disk -> {});
     }
 
     @ParameterizedTest
