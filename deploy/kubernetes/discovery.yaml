@@ -56,6 +56,23 @@ spec:
     - {name: gossip-tcp, protocol: TCP, appProtocol: tcp, port: 7946, targetPort: gossip-tcp}
     - {name: metrics, protocol: TCP, port: 7475, targetPort: probes}
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  name: hearsay-ready
+  labels:
+    app.kubernetes.io/name: hearsay
+    app.kubernetes.io/instance: "hearsay"
+    app.kubernetes.io/version: "0.8.0-SNAPSHOT"
+spec:
+  # The name resolves to the ready pods. While there is none, a new pod may start a cluster beside broken ones.
+  clusterIP: None
+  selector:
+    app.kubernetes.io/name: hearsay
+    app.kubernetes.io/instance: "hearsay"
+  ports:
+    - {name: gossip-tcp, protocol: TCP, appProtocol: tcp, port: 7946, targetPort: gossip-tcp}
+---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -115,7 +132,7 @@ spec:
             - name: HEARSAY_TAGS_ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
             - name: HEARSAY_SEEDS
-              value: "hearsay"
+              value: "ready=hearsay-ready/hearsay"
             - name: HEARSAY_LABEL
               value: "$(POD_NAMESPACE)/hearsay"
             - name: HEARSAY_ENCRYPT

@@ -28,6 +28,7 @@ from builds import JAVA_ENVIRONMENT, JDK, Build
 from hosts import GATEWAY, PATIENCE, Host, make_certificate, wait_until
 
 NODES = ["node-a", "node-b", "node-c"]
+MISSING_IMAGE = "missing"  # The tag of an image that cannot be pulled.
 SERVER = "https://127.0.0.1:6443"
 PROBE_SECONDS = 10  # Replaces timeoutSeconds, because test machines are busy.
 DNS_CACHE_SECONDS = 30  # As in kubeadm's CoreDNS.
@@ -104,7 +105,9 @@ class Pod(threading.Thread):
         self.api, self.meta, self.spec, self.host = api, pod["metadata"], pod["spec"], host
         super().__init__(name=self.meta["name"], daemon=True)
         self.container = self.spec["containers"][0]
-        self.build = images[self.container["image"].rpartition(":")[2]]
+        tag = self.container["image"].rpartition(":")[2]
+        self.has_image = tag != MISSING_IMAGE
+        self.build = images[tag if self.has_image else "this"]
         self.space = "/api/v1/namespaces/" + self.meta["namespace"]
         self.folder = api.folder / self.meta["namespace"] / f"{self.name}.{host.name}"
         self.deleted = threading.Event()
@@ -206,7 +209,8 @@ class Pod(threading.Thread):
             "status": str(ready),
             "lastTransitionTime": time.strftime("%FT%TZ", time.gmtime()),
         }
-        status = {"phase": "Running", "podIP": self.host.address, "conditions": [condition]}
+        phase = "Running" if self.has_image else "Pending"
+        status = {"phase": phase, "podIP": self.host.address, "conditions": [condition]}
         self.api.ask(
             f"{self.space}/pods/{self.name}/status", {"metadata": {"uid": self.meta["uid"]}, "status": status}, "PATCH"
         )
@@ -242,7 +246,7 @@ class Pod(threading.Thread):
                 elif kind == "startupProbe" and passed:
                     del probes[kind]
 
-    def run(self) -> None:
+    def run_container(self) -> None:
         """Runs the container once. No scenario needs a restart, so the need for one is a mishap."""
         command = self.command()
         with open(self.folder / "container.log", "w") as log:
@@ -261,6 +265,13 @@ class Pod(threading.Thread):
                 self.mishaps.append(f"{self.folder.name} has outlasted its grace period")
         process.kill()
         process.wait()
+
+    def run(self) -> None:
+        """A pod without its image has an address, at which nothing listens."""
+        if self.has_image:
+            self.run_container()
+        else:
+            self.report(False)
         self.deleted.wait()
         self.host.remove()
         self.api.ask(

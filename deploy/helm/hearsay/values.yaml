@@ -37,7 +37,8 @@ label: "$(POD_NAMESPACE)/{{ .Release.Name }}"
 # Members to join besides this release's pods.
 seeds: []
 # Whether a pod that finds no ready member starts a new cluster: majority, auto, never or always. With majority, more than
-# half of the addresses of the pods and of "seeds" must answer. Use "" with an image before 0.7.
+# half of the addresses of the pods and of "seeds" must answer. While no pod is ready, a pod that has refused connections
+# for a minute counts too. Use "" with an image before 0.7.
 bootstrap: majority
 # Who votes on leases: a number for the first pods of this StatefulSet, such as 3, or a list of members' names.
 voters: 0

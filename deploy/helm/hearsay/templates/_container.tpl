@@ -61,7 +61,7 @@
     - name: HEARSAY_TAGS_ZONE
       valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
     - name: HEARSAY_SEEDS
-      value: {{ prepend (.Values.seeds | default list) $name | join "," | quote }}
+      value: {{ prepend (.Values.seeds | default list) (printf "ready=%s-ready/%s" $name $name) | join "," | quote }}
     {{- with include "hearsay.voters" . }}
     - name: HEARSAY_VOTERS
       value: {{ quote . }}

@@ -140,9 +140,14 @@ class ChartTest {
     private static void assertServicesLeadToPods(Manifest manifest) {
         Service headless = manifest.headlessService();
         assertTrue(headless.getSpec().getPublishNotReadyAddresses());
+        String name = headless.getMetadata().getName();
         assertEquals(
-                headless.getMetadata().getName(),
+                "ready=" + name + "-ready/" + name,
                 variable(manifest, "HEARSAY_SEEDS").split(",")[0]);
+        assertTrue(manifest.all(Service.class).stream()
+                .filter(service -> service.getMetadata().getName().equals(name + "-ready"))
+                .map(Service::getSpec)
+                .anyMatch(ready -> "None".equals(ready.getClusterIP()) && ready.getPublishNotReadyAddresses() == null));
         for (StatefulSet set : manifest.all(StatefulSet.class)) {
             assertEquals(headless.getMetadata().getName(), set.getSpec().getServiceName());
             assertEquals("Parallel", set.getSpec().getPodManagementPolicy());

@@ -12,10 +12,13 @@ import java.time.Duration;
  * <p>The quiet time begins with the majority, and not with this member's start. A seed that has just restarted must
  * get the time to hear from its cluster, however long this member has waited for that seed.
  *
+ * <p>Broken seeds count like answers after a minute. A rollout replaces broken pods only when a corrected one is ready.
+ *
  * @param alone whether the member knows no other
  * @param searchNanos the time since the member's first search began
  * @param seedsNanos the time since the member first got seeds to retry; negative if the member has none
  * @param majorityNanos for how long most seeds have answered
+ * @param withBrokenNanos for how long most seeds have answered or been {@linkplain SeedCount#broken broken}
  */
 record BootstrapRule(
         Bootstrap mode,
@@ -24,15 +27,21 @@ record BootstrapRule(
         boolean alone,
         long searchNanos,
         long seedsNanos,
-        long majorityNanos) {
+        long majorityNanos,
+        long withBrokenNanos) {
     /** A cluster calls a departed seed about seven times in this time, and pings a listed one about three times. */
     private static final long QUIET_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /** Twice the time for which Kubernetes' DNS may remember that a name had no address. A crashed process returns sooner. */
+    private static final long BROKEN_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final long FOREVER = Long.MAX_VALUE;
 
     /** Returns the time until the member may bootstrap if nothing changes; 0 or less if the member may. */
     long remainingNanos() {
-        long justified = seeds.isMajority() ? QUIET_NANOS - majorityNanos : FOREVER;
+        long justified = Math.min(
+                seeds.isMajority() ? QUIET_NANOS - majorityNanos : FOREVER,
+                seeds.isMajorityWithBroken() ? BROKEN_NANOS - withBrokenNanos : FOREVER);
         long guess = seedsNanos < 0 ? 0 : patience().toNanos() - seedsNanos;
         long byMode = switch (mode) {
             case NEVER -> FOREVER;
@@ -67,8 +76,11 @@ record BootstrapRule(
         if (mode == Bootstrap.NEVER) {
             return ", and may not start a new one because bootstrap is never";
         }
-        return mode == Bootstrap.MAJORITY && !seeds.isMajority()
-                ? ", and may not start a new one because bootstrap is majority and " + seeds.describe()
-                : "";
+        if (mode != Bootstrap.MAJORITY || seeds.isMajority()) {
+            return "";
+        }
+        return seeds.isMajorityWithBroken()
+                ? ", and starts a new one once its seeds have refused connections for a minute, because DNS lists no ready member"
+                : ", and may not start a new one because bootstrap is majority and " + seeds.describe();
     }
 }

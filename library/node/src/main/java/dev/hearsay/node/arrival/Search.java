@@ -53,6 +53,7 @@ final class Search {
     private final long firstBegan;
     private final Supplier<BootstrapWaits> waits;
     private @Nullable Long majorityAt;
+    private @Nullable Long withBrokenAt;
 
     /** What the rule had left to wait at the last step. */
     private long remainingNanos;
@@ -160,9 +161,11 @@ final class Search {
 
     private BootstrapRule rule() {
         long now = loop.nanoTime();
-        SeedCount seeds = SeedCount.of(joins.completeOutcomes());
+        SeedCount seeds = SeedCount.of(joins.completeOutcomes(), joins::listsNobodyAsReady);
         long since = majorityAt == null ? now : majorityAt;
         majorityAt = seeds.isMajority() ? since : null;
+        long withBrokenSince = withBrokenAt == null ? now : withBrokenAt;
+        withBrokenAt = seeds.isMajorityWithBroken() ? withBrokenSince : null;
         return new BootstrapRule(
                 lifecycle.bootstrap(),
                 waits.get(),
@@ -170,7 +173,8 @@ final class Search {
                 loop.snapshot().live() <= 1,
                 now - firstBegan,
                 joins.nanosWithSeeds(),
-                now - since);
+                now - since,
+                now - withBrokenSince);
     }
 
     private void act(Evidence known) {

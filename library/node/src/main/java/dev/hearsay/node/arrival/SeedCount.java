@@ -8,15 +8,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * How many hosts the seeds stand for, and how many of those have answered. A member that is a seed counts itself. A name
  * without an address counts as one absent host.
  *
+ * @param broken the hosts that refuse connections, while the platform lists none of their seed's members as ready
  * @param local whether all seeds are on loopback or have no address, as on a developer's machine
  */
-record SeedCount(int answered, int hosts, boolean local) {
-    static SeedCount of(List<SeedOutcome> outcomes) {
+record SeedCount(int answered, int broken, int hosts, boolean local) {
+    /** @param hasNoReadyMember whether the platform says so of a seed */
+    static SeedCount of(List<SeedOutcome> outcomes, Predicate<String> hasNoReadyMember) {
         Map<String, List<SeedOutcome>> addressesOf = new LinkedHashMap<>();
         outcomes.forEach(each -> addressesOf
                 .computeIfAbsent(each.result().seed(), seed -> new ArrayList<>())
@@ -27,18 +30,29 @@ record SeedCount(int answered, int hosts, boolean local) {
                 .toList();
         Set<String> seen = new HashSet<>();
         int answered = 0;
+        int known = 0;
         int hosts = 0;
         for (List<SeedOutcome> seed : bySeed) {
             List<SeedOutcome> fresh =
                     seed.stream().filter(each -> seen.add(key(each))).toList();
             hosts += countHosts(fresh);
             answered += countHosts(fresh.stream().filter(SeedCount::hasAnswered).toList());
+            known += countHosts(fresh.stream()
+                    .filter(each -> hasAnswered(each)
+                            || (each.kind() == SeedOutcome.Kind.PORT_CLOSED
+                                    && hasNoReadyMember.test(each.result().seed())))
+                    .toList());
         }
-        return new SeedCount(answered, hosts, outcomes.stream().allMatch(SeedCount::isLocal));
+        return new SeedCount(
+                answered, known - answered, hosts, outcomes.stream().allMatch(SeedCount::isLocal));
     }
 
     boolean isMajority() {
         return 2 * answered > hosts;
+    }
+
+    boolean isMajorityWithBroken() {
+        return 2 * (answered + broken) > hosts;
     }
 
     String describe() {

@@ -248,7 +248,8 @@ final class JoinRun {
         // Another datacenter may have taken over a former member's address.
         boolean foreign = ownClusterOnly && outcome.kind() == Kind.REFUSED_POLICY;
         // A repeated attempt that reaches nobody else does not take back an earlier answer.
-        if (results.get(index).get(slot) == null || !(outcome.self() || outcome.kind() == Kind.ABSENT)) {
+        if (results.get(index).get(slot) == null
+                || !(outcome.self() || outcome.kind() == Kind.ABSENT || outcome.kind() == Kind.PORT_CLOSED)) {
             results.get(index).set(slot, new SeedOutcome(result, foreign ? Kind.ABSENT : outcome.kind(), true));
         }
         next();

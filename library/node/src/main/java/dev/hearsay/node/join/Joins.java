@@ -170,6 +170,11 @@ public final class Joins {
         return search.hasSeeds() ? search.lastRound() : outcomes();
     }
 
+    /** On the loop: see {@link ReadyNames#listsNobody}. */
+    public boolean listsNobodyAsReady(String seed) {
+        return search.listsNobodyAsReady(seed);
+    }
+
     /** On the loop: returns the time since the member first got seeds or sources; negative while it has none. */
     public long nanosWithSeeds() {
         return search.nanosWithSeeds();

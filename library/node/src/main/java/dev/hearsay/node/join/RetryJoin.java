@@ -58,7 +58,7 @@ final class RetryJoin {
     private final NodeSetup setup;
     private final String name;
     private final NodeLoop loop;
-    private final Function<Seed, CompletableFuture<List<Address>>> resolver;
+    private final ReadyNames readyNames;
     private final Consumer<Runnable> executor;
     private final Prng random;
     private final SeedSources sources;
@@ -104,7 +104,7 @@ final class RetryJoin {
         this.setup = setup;
         this.name = setup.name();
         this.loop = loop;
-        this.resolver = resolver;
+        this.readyNames = new ReadyNames(loop, lifecycle, resolver);
         this.executor = executor;
         this.random = new Prng(Prng.mix(name.hashCode()));
         this.departed = new DepartedSeeds(loop, new Prng(Prng.mix(~name.hashCode())), this::retry, this::noSeedRuns);
@@ -123,6 +123,7 @@ final class RetryJoin {
             }
             seeds = wanted;
             parsed = understood;
+            readyNames.clear();
             lastRound = List.of();
             var unused = sources.replace(wantedSources);
             firstRound = hasSeeds();
@@ -172,6 +173,10 @@ final class RetryJoin {
 
     long nanosWithSeeds() {
         return firstSeededAt == null || !hasSeeds() ? -1 : loop.nanoTime() - firstSeededAt;
+    }
+
+    boolean listsNobodyAsReady(String seed) {
+        return readyNames.listsNobody(seed);
     }
 
     List<SeedOutcome> lastRound() {
@@ -317,7 +322,7 @@ final class RetryJoin {
         JoinRun run =
                 new JoinRun(loop, setup, gone() ? List.of() : through, seeds.replay(), onDone, FEW, this::isNeedless);
         run.repeatWhile(this::mayLeadElsewhere);
-        run.start(resolver);
+        run.start(readyNames::resolve);
         return run;
     }
 

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A seed as an operator writes it: {@code host}, {@code host:port}, {@code [ipv6]:port} or {@code ipv6}, optionally after
  * {@code name/} (Serf's form for a member whose name is known; the name is not checked).
  *
+ * <p>{@code ready=NAME/host} adds a DNS name that lists only the ready ones among the host's addresses: see
+ * {@link ReadyNames}. Releases before 0.8 skip that part as a member's name, so one setting fits a rollback too.
+ *
  * @param text as written
  * @param host a DNS name or an IP literal, without brackets
  * @param port 1 to 65535
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 public record Seed(String text, String host, int port) {
     /** The most seeds of one join: a guess, far above any list that people keep. */
     public static final int MAX_SEEDS = 1024;
+
+    private static final String READY = "ready=";
 
     /**
      * Parses the seeds of one join, and looks nothing up. A text may have several, with commas between them.
@@ -50,6 +55,9 @@ public record Seed(String text, String host, int port) {
         if (text.strip().regionMatches(true, 0, "exec=", 0, "exec=".length())) {
             throw bad("exec=...", "only an agent's -retry-join runs a command");
         }
+        if (hasReadyName(text)) {
+            checkReadyName(text);
+        }
         HostPort address;
         try {
             address = HostPort.parse(text.substring(text.indexOf('/') + 1).strip(), -1)
@@ -67,6 +75,27 @@ public record Seed(String text, String host, int port) {
             throw badPort(text, "0");
         }
         return new Seed(text, address.host(), address.port() < 0 ? defaultPort : address.port());
+    }
+
+    private static boolean hasReadyName(String text) {
+        return text.strip().regionMatches(true, 0, READY, 0, READY.length());
+    }
+
+    private static String readyName(String text) {
+        return text.substring(text.indexOf('=') + 1, Math.max(text.indexOf('/'), text.indexOf('=') + 1))
+                .strip();
+    }
+
+    private static void checkReadyName(String text) {
+        if (!readyName(text).matches("[\\w.-]+") || IpText.parse(readyName(text)) != null) {
+            throw new IllegalArgumentException("seed '" + text
+                    + "': write ready=NAME/SEED, where the DNS name NAME, without a port, lists the ready members");
+        }
+    }
+
+    /** Returns the name that lists this seed's ready members, or null if the seed has none. */
+    @Nullable Seed readyName() {
+        return hasReadyName(text) ? new Seed(text, readyName(text), port) : null;
     }
 
     /** Returns the address's bytes if the host is an IP literal, otherwise null. */

@@ -121,8 +121,12 @@ public final class PendingJoins {
         } else if (event instanceof Event.SeedFailed failed) {
             Waiting waiting = open.remove(failed.join());
             if (waiting != null) {
-                SeedOutcome.Kind kind =
-                        failed.failure() == StreamFailure.DENIED ? SeedOutcome.Kind.REFUSED_POLICY : waiting.ifFailed;
+                SeedOutcome.Kind kind = switch (failed.failure()) {
+                    case DENIED -> SeedOutcome.Kind.REFUSED_POLICY;
+                    case REFUSED ->
+                        waiting.ifFailed == SeedOutcome.Kind.ABSENT ? SeedOutcome.Kind.PORT_CLOSED : waiting.ifFailed;
+                    default -> waiting.ifFailed;
+                };
                 waiting.onDone.accept(
                         new Outcome(0, explain(failed.failure(), failed.detail()), kind, failed.failure(), null));
             }

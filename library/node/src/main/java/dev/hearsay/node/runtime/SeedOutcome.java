@@ -17,6 +17,8 @@ public record SeedOutcome(JoinResult.Seed result, Kind kind, boolean tried) {
         JOINED,
         /** Nothing shows that a member is there. A proxy without a backend also closes connections without an answer. */
         ABSENT,
+        /** The connection was refused: no process listens there, or a firewall rejects this member. */
+        PORT_CLOSED,
         /** A paused or overloaded member hangs in this way. */
         STALLED("a seed accepts connections but does not answer", "resume or stop that process, or remove the seed"),
         /** DNS has timed out or reported an error. "No such name" is an answer, and makes a seed absent. */
@@ -56,7 +58,7 @@ public record SeedOutcome(JoinResult.Seed result, Kind kind, boolean tried) {
 
         /** Returns whether no member has answered there. */
         public boolean unanswered() {
-            return this == ABSENT || this == STALLED || this == LOOKUP_FAILED;
+            return this == ABSENT || this == PORT_CLOSED || this == STALLED || this == LOOKUP_FAILED;
         }
 
         public String problem() {

@@ -22,10 +22,12 @@ class SeedCountTest {
             """)
     void hostCountsOnce(String outcomes, int answered, int hosts, boolean local) {
         assertEquals(
-                new SeedCount(answered, hosts, local),
-                SeedCount.of(Stream.of(outcomes.split(" "))
-                        .map(SeedCountTest::outcome)
-                        .toList()));
+                new SeedCount(answered, 0, hosts, local),
+                SeedCount.of(
+                        Stream.of(outcomes.split(" "))
+                                .map(SeedCountTest::outcome)
+                                .toList(),
+                        seed -> false));
     }
 
     private static SeedOutcome outcome(String text) {

@@ -1,0 +1,78 @@
+package dev.hearsay.node.join;
+
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.core.Address;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.NodeLifecycle;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the names in seeds of the form {@code ready=NAME/SEED}. A pod with a broken image refuses connections, and so does
+ * a firewall in front of a healthy pod. The platform knows the difference, because only the healthy pod passes its
+ * readiness probe. On the loop.
+ */
+final class ReadyNames {
+    /** A name that lists nobody for so long beside a ready member is probably wrong. It outlasts an application's start. */
+    private static final long SUSPICIOUS_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private final NodeLoop loop;
+    private final NodeLifecycle lifecycle;
+    private final Function<Seed, CompletableFuture<List<Address>>> resolver;
+
+    /** The seeds whose name had no address at its last look-up, and since when that has been so beside this ready member. */
+    private final Map<String, Long> emptySince = new TreeMap<>();
+
+    ReadyNames(NodeLoop loop, NodeLifecycle lifecycle, Function<Seed, CompletableFuture<List<Address>>> resolver) {
+        this.loop = loop;
+        this.lifecycle = lifecycle;
+        this.resolver = resolver;
+    }
+
+    /** Finds a seed's addresses. Its ready name is looked up beside that, and delays no join. */
+    CompletableFuture<List<Address>> resolve(Seed seed) {
+        Seed name = seed.readyName();
+        if (name != null) {
+            var unused =
+                    resolver.apply(name).whenComplete((found, failure) -> loop.execute(() -> onAnswer(name, failure)));
+        }
+        return resolver.apply(seed);
+    }
+
+    /** Returns whether DNS has answered that none of the seed's members is ready. */
+    boolean listsNobody(String seed) {
+        return emptySince.containsKey(seed);
+    }
+
+    void clear() {
+        emptySince.clear();
+        loop.conditions().clear(ConditionKind.READY_NAME_EMPTY);
+    }
+
+    private void onAnswer(Seed name, @Nullable Throwable failure) {
+        long now = loop.nanoTime();
+        if (failure == null
+                || !(Promises.cause(failure) instanceof Seed.Unresolved unresolved)
+                || unresolved.isLookupFailure()) {
+            if (emptySince.remove(name.text()) != null) {
+                loop.conditions().clear(ConditionKind.READY_NAME_EMPTY);
+            }
+        } else if (lifecycle.phase() != Phase.READY) {
+            emptySince.put(name.text(), now);
+        } else if (now - emptySince.computeIfAbsent(name.text(), first -> now) >= SUSPICIOUS_NANOS) {
+            loop.conditions()
+                    .raise(
+                            ConditionKind.READY_NAME_EMPTY,
+                            "the name '" + name.host() + "' lists no ready member, although this member is ready. "
+                                    + "A new member behind a firewall that rejects connections could start a second cluster",
+                            "create that headless Service, or correct the name after ready= in the seeds");
+        }
+    }
+}
