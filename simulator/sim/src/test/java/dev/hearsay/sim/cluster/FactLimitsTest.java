@@ -26,7 +26,7 @@ class FactLimitsTest {
     @SimulatedTest(nodes = 1, seeds = 1)
     void factsThatFillTheStateLeaveRoomForServices(SimulatedClustersBuilder builder) {
         start(builder.state(StateConfig.DEFAULTS.with(config -> config.maxEntries = 200)));
-        assertTrue(fillWithFacts() >= 200);
+        assertEquals(219, fillWithFacts(), "a tenth more, less the entry that names the process");
         assertTrue(succeeds(member.services().register(Service.of("auctions", 8080))));
     }
 

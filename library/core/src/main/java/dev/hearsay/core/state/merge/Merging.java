@@ -202,13 +202,12 @@ public final class Merging {
      * @param own whether this node is about to write it
      */
     public boolean full(Entry entry, @Nullable Entry known, boolean own) {
-        // The application's facts leave half of the reserve to Hearsay's.
-        boolean ofApplication = own
-                && entry.id().kind() == StateKind.FACT
-                && !entry.deleted()
-                && OwnFacts.Group.of(entry.id().key()) == OwnFacts.Group.APPLICATION;
-        int divisor = ofApplication ? 2 * RESERVE_DIVISOR : RESERVE_DIVISOR;
-        if (exceeds(entry, known, config.maxEntries() / divisor, config.maxBytes() / divisor)) {
+        // Hearsay's own facts get half as much again, which the application's facts cannot take.
+        boolean ofHearsay = entry.id().kind() == StateKind.FACT
+                && OwnFacts.Group.of(entry.id().key()) != OwnFacts.Group.APPLICATION;
+        int entries = config.maxEntries() / RESERVE_DIVISOR;
+        long bytes = config.maxBytes() / RESERVE_DIVISOR;
+        if (exceeds(entry, known, ofHearsay ? entries + entries / 2 : entries, ofHearsay ? bytes + bytes / 2 : bytes)) {
             return true;
         }
         // A tombstone can be a few bytes larger than the version that it deletes.
