@@ -28,6 +28,8 @@ final class Platform implements AutoCloseable {
     /** Has room for about half of those keys. */
     private static final StateConfig SMALL_HEAP = StateConfig.DEFAULTS.with(config -> config.maxBytes = 24_000);
 
+    private static final String READY_NAME = Application.NAME + "-ready";
+
     private final Script script;
     private final Dice dice;
     private final List<Integer> replicas;
@@ -67,11 +69,21 @@ final class Platform implements AutoCloseable {
             }
         }
         this.balancer = clusters.loadBalancer(() -> dice.pick(endpoints()));
-        clusters.dns(name -> endpoints());
+        clusters.dns(this::lookUp);
     }
 
     SimulatedClusters clusters() {
         return clusters;
+    }
+
+    /** The machines of later replicas refuse connections, and so play the broken pods of a corrected rollout. */
+    private List<Integer> lookUp(String name) {
+        if (name.equals(READY_NAME)) {
+            return endpoints().stream()
+                    .filter(machine -> Lifecycle.of(clusters.cluster(machine)).phase() == Lifecycle.Phase.READY)
+                    .toList();
+        }
+        return script.correctsRollout() && !installed ? replicas : endpoints();
     }
 
     /** Returns the replicas that run, ready or not. Lagging DNS lists only the new ones, which is the worst case. */
@@ -123,7 +135,10 @@ final class Platform implements AutoCloseable {
                         .distinct()
                         .map(clusters::address)
                         .toList();
-            case DNS_NAME -> List.of(fault == Kind.LOAD_BALANCER ? balancer : Application.NAME);
+            case DNS_NAME -> {
+                String readyName = script.correctsRollout() ? "ready=" + READY_NAME + "/" : "";
+                yield List.of(fault == Kind.LOAD_BALANCER ? balancer : readyName + Application.NAME);
+            }
         };
     }
 

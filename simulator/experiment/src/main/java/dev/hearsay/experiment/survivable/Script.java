@@ -191,6 +191,11 @@ record Script(
         return has(Trait.TOPIC) && has(Trait.JOBS_PUBLISH);
     }
 
+    /** Returns whether the first replicas correct a rollout: DNS lists broken ones beside them, and has a name for the ready ones. */
+    boolean correctsRollout() {
+        return seeding == Seeding.DNS_NAME && setup.majority() && seed % 2 == 0;
+    }
+
     /** Returns whether a new replica may stay unready, which stops the rollout. */
     boolean rolloutMayStop() {
         return hasFault(Fault.Kind.FIREWALL, Fault.Kind.DUPLICATE_NAME, Fault.Kind.SMALLER_HEAP)

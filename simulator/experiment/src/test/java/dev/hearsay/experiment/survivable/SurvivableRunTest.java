@@ -63,6 +63,16 @@ class SurvivableRunTest {
     }
 
     @Test
+    void correctedRolloutStartsAndALaterOneStopsBehindAFirewall() {
+        String history = passFirst(script -> script.correctsRollout()
+                && script.hasFault(Fault.Kind.FIREWALL)
+                && script.machines(Action.START).stream().distinct().count()
+                        >= 2L * script.steps().get(0).machines().size()
+                && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN));
+        assertTrue(history.contains("stops the rollout"), history);
+    }
+
+    @Test
     void soleSeedRestartsWithoutLosingPartitions() {
         passFirst(script -> script.seeding() == Seeding.FIRST_REPLICA
                 && script.machines(Action.STOP).contains(0)
