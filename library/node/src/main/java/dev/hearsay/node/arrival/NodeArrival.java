@@ -87,10 +87,10 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
 
     /**
      * Returns whether there may be a pool which the member has not met. Company proves nothing while the member searches,
-     * because the others may be starting too. Any thread.
+     * because the others may be starting too. A member that stops before its join stays apart. Any thread.
      */
     public boolean isApart() {
-        return context.lifecycle().phase() == Phase.SEARCHING
+        return (!context.lifecycle().hasArrived() && context.lifecycle().phase() != Phase.FETCHING)
                 || (context.loop().snapshot().live() <= 1 && joins.underWay());
     }
 

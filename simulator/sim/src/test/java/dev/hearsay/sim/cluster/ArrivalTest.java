@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
@@ -345,6 +346,18 @@ class ArrivalTest {
 
         pool.await(pool.cluster(0).join("n2"), BOUND);
         pool.await(claims.get(0), BOUND);
+    }
+
+    @Test
+    void aMemberThatStopsBeforeItsJoinTakesNoClaim() {
+        pool.isolate(1);
+        life(1).bootstrap(Bootstrap.NEVER);
+        seeds(1, "n0");
+        CompletableFuture<?> claim = pool.cluster(1).leases().claim(List.of("job"));
+        pool.run(ofSeconds(45));
+
+        pool.await(pool.cluster(1).shutdown(), BOUND);
+        assertThrows(CompletionException.class, () -> pool.await(claim, BOUND));
     }
 
     private byte[] ask(String request) {
