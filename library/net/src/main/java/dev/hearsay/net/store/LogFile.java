@@ -301,6 +301,20 @@ final class LogFile {
         unsyncedBytes = 0;
     }
 
+    /**
+     * Writes the batches that a failed sync may have discarded once more, in place, which needs no room. Returns false
+     * if the system's cache has lost them too.
+     */
+    boolean restoreLostWrites() throws IOException {
+        for (long at = synced; at < end; at += buffer.limit()) {
+            buffer.clear().limit((int) Math.min(buffer.capacity(), end - at));
+            write(file.read(buffer, at + shift), at + shift);
+        }
+        LogReader.Replay found = LogReader.read(file, new LogHeader(salt, shift, synced, end, end, 0));
+        lostWrites = found.damaged() > 0 || found.end() < end;
+        return !lostWrites;
+    }
+
     /** Returns whether a failed sync may have discarded batches that {@link #append} had accepted. */
     boolean hasLostWrites() {
         return lostWrites;

@@ -167,7 +167,7 @@ final class LogStore implements EntryStore {
     }
 
     private void recover() throws IOException {
-        if (needsRecovery && records.hasLostWrites()) {
+        if (needsRecovery && records.hasLostWrites() && !records.restoreLostWrites()) {
             rewrite(new Batch(Map.of(), marks), records.limitOffset());
         } else if (needsRecovery) {
             records.trim();

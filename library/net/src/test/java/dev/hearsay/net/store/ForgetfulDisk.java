@@ -57,6 +57,11 @@ final class ForgetfulDisk implements RawFile {
         return disk.open(false, SECTOR).kept();
     }
 
+    /** Makes reads return what the disk has, as when the system has evicted its clean pages. */
+    void evictCache() {
+        cache = Arrays.copyOf(content(Integer.MAX_VALUE, () -> true), cache.length);
+    }
+
     /** Returns what is in the file if the process is killed at this moment. */
     byte[] afterKill() {
         return cache.clone();

@@ -232,6 +232,20 @@ class LogStoreTest {
     }
 
     @Test
+    void writesThatAFailedSyncDiscardedAreWrittenAgainEvenIfTheCacheHasLostThem() throws IOException {
+        EntryStore store = filled(false);
+        store.tidy();
+        overwrite(store, 4);
+        disk.fails = () -> true;
+        assertTrue(store.tidy());
+        disk.evictCache();
+
+        disk.fails = () -> false;
+        store.tidy();
+        assertEquals(0, lostIn(disk.afterPowerCut(random)));
+    }
+
+    @Test
     void theLargestValueIsStored() throws IOException {
         EntryStore store = filled(false);
         put(store, Entry.of(entry(1, 1).id(), 2, 7, 0, Bytes.of(new byte[StateConfig.MOST_VALUE_BYTES])));
