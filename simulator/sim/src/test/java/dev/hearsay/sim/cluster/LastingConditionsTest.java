@@ -70,7 +70,8 @@ class LastingConditionsTest {
             int facts = 0;
             for (int bytes : List.of(10_000, 1000, 10)) {
                 while (pool.await(
-                        state.fact("k" + facts++, new byte[bytes]).handle((done, full) -> full == null), ofSeconds(1))) {
+                        state.fact("k" + facts++, new byte[bytes]).handle((done, full) -> full == null),
+                        ofSeconds(1))) {
                     pool.run(ofSeconds(1));
                 }
             }

@@ -63,8 +63,7 @@ final class CounterRoutes {
 
     /** A value of a register. */
     record RegisterValue(
-            @Field(value = "The value, if it is UTF-8", optional = true) @Nullable
-            String value,
+            @Field(value = "The value, if it is UTF-8", optional = true) @Nullable String value,
 
             @Field("The value in Base64") String valueBase64) {}
 

@@ -85,14 +85,11 @@ final class StateCall {
 
     /** A value, or an element of a set. */
     record ValueBody(
-            @Field(value = "The value as text", optional = true) @Nullable
-            String value,
+            @Field(value = "The value as text", optional = true) @Nullable String value,
 
-            @Field(value = "The value in Base64, instead", optional = true) @Nullable
-            String valueBase64,
+            @Field(value = "The value in Base64, instead", optional = true) @Nullable String valueBase64,
 
-            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable
-            String ttl) {}
+            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable String ttl) {}
 
     /** A write took place. */
     record WrittenBody(
