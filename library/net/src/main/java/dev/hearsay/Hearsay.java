@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts nodes.
+ * Starts a member of a cluster in this JVM.
  *
  * <pre>{@code
  * try (Cluster cluster = Hearsay.builder().name("orders-1").seeds("orders-gossip").open()) {
@@ -73,7 +73,7 @@ public final class Hearsay {
         return new Builder();
     }
 
-    /** Settings of a node, each with a default. Not thread-safe. */
+    /** Settings of a member, each with a default. Not thread-safe. */
     public static final class Builder {
         private static final int NO_PORT = -1;
 
@@ -99,7 +99,7 @@ public final class Hearsay {
             settings.bindPort = DEFAULT_PORT;
         }
 
-        /** The node's name, unique in the cluster: 1 to 255 bytes of UTF-8. Default: the name of this host. */
+        /** The member's name, unique in the cluster: 1 to 255 bytes of UTF-8. Default: the name of this host. */
         public Builder name(String value) {
             name = requireNonNull(value, "value is null");
             return this;
@@ -132,10 +132,10 @@ public final class Hearsay {
         }
 
         /**
-         * The IP address at which others reach this node, if it differs from the bound one (NAT, containers). A name is
+         * The IP address at which others reach this member, if it differs from the bound one (NAT, containers). A name is
          * looked up once. It may have a port: {@code host:port} or {@code [ipv6]:port}.
          *
-         * <p>Default: the bound address. If the node listens on all interfaces, it announces the address from which
+         * <p>Default: the bound address. If the member listens on all interfaces, it announces the address from which
          * this machine reaches the first seed, or that of the default route. It never announces the address of a
          * container bridge or a link-local one, and it follows when the machine's address changes. An address given
          * here stays.
@@ -150,7 +150,7 @@ public final class Hearsay {
         }
 
         /**
-         * The address and port at which others reach this node; see {@link #advertise(String)}.
+         * The address and port at which others reach this member; see {@link #advertise(String)}.
          *
          * @param port 1 to 65535, or 0 for the bound one, which is the default
          */
@@ -160,13 +160,13 @@ public final class Hearsay {
         }
 
         /**
-         * Where the node looks for others, such as {@code "orders-gossip:7946"}. Give all nodes the same list; it may
-         * include the node itself. A seed is {@code host}, {@code host:port}, {@code [ipv6]:port} or {@code ipv6}.
-         * Without a port, it has this node's port. A name stands for all its addresses, and
+         * Where the member looks for others, such as {@code "orders-gossip:7946"}. Give all members the same list; it may
+         * include the member itself. A seed is {@code host}, {@code host:port}, {@code [ipv6]:port} or {@code ipv6}.
+         * Without a port, it has this member's port. A name stands for all its addresses, and
          * {@code _service._proto.name} for the hosts and ports of its SRV records. One string may have several seeds, with commas
          * between them.
          *
-         * <p>{@link #start} does not wait for the seeds. The node asks them, and looks names up again, every 5 s while
+         * <p>{@link #start} does not wait for the seeds. The member asks them, and looks names up again, every 5 s while
          * it is alone and every 60 s afterwards. To {@linkplain Cluster#listen listen} before the search begins, use
          * {@link Cluster#seeds} instead.
          *
@@ -229,8 +229,8 @@ public final class Hearsay {
         }
 
         /**
-         * The name of this node's datacenter, as in Consul. A join between clusters that name different ones is refused.
-         * A node without one joins any. The name takes its length and 4 bytes from the {@linkplain #tag tags}. Default: none.
+         * The name of this member's datacenter, as in Consul. A join between clusters that name different ones is refused.
+         * A member without one joins any. The name takes its length and 4 bytes from the {@linkplain #tag tags}. Default: none.
          *
          * @throws IllegalArgumentException unless it has 1 to 63 letters, digits, {@code -} and {@code _}
          */
@@ -245,7 +245,7 @@ public final class Hearsay {
 
         /**
          * Adds a tag, or replaces the one with this key. All tags together have at most 512 bytes when encoded. The
-         * node needs 5 of them to announce its {@linkplain dev.hearsay.wire.Capability capabilities}.
+         * member needs 5 of them to announce its {@linkplain dev.hearsay.wire.Capability capabilities}.
          */
         public Builder tag(String key, String value) {
             tags.put(requireNonNull(key, "key is null"), requireNonNull(value, "value is null"));
@@ -267,7 +267,7 @@ public final class Hearsay {
 
         /**
          * Takes settings from environment variables, which a pod can fill from Kubernetes' downward API. Without this
-         * call, the node reads none of them.
+         * call, the member reads none of them.
          *
          * <ul>
          *   <li>{@code HEARSAY_NAME}: {@link #name}
@@ -375,7 +375,7 @@ public final class Hearsay {
         }
 
         /**
-         * How the node reaches the others, who must agree. Other modes than UDP take 4 bytes from the {@linkplain #tag tags}.
+         * How the member reaches the others, who must agree. Other modes than UDP take 4 bytes from the {@linkplain #tag tags}.
          * Default {@link TransportMode#UDP}, or {@link TransportMode#TCP} with {@link #tls}.
          */
         public Builder transport(TransportMode value) {
@@ -403,7 +403,7 @@ public final class Hearsay {
          * The networks in which members may be, such as {@code 10.0.0.0/8} or {@code fd00::/8} (memberlist
          * {@code CIDRsAllowed}). An empty list refuses all members. Default: any network.
          *
-         * <p>The rule looks at the address that a member announces. The node does not list a member outside, and sends
+         * <p>The rule looks at the address that a member announces. This member does not list one outside, and sends
          * nothing there because a packet asks for it. It does not filter packets: anybody who can reach the port is
          * still heard. Use {@link #encrypt} against strangers. Connections for requests and topics must also come from
          * these networks, so include the address of a NAT between members.
@@ -416,8 +416,8 @@ public final class Hearsay {
         }
 
         /**
-         * Whether names, this node's own included, must have 1 to 128 of the characters {@code A-Z a-z 0-9 - .} (Serf
-         * {@code validate_node_names}). The node does not list a member with another name. Default false.
+         * Whether names, this member's own included, must have 1 to 128 of the characters {@code A-Z a-z 0-9 - .} (Serf
+         * {@code validate_node_names}). This member does not list one with another name. Default false.
          */
         public Builder validateNames(boolean value) {
             validateNames = value;
@@ -425,7 +425,7 @@ public final class Hearsay {
         }
 
         /**
-         * The application's rule for who becomes a member. The node asks it after {@link #allow} and
+         * The application's rule for who becomes a member. It is asked after {@link #allow} and
          * {@link #validateNames}. Default: none.
          */
         public Builder admission(Admission value) {
@@ -440,8 +440,8 @@ public final class Hearsay {
         }
 
         /**
-         * Whether this node takes part in {@linkplain Cluster#state() shared state}, and how that spreads. Default
-         * {@link StateConfig#DEFAULTS}. With {@link StateConfig#OFF} the node keeps nothing and does not announce that
+         * Whether this member takes part in {@linkplain Cluster#state() shared state}, and how that spreads. Default
+         * {@link StateConfig#DEFAULTS}. With {@link StateConfig#OFF} the member keeps nothing and does not announce that
          * it could. Ignored on bare memberlist.
          */
         public Builder state(StateConfig value) {
@@ -455,11 +455,11 @@ public final class Hearsay {
         }
 
         /**
-         * Keeps shared state, the node's own writes and those of others, in a file. A write completes when it is in the
+         * Keeps shared state, the member's own writes and those of others, in a file. A write completes when it is in the
          * file, and survives the end of the process. Default: no file.
          *
-         * <p>The node locks the file while it runs, and each node needs its own. A copy on another machine is harmless.
-         * The node leaves out damaged entries, logs them, and gets them from others.
+         * <p>The member locks the file while it runs, and each member needs its own. A copy on another machine is harmless.
+         * The member leaves out damaged entries, logs them, and gets them from others.
          *
          * @param sync whether a write completes only when the disk has it (fsync, once for all waiting writes), so that
          *     it survives a loss of power, too. Otherwise a loss of power may cost the last seconds
@@ -472,7 +472,7 @@ public final class Hearsay {
 
         /**
          * Saves the keys after a query has changed them ({@link Cluster#keys()}). Default: changed keys last as long as
-         * the node.
+         * the member.
          */
         public Builder keyringStore(KeyringStore value) {
             settings.keyringStore = requireNonNull(value, "value is null");
@@ -480,10 +480,10 @@ public final class Hearsay {
         }
 
         /**
-         * Saves members and clocks in a file, in Serf's format. If the file exists, the node tries to rejoin the
+         * Saves members and clocks in a file, in Serf's format. If the file exists, the member tries to rejoin the
          * members in it, and hears no event or query a second time. Default: no file.
          *
-         * @param rejoinAfterLeave whether to rejoin even if the node had left
+         * @param rejoinAfterLeave whether to rejoin even if the member had left
          */
         public Builder snapshotFile(Path file, boolean rejoinAfterLeave) {
             settings.snapshotFile = requireNonNull(file, "file is null");
@@ -502,7 +502,7 @@ public final class Hearsay {
 
         /**
          * The first incarnation, 1 to 2^31. Default 0: the seconds since 2020 on the wall clock, so that others believe
-         * a restarted node at once.
+         * a restarted member at once.
          */
         public Builder incarnation(long value) {
             settings.incarnation = value;
@@ -582,7 +582,7 @@ public final class Hearsay {
 
         /**
          * Has {@link Cluster#close()} leave the cluster first, as {@link Cluster#leave()} does, so that the others see
-         * this node as left and not as failed. An idle node leaves within a second. The time is a budget for all steps,
+         * this member as left and not as failed. An idle member leaves within a second. The time is a budget for all steps,
          * as in {@link dev.hearsay.api.GracefulLeave#budget}: 25 seconds fit Kubernetes' default grace period.
          * Default zero: only a member from {@link #open} leaves.
          *
@@ -597,8 +597,8 @@ public final class Hearsay {
         }
 
         /**
-         * Where listeners and functions chained to futures run. They may block there and wait for futures of the node.
-         * On an executor with one thread, listeners wait for each other. Default: a few threads that all nodes of the
+         * Where listeners and functions chained to futures run. They may block there and wait for futures of the member.
+         * On an executor with one thread, listeners wait for each other. Default: a few threads that all members of the
          * runtime share, and more while some are blocked.
          */
         public Builder executor(Executor value) {
@@ -606,14 +606,14 @@ public final class Hearsay {
             return this;
         }
 
-        /** Surrounds the node's requests and handlers, for tracing. It replaces an earlier one. Default: none. */
+        /** Surrounds the member's requests and handlers, for tracing. It replaces an earlier one. Default: none. */
         public Builder interceptor(RequestInterceptor value) {
             settings.interceptor = requireNonNull(value, "value is null");
             return this;
         }
 
         /**
-         * The threads that the node runs on. Default: a runtime that all nodes of the JVM share, and that ends with the
+         * The threads that the member runs on. Default: a runtime that all members of the JVM share, and that ends with the
          * last of them.
          */
         public Builder runtime(HearsayRuntime value) {
@@ -676,7 +676,7 @@ public final class Hearsay {
         }
 
         /**
-         * Starts a node in a pool of programs on bare memberlist, without Serf; otherwise like {@link #start()}.
+         * Starts a member in a pool of programs on bare memberlist, without Serf; otherwise like {@link #start()}.
          *
          * @throws HearsayException if an address cannot be resolved or bound, or a file cannot be used; the message is
          *     one line for people

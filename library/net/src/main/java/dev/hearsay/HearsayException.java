@@ -2,7 +2,7 @@ package dev.hearsay;
 
 import org.jspecify.annotations.Nullable;
 
-/** A node could not be started. The message is one line for people and says what to change. */
+/** A member could not be started. The message is one line for people and says what to change. */
 public final class HearsayException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -41,7 +41,7 @@ public final class JdbcSeeds implements SeedSource {
 
     private static final int MAX_POOL_CHARS = 255;
 
-    /** The database ends a statement that waits for a lock. Both timeouts are below the node's deadline. */
+    /** The database ends a statement that waits for a lock. Both timeouts are below the member's deadline. */
     private static final int STATEMENT_SECONDS = 5;
 
     /** The driver gives up on a frozen database. An interrupt would not end its read. */

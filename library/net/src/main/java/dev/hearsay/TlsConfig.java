@@ -21,8 +21,8 @@ import java.util.concurrent.Callable;
  * TlsConfig tls = TlsConfig.pem(Path.of("tls.crt"), Path.of("tls.key"), Path.of("ca.crt")).withPeers("*.orders.shop.svc");
  * }</pre>
  *
- * <p>A node reads the sources at its start, which fails if one is unusable, and then every 5 s on a thread of its own. If
- * one becomes unusable, the node keeps its last content and reports a condition.
+ * <p>A member reads the sources at its start, which fails if one is unusable, and then every 5 s on a thread of its own. If
+ * one becomes unusable, the member keeps its last content and reports a condition.
  */
 public final class TlsConfig {
     private final Source<OwnCertificate> own;

@@ -1,5 +1,5 @@
 /**
- * The entry point: {@link dev.hearsay.Hearsay#builder()} configures and starts a node, which applications use through
+ * The entry point: {@link dev.hearsay.Hearsay#builder()} configures and starts a member, which applications use through
  * {@link dev.hearsay.api.Cluster}.
  *
  * <p><b>Public API</b>.

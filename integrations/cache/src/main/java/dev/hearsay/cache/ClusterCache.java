@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. No method waits for the network. Keys must not change, and cannot be arrays. Invalidating a key
  * of an {@linkplain ClusterCaches.Builder#keyType unknown type} clears this cache on the other instances. Writes
- * throw {@link IllegalStateException} when the caches are closed or the node has left.
+ * throw {@link IllegalStateException} when the caches are closed or the member has left.
  *
  * @param <K> the keys
  * @param <V> the values

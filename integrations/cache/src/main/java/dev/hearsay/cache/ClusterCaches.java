@@ -86,7 +86,7 @@ public final class ClusterCaches implements AutoCloseable {
         return requireNonNull(OPEN.get(cluster, node -> new ConcurrentHashMap<>()));
     }
 
-    /** Returns a builder for caches on this node, which must take part in shared state. */
+    /** Returns a builder for caches on this member, which must take part in shared state. */
     public static Builder builder(Cluster cluster) {
         return new Builder(requireNonNull(cluster, "cluster is null"));
     }
@@ -243,7 +243,7 @@ public final class ClusterCaches implements AutoCloseable {
     }
 
     /**
-     * Writes the invalidations that wait, leaves the group and empties the caches. Later reads miss. The node stays open,
+     * Writes the invalidations that wait, leaves the group and empties the caches. Later reads miss. The member stays open,
      * and closing it has this effect too.
      */
     @Override
@@ -348,7 +348,7 @@ public final class ClusterCaches implements AutoCloseable {
         /**
          * Joins the group, without waiting for the network.
          *
-         * @throws IllegalStateException on bare memberlist, or if the group is open on this node already
+         * @throws IllegalStateException on bare memberlist, or if the group is open on this member already
          */
         public ClusterCaches start() {
             ClusterCaches caches = new ClusterCaches(this);

@@ -2,7 +2,7 @@ package dev.hearsay.spring;
 
 import dev.hearsay.Hearsay;
 
-/** A bean that changes the node's settings. Customizers run in their {@code @Order}, after the properties are applied. */
+/** A bean that changes the member's settings. Customizers run in their {@code @Order}, after the properties are applied. */
 @FunctionalInterface
 public interface HearsayCustomizer {
     /** Changes the builder, without starting it. An exception ends the application's start. */

@@ -1,5 +1,5 @@
 /**
- * Runs a node with a Spring Boot application, and registers its web server as a service.
+ * Runs a member with a Spring Boot application, and registers its web server as a service.
  *
  * <p><b>Public API</b>.
  */

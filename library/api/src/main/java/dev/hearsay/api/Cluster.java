@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running node: its view of the cluster, and what an application can do there.
+ * A running member of a cluster: its view of the other members, and what an application can do with them.
  *
  * <p>Beyond membership, events and queries, it offers {@linkplain #state shared state}, {@linkplain #services services},
  * {@linkplain #request requests}, {@linkplain #topic topics}, {@linkplain #leases locks and leader election} and
@@ -38,13 +38,13 @@ import org.slf4j.LoggerFactory;
  * and that shuts down gracefully at {@link #close} or SIGTERM.
  *
  * <p>Any thread may call any method, also inside a {@link Listener}. Only {@link #close()} blocks. Reads come from an
- * immutable snapshot, which the node publishes after each change.
+ * immutable snapshot, which the member publishes after each change.
  *
- * <p>{@code get} and {@code join} on a returned future go on as soon as the node knows the result, even if all threads
+ * <p>{@code get} and {@code join} on a returned future go on as soon as the member knows the result, even if all threads
  * of the application's executor are busy. A listener may therefore wait for a future. Functions chained to a future
  * ({@code thenApply} and the like) run on the application's executor. If a callback waits there and no thread is free
  * for them, they run on a thread of the library after a moment. Waiting throws {@link IllegalStateException} on a
- * thread that runs nodes. Only {@link Admission}, {@link Delegate#localState} and the callbacks of a direct executor
+ * thread that runs members. Only {@link Admission}, {@link Delegate#localState} and the callbacks of a direct executor
  * run there.
  *
  * <p>A null argument throws {@link NullPointerException} at the call, unless null is allowed. The message names the
@@ -57,29 +57,29 @@ public interface Cluster extends AutoCloseable {
      */
     int MAX_REMEMBERED_EVENTS = 512;
 
-    /** Returns this node as a member. */
+    /** Returns this member, as {@link #members()} lists it. */
     ClusterMember self();
 
     /**
-     * Returns all members that this node knows, ordered by name: itself, live, failed and departed ones. Immutable.
+     * Returns all members that this member knows, ordered by name: itself, live, failed and departed ones. Immutable.
      */
     List<ClusterMember> members();
 
-    /** Returns the member with this name, if the node knows it. */
+    /** Returns the member with this name, if this member knows it. */
     default Optional<ClusterMember> member(String name) {
         requireNonNull(name, "name is null");
         return members().stream().filter(m -> m.name().equals(name)).findFirst();
     }
 
     /**
-     * Joins a cluster through seeds. The node tries all seeds at once, and each has a result of its own. A seed is
+     * Joins a cluster through seeds. The member tries all seeds at once, and each has a result of its own. A seed is
      * {@code host}, {@code host:port}, {@code [ipv6]:port} or {@code ipv6}. A DNS name stands for all its addresses.
-     * Without a port, a seed has this node's port. One string may have several seeds, with commas between them.
+     * Without a port, a seed has this member's port. One string may have several seeds, with commas between them.
      *
      * <p>The future completes normally when every seed has answered or failed, even if all have failed: see
      * {@link JoinResult#orThrow()}. Each attempt has the stream timeout, and each look-up of a name at least 5 s. If
-     * this node's name belongs to a silent member, the join waits up to a minute until the others have given that
-     * member up. Cancelling the future ends the attempts.
+     * this member's name belongs to a silent member, the join waits up to a minute until the others have declared the
+     * silent one failed. Cancelling the future ends the attempts.
      *
      * @throws IllegalArgumentException if a seed is malformed; the message names it
      */
@@ -100,13 +100,13 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Searches for other members through these seeds from now on, in place of any earlier ones. The node asks them
+     * Searches for other members through these seeds from now on, in place of any earlier ones. This member asks them
      * {@link Seeds#WHILE_ALONE every 5 s} while it is alone, and {@link Seeds#IN_COMPANY every 60 s} afterwards. Each
      * time it looks their names up again, past the JVM's cache, and joins every address at which there is no live
-     * member. The seeds may include the node itself, and any node may start first. Parts of a cluster that have
+     * member. The seeds may include this member, and any member may start first. Parts of a cluster that have
      * forgotten each other meet again.
      *
-     * <p>The log says whom the node has found, and once that it has been alone for a while.
+     * <p>The log says whom the member has found, and once that it has been alone for a while.
      *
      * @param seeds an empty list ends the search
      * @throws IllegalArgumentException if a seed is malformed; the message names it
@@ -118,7 +118,7 @@ public interface Cluster extends AutoCloseable {
     /**
      * Subscribes a listener to all events from now on. It hears them one at a time, in order, on the application's
      * executor. A slow listener delays only itself: up to {@value Listener#MAX_PENDING} events wait for it, or two for
-     * each member if that is more. Then the node drops the oldest, and calls {@link Listener#onMissed}.
+     * each member if that is more. Then this member drops the oldest, and calls {@link Listener#onMissed}.
      *
      * @return ends the subscription when closed; no call begins after that
      */
@@ -185,7 +185,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Subscribes to changes in how this node reaches the others, and they it: see {@link Reach} and {@link #listen}.
+     * Subscribes to changes in how this member reaches the others, and they it: see {@link Reach} and {@link #listen}.
      * {@link #stats()} has the present value under {@code hearsay.reach}.
      */
     default Subscription onReach(Consumer<? super Reach> action) {
@@ -202,9 +202,9 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Replaces all tags of this node and tells the others. {@link #tag} changes one.
+     * Replaces all tags of this member and tells the others. {@link #tag} changes one.
      *
-     * @throws IllegalArgumentException if the encoded tags exceed 512 bytes, less 5 for this node's capabilities; the
+     * @throws IllegalArgumentException if the encoded tags exceed 512 bytes, less 5 for this member's capabilities; the
      *     message has their length
      */
     CompletableFuture<Void> tags(Map<String, String> tags);
@@ -232,14 +232,14 @@ public interface Cluster extends AutoCloseable {
                 Map.of(requireNonNull(key, "key is null"), requireNonNull(value, "value is null")), List.of());
     }
 
-    /** Removes one tag, if this node has it; see {@link #changeTags}. */
+    /** Removes one tag, if this member has it; see {@link #changeTags}. */
     default CompletableFuture<Void> removeTag(String key) {
         return changeTags(Map.of(), List.of(requireNonNull(key, "key is null")));
     }
 
     /**
-     * Leaves the cluster: the others see this node as left, not as failed. Completes when the news has had time to
-     * reach all. First the node refuses new requests, lets running handlers, listeners and jobs finish, and hands its
+     * Leaves the cluster: the others see this member as left, not as failed. Completes when the news has had time to
+     * reach all. First the member refuses new requests, lets running handlers, listeners and jobs finish, and hands its
      * {@link Partitions} over. Then it refuses writes with {@link NodeLeavingException}, and hands the shared state off.
      * A callback that calls this method gets one second to finish. {@link GracefulLeave} limits the time.
      * The future completes normally even if the handoff fails: {@link #shutdown} reports that.
@@ -272,9 +272,9 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Runs an action when this node is about to say goodbye, by {@link #leave}, {@link #announceRestart} or a {@link #close} that
+     * Runs an action when this member is about to say goodbye, by {@link #leave}, {@link #announceRestart} or a {@link #close} that
      * leaves, after partitions are handed over. The leave waits for the action's writes to shared state as for earlier ones.
-     * The action runs on the node's thread and must not block. An exception is logged.
+     * The action runs on the member's thread and must not block. An exception is logged.
      */
     default Subscription beforeLeave(Runnable action) {
         requireNonNull(action, "action is null");
@@ -282,9 +282,9 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Announces that this node stops and will be back within this time. The others see it as
+     * Announces that this member stops and will be back within this time. The others see it as
      * {@link ClusterMember#restarting} at once, and as failed only if it is late. Completes when the news has had time
-     * to reach all, after a second or less. {@link #close()} the node then. The next node with its name ends the wait
+     * to reach all, after a second or less. {@link #close()} the member then. The next member with its name ends the wait
      * when it joins. The announcement follows the same steps as a {@link #leave}.
      *
      * <p>Serf agents and earlier versions of Hearsay do not understand the announcement. They see a member that fails.
@@ -300,7 +300,7 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Declares a failed member as left, so that nobody tries to reach it again (Serf's force-leave). A live member
-     * refutes this. Completes with whether the node knew the member.
+     * refutes this. Completes with whether the name was known.
      *
      * @param prune whether to forget the member at once
      */
@@ -311,9 +311,10 @@ public interface Cluster extends AutoCloseable {
      * nearly all members at once. The others get the event with their next push/pull, unless
      * {@link #MAX_REMEMBERED_EVENTS} later ones have come in between.
      *
-     * @param name what has happened; name and payload together have at most 512 bytes by default
+     * @param name what has happened; an event has at most 512 bytes by default. Its encoding takes 30 to 40 of
+     *     them, so a name and a payload of 472 bytes together always fit
      * @param coalesce whether only the last of several events with this name in quick succession matters
-     * @return completes when the node has accepted the event; fails with {@link IllegalArgumentException} above a
+     * @return completes when the member has accepted the event; fails with {@link IllegalArgumentException} above a
      *     limit, and with {@link IllegalStateException} on bare memberlist
      */
     CompletableFuture<Void> event(String name, byte[] payload, boolean coalesce);
@@ -403,7 +404,7 @@ public interface Cluster extends AutoCloseable {
     Keys keys();
 
     /**
-     * Sends a request to a member, which may be this node, and completes with the reply. The handler runs at most
+     * Sends a request to a member, which may be this one, and completes with the reply. The handler runs at most
      * once. The future fails with a {@link dev.hearsay.api.message.RequestException}. Cancelling it tells the handler.
      *
      * @param payload at most 16 MiB. It is not copied, and must not change after the call
@@ -488,12 +489,12 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Completes with the network coordinate of a member, as the member told it when it last answered a ping of this
-     * node. It is empty before that, and if either side has disabled coordinates.
+     * member. It is empty before that, and if either side has disabled coordinates.
      */
     CompletableFuture<Optional<Coordinate>> coordinate(String member);
 
     /**
-     * Completes with all coordinates that this node knows, by name of the member and sorted by it; see
+     * Completes with all coordinates that this member knows, keyed and sorted by the members' names; see
      * {@link #coordinate}.
      */
     CompletableFuture<Map<String, Coordinate>> coordinates();
@@ -518,14 +519,14 @@ public interface Cluster extends AutoCloseable {
     CompletableFuture<List<Suspected>> suspicions();
 
     /**
-     * Completes with phi for each member that this node judges by its heartbeats
+     * Completes with phi for each member that this member judges by its heartbeats
      * ({@link dev.hearsay.core.HeartbeatConfig}), sorted by name. Phi is 0 or more: a suspicion at that value is wrong
      * once in 10^phi times ({@link dev.hearsay.core.detector.PhiAccrual}). The map is empty where members are probed.
      */
     CompletableFuture<Map<String, Double>> phi();
 
     /**
-     * Completes with phi of one member. It is empty if this node does not judge it by heartbeats; see {@link #phi()}.
+     * Completes with phi of one member. It is empty if this member does not judge it by heartbeats; see {@link #phi()}.
      */
     default CompletableFuture<OptionalDouble> phi(String member) {
         requireNonNull(member, "member is null");
@@ -535,11 +536,11 @@ public interface Cluster extends AutoCloseable {
         });
     }
 
-    /** Returns the keys, the label and the compression that this node uses for its messages. */
+    /** Returns the keys, the label and the compression that this member uses for its messages. */
     WireConfig wire();
 
     /**
-     * Changes keys, label or compression from the next packet and stream on. To rotate a key while nodes run, install
+     * Changes keys, label or compression from the next packet and stream on. To rotate a key while members run, install
      * the new key on all members, then use it on all, then remove the old one.
      *
      * @param change called once with the present value; concurrent changes run one after the other
@@ -547,12 +548,12 @@ public interface Cluster extends AutoCloseable {
      */
     void wire(UnaryOperator<WireConfig> change);
 
-    /** Returns the node's counters and gauges by name, as {@code hearsay info} prints them under "serf". */
+    /** Returns the member's counters and gauges by name, as {@code hearsay info} prints them under "serf". */
     Map<String, String> stats();
 
     /**
-     * Completes when this node has stopped for whatever reason, its ports and files are free, and its threads have
-     * ended. Fails if a broken invariant has stopped the node. Threads that other nodes use go on. The node waits at
+     * Completes when this member has stopped for whatever reason, its ports and files are free, and its threads have
+     * ended. Fails if a broken invariant has stopped the member. Threads that other members use go on. The member waits at
      * most 2 seconds for a thread that still runs code of the application.
      */
     CompletableFuture<Void> closed();
@@ -571,23 +572,23 @@ public interface Cluster extends AutoCloseable {
     @Override
     void close();
 
-    /** Hears what happens in the cluster. The node logs and otherwise ignores exceptions of a listener. */
+    /** Hears what happens in the cluster. The member logs and otherwise ignores exceptions of a listener. */
     @FunctionalInterface
     interface Listener {
-        /** How many events wait for a slow listener before the node drops the oldest; in a large pool, two a member. */
+        /** How many events wait for a slow listener before the oldest is dropped; in a large cluster, two per member. */
         int MAX_PENDING = 4096;
 
         /** Called when the state of a member has changed. */
         void onEvent(MemberEvent event);
 
-        /** Called for each user event, also of this node. */
+        /** Called for each user event, also of this member. */
         default void onUserEvent(UserEvent event) {}
 
-        /** Called for each query, also of this node. A listener without an answer does nothing. */
+        /** Called for each query, also of this member. A listener without an answer does nothing. */
         default void onQuery(IncomingQuery query) {}
 
         /**
-         * Called when this node notices that it is alone or that others do not reach it, and when that is over
+         * Called when this member notices that it is alone or that others do not reach it, and when that is over
          * ({@link Reach#REACHED}).
          */
         default void onReach(Reach reach) {}

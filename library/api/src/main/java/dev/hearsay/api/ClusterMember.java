@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A member as one node sees it, at one moment.
+ * A member as the local member sees it, at one moment.
  *
  * @param name unique in the cluster
  * @param address where it listens, for UDP and TCP
  * @param tags how it describes itself, ordered by key; immutable; empty for a program on bare memberlist
  * @param meta the encoded tags, or the metadata of a program on bare memberlist
- * @param status what this node believes of it
+ * @param status what the local member believes of it
  * @param incarnation rises each time the member refutes a suspicion or changes its tags
  * @param versions the protocol versions it speaks
  * @param capabilities what it can do beyond Serf's protocol; none for other programs and earlier versions of Hearsay;
  *     immutable
- * @param damped whether it answers, but has failed and come back so often that this node treats it as failed until it
+ * @param damped whether it answers, but has failed and come back so often that the local member treats it as failed until it
  *     stays up
  * @param restarting whether it has stopped and announced that it will be back soon. It is {@link Status#LEAVING} then,
  *     and fails if it is late
@@ -137,7 +137,7 @@ public record ClusterMember(
                 : IpText.text(address.getAddress().getAddress());
     }
 
-    /** What a node believes of a member. */
+    /** What the local member believes of a member. */
     public enum Status {
         /** It answers. */
         ALIVE("alive"),

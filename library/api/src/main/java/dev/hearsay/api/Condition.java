@@ -4,7 +4,7 @@ import dev.hearsay.api.internal.JsonFields;
 import java.util.Map;
 
 /**
- * Something that is wrong with a node. Immutable.
+ * Something that is wrong with a member. Immutable.
  *
  * @param name identifies the kind, such as {@code cut_off} or {@code store_damaged}. Later releases may add names
  * @param detail what is wrong, for people. It may quote other members, so escape it in a page

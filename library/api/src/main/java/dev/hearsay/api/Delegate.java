@@ -5,25 +5,25 @@ package dev.hearsay.api;
  * hears what the others send, and gives them its state. The applications define the meaning of the bytes.
  *
  * <p>{@code onMessage} and {@code onRemoteState} run one at a time, in order, on the application's executor. A slow
- * delegate delays only itself. Up to {@value #MAX_PENDING_BYTES} bytes wait for it, or fewer in a small heap. Then the node drops and counts the
+ * delegate delays only itself. Up to {@value #MAX_PENDING_BYTES} bytes wait for it, or fewer in a small heap. Then the member drops and counts the
  * oldest: gossip repeats itself, and the next push/pull brings the whole state again. {@code localState} runs on the
- * node's event loop and must return at once.
+ * member's event loop and must return at once.
  */
 public interface Delegate {
-    /** How many bytes wait for a slow delegate before the node drops the oldest. */
+    /** How many bytes wait for a slow delegate before the member drops the oldest. */
     long MAX_PENDING_BYTES = 64L << 20;
 
     /**
-     * Called for each user message (memberlist {@code NotifyMsg}). The same message may arrive several times. The node
+     * Called for each user message (memberlist {@code NotifyMsg}). The same message may arrive several times. The member
      * does not pass it on; an application broadcasts what is new to it.
      *
-     * @param cluster the node that has received the message
+     * @param cluster the member that has received the message
      * @param content belongs to the application
      */
     default void onMessage(MemberlistCluster cluster, byte[] content) {}
 
     /**
-     * Returns this application's state for another node that joins or synchronizes (memberlist {@code LocalState}). At
+     * Returns this application's state for another member that joins or synchronizes (memberlist {@code LocalState}). At
      * most 20 MiB; empty, the default, for none.
      *
      * @param join whether the exchange is part of a join
@@ -33,9 +33,9 @@ public interface Delegate {
     }
 
     /**
-     * Called with the state of another node, to be merged with the own one (memberlist {@code MergeRemoteState}).
+     * Called with the state of another member, to be merged with the own one (memberlist {@code MergeRemoteState}).
      *
-     * @param cluster the node that has received the state
+     * @param cluster the member that has received the state
      * @param state belongs to the application
      * @param join whether the exchange was part of a join
      */

@@ -10,13 +10,13 @@ import java.util.concurrent.CompletionStage;
 /**
  * Controls how long a leave may take, and what it waits for. It applies to {@link Cluster#leave}, to
  * {@link Cluster#announceRestart}, and to a {@link Cluster#close} that leaves. Any thread may call any
- * method; none blocks. The futures fail with {@link IllegalStateException} if the node is closed.
+ * method; none blocks. The futures fail with {@link IllegalStateException} if the member is closed.
  *
  * <p>An application stops with {@link Cluster#close}. The methods here that begin a shutdown are for frameworks.
  */
 public interface GracefulLeave {
     /**
-     * Returns the controls of a node.
+     * Returns the controls of a member.
      *
      * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
      * @deprecated use {@link Cluster#gracefulLeave}
@@ -89,7 +89,7 @@ public interface GracefulLeave {
     void budget(Duration time);
 
     /**
-     * Makes a leave wait for work that runs outside the node's callbacks. Call it before the work starts.
+     * Makes a leave wait for work that runs outside the member's callbacks. Call it before the work starts.
      *
      * @param finished completes, normally or not, when the work has ended
      * @return false if the leave has begun. It does not wait for this work, which should be refused
@@ -97,7 +97,7 @@ public interface GracefulLeave {
     boolean admit(CompletionStage<?> finished);
 
     /**
-     * Takes the first steps of a leave, for a framework that shuts other things down before the node. The node withdraws
+     * Takes the first steps of a leave, for a framework that shuts other things down before the member. The member withdraws
      * its services, refuses new calls, lets running work finish and hands its partitions over. It still accepts
      * writes. There is no way back. A repeated call waits for the listeners that have started since.
      *
@@ -116,6 +116,6 @@ public interface GracefulLeave {
         return drain(Duration.ofSeconds(10));
     }
 
-    /** Takes all steps of a leave except the goodbye. If the node then stops, the others report it as failed. */
+    /** Takes all steps of a leave except the goodbye. If the member then stops, the others report it as failed. */
     CompletableFuture<Void> handOff();
 }

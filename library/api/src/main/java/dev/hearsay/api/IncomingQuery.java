@@ -4,7 +4,7 @@ import dev.hearsay.core.Bytes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** A query that this node may answer. Thread-safe. */
+/** A query that this member may answer. Thread-safe. */
 public interface IncomingQuery {
     /** Returns what is asked, such as {@code load}. */
     String name();

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 /**
  * The outcome of a join.
  *
- * <p>The seeds may include the joining node itself, at any of its addresses. That is neither a success nor a failure:
- * {@link #contacted()} does not count it, and {@link #orThrow()} accepts it. So all nodes can have the same list of
+ * <p>The seeds may include the joining member itself, at any of its addresses. That is neither a success nor a failure:
+ * {@link #contacted()} does not count it, and {@link #orThrow()} accepts it. So all members can have the same list of
  * seeds, and the first one begins the cluster.
  *
  * @param seeds a result for each address that was tried, in the order of the seeds; immutable
@@ -21,35 +21,35 @@ public record JoinResult(List<Seed> seeds) {
      *
      * @param seed the seed as the caller wrote it
      * @param address the address, as {@code ip:port}; empty if the seed could not be resolved
-     * @param joined whether another node answered
-     * @param members how many live members this node knew after the exchange; 0 without an answer
+     * @param joined whether another member answered
+     * @param members how many live members this member knew after the exchange; 0 without an answer
      * @param error why there was no answer, for people; empty if there was one
-     * @param self whether the address belongs to this node. {@code joined} is false then, and {@code error} says so
+     * @param self whether the address belongs to this member. {@code joined} is false then, and {@code error} says so
      */
     public record Seed(String seed, String address, boolean joined, int members, String error, boolean self) {
-        /** Makes the result of a seed that is not this node. */
+        /** Makes the result of a seed that is not this member. */
         public Seed(String seed, String address, boolean joined, int members, String error) {
             this(seed, address, joined, members, error, false);
         }
 
-        /** Makes the result of a seed that is this node. */
+        /** Makes the result of a seed that is this member. */
         public static Seed self(String seed, String address) {
             return new Seed(seed, address, false, 0, "is this member itself", true);
         }
     }
 
-    /** Returns how many addresses answered, without this node's own. */
+    /** Returns how many addresses answered, without this member's own. */
     public int contacted() {
         return (int) seeds.stream().filter(Seed::joined).count();
     }
 
-    /** Returns whether only this node itself was reached. */
+    /** Returns whether only this member was reached. */
     public boolean onlySelf() {
         return contacted() == 0 && seeds.stream().anyMatch(Seed::self);
     }
 
     /**
-     * Returns this result if another node answered, or if only this node itself was reached; {@link #contacted()} tells
+     * Returns this result if another member answered, or if only this member was reached; {@link #contacted()} tells
      * the two apart.
      *
      * @throws JoinException otherwise; its message names each seed and the reason

@@ -4,7 +4,7 @@ import dev.hearsay.wire.Keyring;
 import java.io.IOException;
 
 /**
- * Saves a node's keys for its next start. The node calls it after each change that a query has brought, one call at a
+ * Saves a member's keys for its next start. The member calls it after each change that a query has brought, one call at a
  * time.
  */
 @FunctionalInterface

@@ -41,7 +41,7 @@ public interface Lifecycle {
     }
 
     /**
-     * Returns the life cycle of a node.
+     * Returns the life cycle of a member.
      *
      * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
      */

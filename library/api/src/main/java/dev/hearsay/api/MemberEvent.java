@@ -46,12 +46,12 @@ public record MemberEvent(Kind kind, ClusterMember member, String by) {
         LEAVING,
         /** It has left on purpose. */
         LEFT,
-        /** This node has forgotten it, because it was gone for long enough or was pruned. */
+        /** This member has forgotten it, because it was gone for long enough or was pruned. */
         REAPED,
         /** Another process claims its name. */
         NAME_CONFLICT,
         /**
-         * This node's name belongs to the process at the address in {@link MemberEvent#by}, according to most members
+         * This member's name belongs to the process at the address in {@link MemberEvent#by}, according to most members
          * that answered. A Serf agent exits then. The application decides what to do.
          */
         NAME_LOST

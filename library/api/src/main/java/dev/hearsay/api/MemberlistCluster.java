@@ -5,19 +5,19 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A node in a pool of programs on bare memberlist, without Serf. Members have metadata instead of tags, and can send
+ * A member in a pool of programs on bare memberlist, without Serf. Members have metadata instead of tags, and can send
  * each other messages. The {@link Delegate} hears what arrives.
  */
 public interface MemberlistCluster extends Cluster {
 
     /**
-     * Spreads a message by gossip (memberlist {@code QueueBroadcast}): the node adds it to packets for randomly chosen
+     * Spreads a message by gossip (memberlist {@code QueueBroadcast}): the member adds it to packets for randomly chosen
      * members until it has sent it often enough. It reaches nearly all if the receivers broadcast what is new to them.
      * It may get lost, and may arrive more than once. At most 4,096 messages wait, or twice the number of members if
      * that is more; then those sent most often make room.
      *
      * @param content must fit into a packet: {@link dev.hearsay.core.Config#packetBytes()} less the frames around it
-     * @return completes when the node has accepted the message; fails with {@link IllegalArgumentException} if it is
+     * @return completes when the member has accepted the message; fails with {@link IllegalArgumentException} if it is
      *     too long
      */
     CompletableFuture<Void> broadcast(byte[] content);
@@ -46,7 +46,7 @@ public interface MemberlistCluster extends Cluster {
     CompletableFuture<Void> sendReliably(String member, byte[] content);
 
     /**
-     * Replaces this node's metadata and tells the others (memberlist {@code UpdateNode}).
+     * Replaces this member's metadata and tells the others (memberlist {@code UpdateNode}).
      *
      * @throws IllegalArgumentException above 512 bytes
      */

@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The members that a node works with, and whether it has met them yet. Any thread may call any method; none blocks. */
+/** The live members, and whether this member has met them yet. Any thread may call any method; none blocks. */
 public interface Pool {
     /**
-     * Returns the pool of a node.
+     * Returns the pool of a member.
      *
      * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
      */
@@ -16,35 +16,35 @@ public interface Pool {
         return requireNonNull(cluster, "cluster is null").feature(Pool.class);
     }
 
-    /** Returns the {@linkplain Cluster#members members} that have neither failed nor left, this node included. Immutable. */
+    /** Returns the {@linkplain Cluster#members members} that have neither failed nor left, this member included. Immutable. */
     List<ClusterMember> liveMembers();
 
     /**
-     * Completes when this node is {@linkplain Lifecycle ready}: it has caught up with a ready member, or has founded the
-     * pool with other newcomers. A node without other seeds is a cluster of one, and waits only for a join that is under way. Use a timeout:
+     * Completes when this member is {@linkplain Lifecycle ready}: it has caught up with a ready member, or has founded the
+     * pool with other newcomers. A member without other seeds is a cluster of one, and waits only for a join that is under way. Use a timeout:
      * the future stays pending while no seed answers, and after a {@link Cluster#join(java.util.Collection) join} that
-     * reached nobody, until the node meets a member. It fails with {@link IllegalStateException} when the node closes.
+     * reached nobody, until this member meets another. It fails with {@link IllegalStateException} when the member closes.
      */
     CompletableFuture<Void> joined();
 
     /**
-     * Replaces the search as {@link Cluster#seeds} does, and also asks these sources in each round. A node that is alone
+     * Replaces the search as {@link Cluster#seeds} does, and also asks these sources in each round. A member that is alone
      * acquires no partition and no claim until each source has answered once.
      *
      * @throws IllegalArgumentException if a seed is malformed, or a source {@linkplain SeedSource#requiresEncryption
-     *     requires encryption} and the node has none
+     *     requires encryption} and the member has none
      */
     void seeds(Seeds seeds, List<? extends SeedSource> sources);
 
     /**
      * Finds out whether a failed member's process has ended, by dialing its last address. Completes with true if its machine
      * refuses the connection. Anything else proves nothing, and gives false after 2 s: the member may be paused or cut off.
-     * It fails with {@link IllegalStateException} when the node closes.
+     * It fails with {@link IllegalStateException} when the member closes.
      */
     default CompletableFuture<Boolean> isGone(String member) {
         return CompletableFuture.completedFuture(false);
     }
 
-    /** Returns whether this node still waits for the first answer of a seed source, or is trying the seeds in it. */
+    /** Returns whether this member still waits for the first answer of a seed source, or is trying the seeds in it. */
     boolean awaitsSeedSource();
 }

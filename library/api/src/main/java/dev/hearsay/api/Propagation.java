@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How long writes of other members took to become readable here, as a histogram since this node started. A delay is the
+ * How long writes of other members took to become readable here, as a histogram since this member started. A delay is the
  * difference between the writer's clock and this member's. It counts as zero if the writer's clock is ahead. Writes
  * from before the start do not count.
  *

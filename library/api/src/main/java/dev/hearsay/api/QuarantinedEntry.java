@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * An entry of shared state that is invalid: the node neither uses it nor passes it on. All its fields may be wrong.
+ * An entry of shared state that is invalid: the member neither uses it nor passes it on. All its fields may be wrong.
  *
  * @param type the word for its type, or the number of a type that this version does not know
  * @param collection the name of its collection; of a fact, the member

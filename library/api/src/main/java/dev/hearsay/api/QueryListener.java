@@ -3,7 +3,7 @@ package dev.hearsay.api;
 import dev.hearsay.core.Bytes;
 
 /**
- * Hears the answers to a query as they come, one at a time, on the application's executor. The node logs and otherwise
+ * Hears the answers to a query as they come, one at a time, on the application's executor. The member logs and otherwise
  * ignores its exceptions.
  */
 public interface QueryListener {

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param acks the members that confirmed the query, if acks were asked for; ordered by name, immutable
  * @param answers the answers by member; ordered by name, immutable
- * @param silent the live members that should have answered, as far as this node can tell, and did not; ordered by name,
+ * @param silent the live members that should have answered, as far as this member can tell, and did not; ordered by name,
  *     immutable
  * @param took the time from the question to the last answer, or to the timeout
  */

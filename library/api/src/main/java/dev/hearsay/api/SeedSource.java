@@ -7,7 +7,7 @@ import java.util.Map;
  * Finds seeds where members have neither fixed addresses nor a name in DNS. A source is a hint: it never decides who is
  * alive. Its {@code toString()} names it in warnings, and must hold no secret.
  *
- * <p>A node calls a source in each round of its {@linkplain Pool#seeds search}, one call at a time, on a thread that may
+ * <p>A member calls a source in each round of its {@linkplain Pool#seeds search}, one call at a time, on a thread that may
  * block. It interrupts a call after 10 s. After a failure it keeps the last answer, and has the condition
  * {@code seed_source_failing}.
  */
@@ -25,18 +25,18 @@ public interface SeedSource {
     /**
      * Takes the announcement back, because the member has left or uses other sources. A leave waits a second for it.
      *
-     * @throws Exception if that fails, which the node logs
+     * @throws Exception if that fails, which the member logs
      */
     default void withdraw(ClusterMember self) throws Exception {}
 
-    /** Returns whether a node without encryption must refuse this source, because it may name another environment's members. */
+    /** Returns whether a member without encryption must refuse this source, because it may name another environment's members. */
     default boolean requiresEncryption() {
         return false;
     }
 
     /**
      * Returns whether a seed of the last answer may belong to another pool. Its refusal then does not keep this member from
-     * becoming {@linkplain Lifecycle ready}. It runs on the node's own thread, and must neither block nor throw.
+     * becoming {@linkplain Lifecycle ready}. It runs on the member's own thread, and must neither block nor throw.
      */
     default boolean mayBeForeign(String seed) {
         return requiresEncryption();
@@ -44,8 +44,8 @@ public interface SeedSource {
 
     /**
      * Returns the seeds that other members have announced again between the last two calls, each with that member's name.
-     * It has this member's own address if another one has announced it. Such members are alive, so the node reports
-     * {@code pool_split} sooner if they do not join. The node calls it right after {@link #seeds}, on the same thread.
+     * It has this member's own address if another one has announced it. Such members are alive, so this member reports
+     * {@code pool_split} sooner if they do not join. The member calls it right after {@link #seeds}, on the same thread.
      */
     default Map<String, String> renewals() {
         return Map.of();

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Seeds through which a node searches for others, again and again: see {@link Cluster#seeds(Seeds)}. Immutable.
+ * Seeds through which a member searches for others, again and again: see {@link Cluster#seeds(Seeds)}. Immutable.
  *
  * @param addresses in the forms of {@link Cluster#join(java.util.Collection)}; an empty list ends the search
- * @param retry the time between attempts until another node has answered for the first time; more than 0
+ * @param retry the time between attempts until another member has answered for the first time; more than 0
  * @param replay whether to hear user events from before the join, as far as the cluster remembers them
  * @param onAsked hears the outcome of each attempt, on the application's executor. The outcome has the addresses that
  *     were tried, and none that belongs to a live member already
  */
 public record Seeds(List<String> addresses, Duration retry, boolean replay, Consumer<? super JoinResult> onAsked) {
-    /** The time between attempts while the node is alone. */
+    /** The time between attempts while the member is alone. */
     public static final Duration WHILE_ALONE = Duration.ofSeconds(5);
 
     /** The time between attempts while the member is not alone. It is shorter after a start that may have missed members. */

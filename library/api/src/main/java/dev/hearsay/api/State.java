@@ -18,6 +18,13 @@ import java.util.function.Function;
  * that all members write. There is no server. Every member holds all of it and writes locally, also while it is alone.
  * When all can reach each other, all converge to the same state.
  *
+ * <pre>{@code
+ * State.SharedMap<String> flags = cluster.state().map("flags", Codec.TEXT);
+ * flags.watch((key, value) -> System.out.println(key + " is " + value.orElse("removed")));
+ * flags.put("checkout", "on").join(); // spreads to all members
+ * String checkout = flags.get("checkout"); // reads the local copy
+ * }</pre>
+ *
  * <p>Any thread may call any method, also inside a listener; none blocks. Reads return what this member has received so
  * far. For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}. A write completes when
  * this member has it, and, with a state store, has saved it. While this member writes faster than it may send, it
@@ -28,7 +35,7 @@ import java.util.function.Function;
  *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers write on without waiting: retry later
  *   <li>{@link StoreOverrun} if it writes faster than its disk: retry later
  *   <li>{@link IllegalStateException} if there is no room, or if this member takes no part in shared state
- *   <li>{@link IllegalStateException} if the node closes first: the write may have been applied, as after a timeout
+ *   <li>{@link IllegalStateException} if the member closes first: the write may have been applied, as after a timeout
  *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
  * </ul>
  *
@@ -380,7 +387,7 @@ public interface State {
     /**
      * Completes once this member has received, for the first time, all that another member had. Reads and look-ups of services show it by
      * then. That takes a few round trips after a join. Use a timeout: it stays pending while no other member shares state. It fails with
-     * {@link IllegalStateException} when the node closes.
+     * {@link IllegalStateException} when the member closes.
      */
     default CompletableFuture<Void> caughtUp() {
         throw new UnsupportedOperationException("this state cannot tell when it has caught up");
@@ -389,7 +396,7 @@ public interface State {
     /**
      * Compares with that member, and completes once this member has all that the other had at the call. Use it where the first member to
      * answer may be as empty as this one. It keeps trying while the member is live. It fails with {@link IllegalStateException} if the member
-     * is not live or shares no state, if this node has to refuse some of its entries, or when the node closes.
+     * is not live or shares no state, if this member has to refuse some of its entries, or when this member closes.
      */
     default CompletableFuture<Void> caughtUp(String member) {
         throw new UnsupportedOperationException("this state cannot tell when it has caught up");

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * were added since stay. Entries expire when they would have. A counter regains the counts that it has lost, and keeps later ones.
  * Repeating an import changes nothing.
  *
- * <p>Any thread may call these methods, except one that runs nodes. <b>They block</b> while they write or read the stream, and leave it
+ * <p>Any thread may call these methods, except one that runs members. <b>They block</b> while they write or read the stream, and leave it
  * open. Each throws {@link IllegalStateException} if this member takes no part in shared state or is still fetching it.
  */
 public interface StateBackup {
@@ -72,7 +72,7 @@ public interface StateBackup {
      * temporary file meanwhile. <b>If this method throws, nothing has changed.</b>
      *
      * @return completes when this member has all entries, in its state store too; the others get them as they get any write. If writing
-     *     stops halfway, it fails with {@link IOException}, or with {@link IllegalStateException} if the node closes. It is safe to repeat the import then. Cancelling it stops the import
+     *     stops halfway, it fails with {@link IOException}, or with {@link IllegalStateException} if the member closes. It is safe to repeat the import then. Cancelling it stops the import
      * @throws InvalidBackup if the backup is cut off, damaged or foreign
      * @throws IllegalStateException if it exceeds this member's limits, or another import is running here
      */

@@ -2,7 +2,7 @@ package dev.hearsay.api;
 
 import org.slf4j.LoggerFactory;
 
-/** Hears of changes to the shared state. The node logs and otherwise ignores its exceptions. */
+/** Hears of changes to the shared state. The member logs and otherwise ignores its exceptions. */
 @FunctionalInterface
 public interface StateListener {
     /** Called for each change. */

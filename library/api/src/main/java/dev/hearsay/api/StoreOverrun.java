@@ -1,7 +1,7 @@
 package dev.hearsay.api;
 
 /**
- * The node refuses a write because too many wait for its disk. Nothing has changed, and the write may be tried again
+ * The member refuses a write because too many wait for its disk. Nothing has changed, and the write may be tried again
  * after a moment.
  */
 public final class StoreOverrun extends IllegalStateException {

@@ -3,7 +3,7 @@ package dev.hearsay.core;
 import java.time.Duration;
 
 /**
- * How a node behaves. Immutable; made from a preset, changed through {@link #toBuilder()}.
+ * How a member behaves. Immutable; made from a preset, changed through {@link #toBuilder()}.
  *
  * <p>The presets have memberlist's numbers, except for the failure detector. {@link #lan()} is the base; {@link #wan()}
  * and {@link #local()} say only what is different. What each field means, what raising it costs and what zero does is

@@ -82,7 +82,7 @@ public final class ConfigBuilder {
 
     /**
      * One member is probed each period (SWIM's T'; memberlist {@code ProbeInterval}). Raising it saves traffic and
-     * delays detection in proportion: a crash is first noticed after 1.58 periods on average. A node in bad health
+     * delays detection in proportion: a crash is first noticed after 1.58 periods on average. A member in bad health
      * stretches its own period ({@link #healthMax}). Above zero. Default 1 s (LAN), 5 s (WAN).
      */
     public ConfigBuilder protocolPeriod(Duration value) {
@@ -132,10 +132,10 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How many members this node keeps an idle stream to, so that each end notices at once when the other process dies
-     * (memberlist has nothing like it). On average others keep as many to this node, so each guard costs two TCP
-     * connections and two file descriptors. They cause traffic only when they break. Only Hearsay nodes with Serf's
-     * layer use them. 0: the node opens none, but accepts those of others. 0 to {@value #MAX_GUARDS}. Default 3.
+     * How many others this member keeps an idle stream to, so that each end notices at once when the other process dies
+     * (memberlist has nothing like it). On average others keep as many to this member, so each guard costs two TCP
+     * connections and two file descriptors. They cause traffic only when they break. Only Hearsay members with Serf's
+     * layer use them. 0: the member opens none, but accepts those of others. 0 to {@value #MAX_GUARDS}. Default 3.
      */
     public ConfigBuilder guards(int value) {
         guards = range("guards", value, 0, MAX_GUARDS);
@@ -143,7 +143,7 @@ public final class ConfigBuilder {
     }
 
     /**
-     * Bound of the local health score, exclusive (Lifeguard; memberlist {@code AwarenessMaxMultiplier}). A node with
+     * Bound of the local health score, exclusive (Lifeguard; memberlist {@code AwarenessMaxMultiplier}). A member with
      * score s stretches its protocol period to (s + 1) times. 1: never stretched. Default 8.
      */
     public ConfigBuilder healthMax(int value) {
@@ -152,7 +152,7 @@ public final class ConfigBuilder {
     }
 
     /**
-     * Whether the node uses the driver's measurements of its own machine ({@link Load}). After a pause it then accuses
+     * Whether the member uses the driver's measurements of its own machine ({@link Load}). After a pause it then accuses
      * nobody until it has read the waiting packets, and while it runs late it probes more slowly. If off, it infers its
      * health from missing answers alone, as memberlist does. Default true.
      */
@@ -272,7 +272,7 @@ public final class ConfigBuilder {
     }
 
     /**
-     * The longest packet that this node sends, as UDP payload (memberlist {@code UDPBufferSize}). A packet above the
+     * The longest packet that this member sends, as UDP payload (memberlist {@code UDPBufferSize}). A packet above the
      * network's MTU is dropped, or is fragmented and lost with any one fragment. At the default or below, packets are
      * filled to at most 1,232 bytes, which every IPv6 path carries, and only a message that needs more makes a longer
      * one. Above the default, all packets are filled to this size. 512 to 65,507. Default 1400.

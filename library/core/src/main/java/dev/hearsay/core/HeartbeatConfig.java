@@ -3,19 +3,19 @@ package dev.hearsay.core;
 import java.time.Duration;
 
 /**
- * Whether a node judges members by their heartbeats instead of probing them, and how. Immutable.
+ * Whether a member judges the others by their heartbeats instead of probing them, and how. Immutable.
  * {@link dev.hearsay.core.detector.Heartbeats} explains the protocol.
  *
- * @param detector which failure detector this node uses. Default {@link Detector#SWIM}, which ignores the other
+ * @param detector which failure detector this member uses. Default {@link Detector#SWIM}, which ignores the other
  *     settings
- * @param interval how often a node raises its own counter and sends counters, above 0. Raising it saves traffic and
+ * @param interval how often a member raises its own counter and sends counters, above 0. Raising it saves traffic and
  *     delays detection in proportion. At most 10 min. Default 1 s (as Akka and Pekko)
  * @param fanout to how many random members each time, 1 to 64. Each costs a packet per interval; the time from
  *     heartbeat to heartbeat falls in proportion while there are more members than {@code fanout × subsetBytes / 12}.
  *     Default 3, as gossip's
  * @param subsetBytes bytes of the counters of others in a packet, 12 for each, 0 to 60,000; never more than fits into
  *     {@link Config#packetBytes()}. Raising it costs that much per packet, and shortens the time from heartbeat to
- *     heartbeat in large clusters. 0: a node sends its own counter only. Default 1,200, for 100 members
+ *     heartbeat in large clusters. 0: a member sends its own counter only. Default 1,200, for 100 members
  * @param threshold phi at which a member is suspected, 0.5 to 100: wrong once in 10^threshold heartbeats, if they are
  *     regular (Hayashibara et al. 2004). Raising it delays detection by about one deviation for each 2 or 3. Default 8
  *     (Cassandra, Akka, Pekko)
@@ -57,7 +57,7 @@ public record HeartbeatConfig(
             Duration.ofSeconds(3),
             Duration.ZERO);
 
-    /** How a node finds out who has failed. */
+    /** How a member finds out who has failed. */
     public enum Detector {
         /** It probes one member after the other (SWIM, with Lifeguard). */
         SWIM,
@@ -84,7 +84,7 @@ public record HeartbeatConfig(
         Bounds.nanos("heartbeat timeout", timeout, 0);
     }
 
-    /** Returns whether this node judges members by heartbeats. */
+    /** Returns whether this member judges the others by heartbeats. */
     public boolean selected() {
         return detector == Detector.HEARTBEAT;
     }

@@ -8,7 +8,7 @@ package dev.hearsay.core;
  *     event that does not fit into a packet is refused, whatever this limit
  * @param queryBytes longest encoded query: 1 to {@value #MAX_USER_EVENT_BYTES} bytes, default 1,024
  * @param answerBytes longest encoded answer to a query: 1 to {@value #MAX_USER_EVENT_BYTES} bytes, default 1,024
- * @param coordinates whether this node takes part in network coordinates. If not, its acks are 130 bytes shorter, and
+ * @param coordinates whether this member takes part in network coordinates. If not, its acks are 130 bytes shorter, and
  *     nobody can estimate its round trips
  */
 public record SerfConfig(int userEventBytes, int queryBytes, int answerBytes, boolean coordinates) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A member under suspicion, as one node sees it (Lifeguard, section IV-B).
+ * A member under suspicion, as the local member sees it (Lifeguard, section IV-B).
  *
  * @param member its name
  * @param accusers the accusers that count: the first raised the suspicion, the others confirmed it
@@ -19,7 +19,7 @@ public record Suspected(String member, List<String> accusers, long ageNanos, lon
         accusers = List.copyOf(accusers);
     }
 
-    /** Returns a node's current suspicions, in the order of its table. Call it on the node's thread. */
+    /** Returns a member's current suspicions, in the order of its table. Call it on the member's thread. */
     public static List<Suspected> of(Node node, long now) {
         List<Suspected> all = new ArrayList<>(node.suspicions.size());
         MemberTable members = node.members();

@@ -30,7 +30,7 @@ public record Versions(int protocolMin, int protocolMax, int protocol, int deleg
     /**
      * Returns whether members with these and the other versions can share a cluster. Both must be plausible, and each
      * one's protocol and delegate versions must lie in the other's ranges. memberlist ({@code verifyProtocol}) checks
-     * all members against each other and fails the whole push/pull. Hearsay checks each member against this node.
+     * all members against each other and fails the whole push/pull. Hearsay checks each member against the local one.
      */
     public boolean compatible(Versions other) {
         return plausible() && other.plausible() && other.understands(this) && understands(other);

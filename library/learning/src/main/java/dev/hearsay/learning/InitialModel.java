@@ -29,7 +29,7 @@ public final class InitialModel {
     }
 
     /**
-     * Returns how many copies this member has posted for averaging in this run. After a restart of its node under the same name, that is
+     * Returns how many copies this member has posted for averaging in this run. After its restart under the same name, that is
      * what a peer has last seen, which may be a few less. It is 0 for a newcomer, and after a withdrawal.
      */
     public long calls() {

@@ -33,7 +33,7 @@ public final class Models {
     /** A guess. Each holds at least its own size in memory. */
     static final int MAX_MODELS = 64;
 
-    /** The node keeps its instance alive, as the handler of pulls. The instance refers to the node, so this map must not. */
+    /** The member keeps its instance alive, as the handler of pulls. The instance refers to the member, so this map must not. */
     private static final Map<Cluster, WeakReference<Models>> OF_NODE = new WeakHashMap<>();
 
     final Cluster cluster;
@@ -53,7 +53,7 @@ public final class Models {
     }
 
     /**
-     * Returns the models as this node sees them. Each call for a node returns the same object. Nothing is sent yet.
+     * Returns the models as this member sees them. Each call for a member returns the same object. Nothing is sent yet.
      *
      * @throws IllegalStateException without shared state, as on bare memberlist
      */
@@ -214,7 +214,7 @@ public final class Models {
         return model == null ? new byte[] {Piece.NO_MODEL} : model.versions.answer(pull);
     }
 
-    /** Returns a future of the node's kind. In a simulation, waiting for it throws instead of blocking for ever. */
+    /** Returns a future of the member's kind. In a simulation, waiting for it throws instead of blocking for ever. */
     static <T> CompletableFuture<T> newFuture(Cluster cluster) {
         return cluster.closed().newIncompleteFuture();
     }

@@ -82,7 +82,7 @@ public final class SharedModel {
     /**
      * Begins or resumes this member's training. It waits for the other trainers, and returns the model to train: this member's last post,
      * or else a peer's, or else the one given. Peers are tried by falling age; with {@link Trust#NONE}, the highest age comes last.
-     * A trainer whose node has restarted gets its {@linkplain InitialModel#calls count of calls} and its weight back from its peers. It may
+     * A trainer whose member has restarted gets its {@linkplain InitialModel#calls count of calls} and its weight back from its peers. It may
      * resume even if they have finished without it.
      *
      * <p>A live member counts from its first call with the same tensor names, types and shapes, and {@link #finish} waits for it from then
@@ -93,7 +93,7 @@ public final class SharedModel {
      * @param minMembers how many members must take part, this one included; 1 to 256
      * @return fails with {@link TooFewMembersException}, as {@link #fetch} does if peers have posted and none delivers, with
      *     {@link RunFinishedException} if the run has finished and this member has no part left in it, and with {@link IllegalStateException} if the
-     *     node has not joined its cluster within the limit, the model is withdrawn or the node closes
+     *     member has not joined its cluster within the limit, the model is withdrawn or the member closes
      * @throws IllegalArgumentException if an argument is out of range, and as {@link #average} does
      * @throws IllegalStateException as {@link #average} does, which includes {@link RunFinishedException}
      */
@@ -143,7 +143,7 @@ public final class SharedModel {
      * @param minMembers how many models the result must be made of, this one included; 1 to 256. Choose a majority of the trainers:
      *     with all of them, the loss of one fails the call
      * @return fails with {@link TooFewMembersException}, as {@link #fetch} does if no holder of the final model delivers it, and with
-     *     {@link IllegalStateException} if the model is withdrawn or the node closes
+     *     {@link IllegalStateException} if the model is withdrawn or the member closes
      * @throws IllegalArgumentException if an argument is out of range, and as {@link #average} does
      * @throws RunFinishedException if another closing call of this member is under way, or has succeeded with another copy
      */

@@ -11,7 +11,7 @@
  * SharedModel.finish   -&gt;  Finishing     waits for the Roster, and settles who averages for all (Standing)
  * </pre>
  *
- * <p>The package uses the public API and the node's clock. It has no thread, and its random choices follow from the member's name and
+ * <p>The package uses the public API and the member's clock. It has no thread, and its random choices follow from the member's name and
  * model, so a simulation repeats exactly.
  *
  * <p><b>Public API</b>.

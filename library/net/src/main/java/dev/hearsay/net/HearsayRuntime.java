@@ -18,10 +18,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that nodes run on. Any number of nodes share a runtime: each belongs to one of its event loops, and they
+ * The threads that members run on. Any number of members share a runtime: each belongs to one of its event loops, and they
  * share the threads for callbacks and name lookups.
  *
- * <p>By default, all nodes of a JVM share one runtime, which starts with the first node and ends with the last. All
+ * <p>By default, all members of a JVM share one runtime, which starts with the first member and ends with the last. All
  * threads are daemons named {@code hearsay-...}: at most {@value #LOOPS} event loops, {@value #RESOLVER_THREADS}
  * threads for name lookups, one for TLS, and one pool each for listeners, request handlers and functions chained to futures. All but the loops end
  * when idle.
@@ -37,14 +37,14 @@ public final class HearsayRuntime implements AutoCloseable {
     private static final int IDLE_SECONDS = 10;
     private static final int SHUTDOWN_SECONDS = 2;
 
-    /** How long a closing node waits for threads that still run the application's code or a name lookup. A guess. */
+    /** How long a closing member waits for threads that still run the application's code or a name lookup. A guess. */
     static final long END_MILLIS = 2_000;
 
     /** The same for all runtimes, as it depends on the class path alone. */
     static final Transport TRANSPORT = ClassLoaderLeaks.prepare(Transport::best);
 
     private static final Object LOCK = new Object();
-    /** The only singleton: a thousand embedded nodes must not need a thousand thread pools. */
+    /** The only singleton: a thousand embedded members must not need a thousand thread pools. */
     private static @Nullable HearsayRuntime shared;
 
     private final TrackedThreads threads = new TrackedThreads();
@@ -61,7 +61,7 @@ public final class HearsayRuntime implements AutoCloseable {
     private final CallbackThreads following;
     private final ThreadPoolExecutor resolvers;
     private final ThreadPoolExecutor handshakes;
-    /** The users of the threads: each running node, and the creator until it calls {@link #close()}. */
+    /** The users of the threads: each running member, and the creator until it calls {@link #close()}. */
     private int users = 1;
 
     private boolean closed;
@@ -79,15 +79,15 @@ public final class HearsayRuntime implements AutoCloseable {
     }
 
     /**
-     * Makes a runtime of one's own, with {@value #LOOPS} event loops. Close it when no further node will be started on it.
+     * Makes a runtime of one's own, with {@value #LOOPS} event loops. Close it when no further member will be started on it.
      */
     public static HearsayRuntime create() {
         return new HearsayRuntime(LOOPS);
     }
 
     /**
-     * Ends the threads as soon as the last node on them has stopped; does not wait for that. Repeating it has no effect. Once it is
-     * called, the last node's {@link dev.hearsay.api.Cluster#closed()} completes when the threads have ended.
+     * Ends the threads as soon as the last member on them has stopped; does not wait for that. Repeating it has no effect. Once it is
+     * called, the last member's {@link dev.hearsay.api.Cluster#closed()} completes when the threads have ended.
      */
     @Override
     public void close() {
@@ -100,7 +100,7 @@ public final class HearsayRuntime implements AutoCloseable {
         release();
     }
 
-    /** Holds the JVM's shared runtime for one node, until {@link #release()}. */
+    /** Holds the JVM's shared runtime for one member, until {@link #release()}. */
     static HearsayRuntime acquireShared() {
         synchronized (LOCK) {
             HearsayRuntime runtime = shared;
@@ -114,7 +114,7 @@ public final class HearsayRuntime implements AutoCloseable {
         }
     }
 
-    /** Holds this runtime for one node; give it back with {@link #release()}. */
+    /** Holds this runtime for one member; give it back with {@link #release()}. */
     HearsayRuntime acquire() {
         synchronized (LOCK) {
             if (closed) {
@@ -160,7 +160,7 @@ public final class HearsayRuntime implements AutoCloseable {
     }
 
     /**
-     * An event loop, and what its nodes share.
+     * An event loop, and what its members share.
      *
      * @param callbacks runs listeners, unless the application has an executor of its own
      * @param handlers runs request handlers, likewise. They cannot hold up listeners or a handover
@@ -186,7 +186,7 @@ public final class HearsayRuntime implements AutoCloseable {
                 following.from(loop));
     }
 
-    /** Returns the lane for the next node, round robin among those whose loop has not died. */
+    /** Returns the lane for the next member, round robin among those whose loop has not died. */
     Lane nextLane() {
         List<Lane> running =
                 lanes.stream().filter(lane -> !lane.loop().isShuttingDown()).toList();
@@ -194,7 +194,7 @@ public final class HearsayRuntime implements AutoCloseable {
         return choice.get(Math.floorMod(nextLane.getAndIncrement(), choice.size()));
     }
 
-    /** Returns the probe phase for the next node. */
+    /** Returns the probe phase for the next member. */
     ProbePhase nextPhase(long periodNanos) {
         return ProbePhase.of(phasesTaken.getAndIncrement(), firstPhase, periodNanos);
     }

@@ -84,6 +84,13 @@ class SerfLayerTest {
     }
 
     @Test
+    void the_encoding_of_a_first_event_takes_thirty_of_its_bytes() throws Exception {
+        Cluster node = nodes.start("a");
+        assertTrue(refusal(node.event("e", new byte[482])).endsWith("after encoding"));
+        node.event("e", new byte[481]).get(5, TimeUnit.SECONDS);
+    }
+
+    @Test
     void who_joins_hears_events_of_before_only_if_it_wants_to() throws Exception {
         Cluster old = nodes.start("old");
         Cluster older = nodes.start("older");

@@ -27,7 +27,7 @@ public enum Capability {
     /** See {@link Peers.Ability#STATE}. */
     STATE("state"),
 
-    /** See {@link Peers.Ability#HEARTBEATS}. Only a node that judges by heartbeats announces it. */
+    /** See {@link Peers.Ability#HEARTBEATS}. Only a member that judges by heartbeats announces it. */
     HEARTBEATS("heartbeats"),
     /** See {@link Peers.Ability#COMPACT_ACKS}. */
     COMPACT_ACKS("compact-acks"),
@@ -38,7 +38,7 @@ public enum Capability {
     /** It votes on claims, and on leases if it is a voter. */
     LEASES("leases"),
 
-    /** It reads the headers of requests. Only a node with an interceptor announces it. */
+    /** It reads the headers of requests. Only a member with an interceptor announces it. */
     REQUEST_HEADERS("request-headers"),
 
     /** It keeps tickets for counters and sets, and its clears say which counts they have seen. */
@@ -56,12 +56,12 @@ public enum Capability {
         this.text = text;
     }
 
-    /** Returns the capabilities of a node of this release that probes, as an immutable set in the order of the bits. */
+    /** Returns the capabilities of a member of this release that probes, as an immutable set in the order of the bits. */
     public static Set<Capability> ours() {
         return OURS;
     }
 
-    /** Returns the capabilities of a node with that configuration, as an immutable set in the order of the bits. */
+    /** Returns the capabilities of a member with that configuration, as an immutable set in the order of the bits. */
     public static Set<Capability> ours(Config config) {
         return config.heartbeats().selected() ? WITH_HEARTBEATS : OURS;
     }

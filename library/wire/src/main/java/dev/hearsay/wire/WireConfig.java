@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What goes around messages on the wire: the settings that the members of a cluster agree on, under memberlist's names.
- * Immutable; to change something while the node runs, such as the key, give the codecs another one.
+ * Immutable; to change something while the member runs, such as the key, give the codecs another one.
  *
  * <p>To encrypt a running cluster, give all members the keyring with both verifications off, then turn on
  * {@code verifyOutgoing} on all, then {@code verifyIncoming}.

@@ -496,7 +496,7 @@ public enum Setting {
     DISABLE_COORDINATES(onOff("disable_coordinates", false)
             .key("Keeps no network coordinates: nobody can estimate round trips to it.")),
     USER_EVENT_SIZE_LIMIT(number("user_event_size_limit", "512", 1, SerfConfig.MAX_USER_EVENT_BYTES)
-            .key("Longest user event, name and payload, in bytes; 1 to 9216.")),
+            .key("Longest user event in bytes, of which its encoding takes 30 to 40; 1 to 9216.")),
     QUERY_SIZE_LIMIT(number("query_size_limit", "1024", 1, SerfConfig.MAX_USER_EVENT_BYTES)
             .key("Longest query in bytes; 1 to 9216.")),
     QUERY_RESPONSE_SIZE_LIMIT(number("query_response_size_limit", "1024", 1, SerfConfig.MAX_USER_EVENT_BYTES)

@@ -12,7 +12,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
-/** {@code /actuator/hearsay}: the cluster as this node sees it. */
+/** {@code /actuator/hearsay}: the cluster as this member sees it. */
 @Endpoint(id = "hearsay")
 public final class HearsayEndpoint {
     private final Cluster cluster;

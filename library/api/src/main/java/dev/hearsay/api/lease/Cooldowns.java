@@ -28,13 +28,13 @@ public final class Cooldowns {
         this.store = cluster.feature(CooldownStore.class);
     }
 
-    /** Returns the cooldowns as a node sees them. */
+    /** Returns the cooldowns as a member sees them. */
     public static Cooldowns of(Cluster cluster) {
         return new Cooldowns(requireNonNull(cluster, "cluster is null"));
     }
 
     /**
-     * Completes with whether the name has a cooldown. Before it says no, the node asks the voters, which takes a round
+     * Completes with whether the name has a cooldown. Before it says no, the member asks the voters, which takes a round
      * trip. Fails with {@link LeaseException} if too few of them are live, or have answered within 30 s.
      */
     public CompletableFuture<Boolean> isActive(String name) {

@@ -13,7 +13,7 @@ public interface Grant extends AutoCloseable {
     /** Returns whether this member still holds it. Once false, it stays false. */
     boolean isHeld();
 
-    /** Completes when it is closed or lost, or the node stops. It never fails. */
+    /** Completes when it is closed or lost, or the member stops. It never fails. */
     CompletableFuture<Void> ended();
 
     /** Releases it, so that another member can have it at once. Repeating the call has no effect. */

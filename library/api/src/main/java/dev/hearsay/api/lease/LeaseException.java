@@ -4,7 +4,7 @@ package dev.hearsay.api.lease;
 public final class LeaseException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Creates a failure without a stack, which would show only the node's loop. */
+    /** Creates a failure without a stack, which would show only the member's loop. */
     public LeaseException(String message) {
         super(message, null, true, false);
     }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Gives a name to one member at a time, under one of two rules.
  *
  * <ul>
- *   <li>A {@link Lease} <b>never has two holders</b>. It needs a majority of the voters that the node's builder names,
+ *   <li>A {@link Lease} <b>never has two holders</b>. It needs a majority of the voters that the member's builder names,
  *       so it may have none.
  *   <li>A {@link Claim} <b>has a holder on each side of a split</b>. It needs no setting, and asks all live members.
  * </ul>
@@ -39,8 +39,8 @@ import java.util.function.Consumer;
  *
  * <p>Any thread may call any method, and none blocks. Nothing may be null. A name has 1 to {@value #MAX_NAME_BYTES}
  * bytes of UTF-8, or the call throws {@link IllegalArgumentException}. The methods for leases throw
- * {@link IllegalStateException} if the node has no voters. Futures fail with {@link LeaseException} at a limit, and with
- * {@link IllegalStateException} when the node closes. Cancelling a future withdraws the request.
+ * {@link IllegalStateException} if the member has no voters. Futures fail with {@link LeaseException} at a limit, and with
+ * {@link IllegalStateException} when the member closes. Cancelling a future withdraws the request.
  */
 public interface Leases {
     /** How long a vote for a lease lasts, and how long a voter abstains after its start, by default. */
@@ -56,7 +56,7 @@ public interface Leases {
     int MAX_CLAIMS = 10_000;
 
     /**
-     * Returns the leases and claims of a node.
+     * Returns the leases and claims of a member.
      *
      * @throws IllegalStateException on bare memberlist
      */
@@ -130,7 +130,7 @@ public interface Leases {
      * a second later.
      *
      * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
-     * The node renews the lease meanwhile. {@link Cluster#leave} waits 30 s for that, and {@link Cluster#close} half of
+     * The member renews the lease meanwhile. {@link Cluster#leave} waits 30 s for that, and {@link Cluster#close} half of
      * the builder's {@code leaveOnClose}. The default executor has 256 threads at most.
      * In virtual time a job may block only with {@code callbackThreads()}: otherwise use {@link #every} or {@link #hold}.
      */
@@ -166,7 +166,7 @@ public interface Leases {
     }
 
     /**
-     * Waits for the lease, for as long as it takes. The node renews it until it is closed. A {@code get} that times out or
+     * Waits for the lease, for as long as it takes. The member renews it until it is closed. A {@code get} that times out or
      * is interrupted leaves the request open: cancel the future, or use {@link #tryHold(String, Duration)}.
      */
     CompletableFuture<Lease> hold(String name);
@@ -196,7 +196,7 @@ public interface Leases {
 
     /**
      * Tells the listener who holds a lease, first as soon as that is known and then after each change, on the application's
-     * executor. The node asks the voters each second, so it can miss a brief holder. It says nothing while no majority
+     * executor. The member asks the voters each second, so it can miss a brief holder. It says nothing while no majority
      * can tell.
      */
     default Cluster.Subscription onHolderChanged(String name, Consumer<Optional<Holder>> listener) {

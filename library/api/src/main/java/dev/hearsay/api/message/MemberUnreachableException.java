@@ -17,7 +17,7 @@ public final class MemberUnreachableException extends RequestException {
         this.unsent = !sent;
     }
 
-    /** Returns false if the request never left this node, or a leaving member refused it. No handler has run then, so it is safe to repeat. */
+    /** Returns false if the request never left this member, or a leaving member refused it. No handler has run then, so it is safe to repeat. */
     public boolean sent() {
         return !unsent;
     }

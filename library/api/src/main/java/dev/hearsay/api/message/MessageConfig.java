@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 
 /**
- * A node's limits for requests, and for the links that carry requests and topics. Start from {@link #DEFAULTS}.
+ * A member's limits for requests, and for the links that carry requests and topics. Start from {@link #DEFAULTS}.
  * All values are positive, and times are at most a day.
  *
- * <p>A node on real sockets lowers the default byte limits to fit a small heap. Changing either byte limit turns that off
+ * <p>A member on real sockets lowers the default byte limits to fit a small heap. Changing either byte limit turns that off
  * for requests, and changing {@code maxBufferedBytes} also for topics.
  *
  * @param timeout how long a sender waits, unless the {@link RequestType} has a timeout

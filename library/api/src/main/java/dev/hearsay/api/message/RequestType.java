@@ -64,7 +64,7 @@ public record RequestType<Q, R>(
         return of(name, RAW, RAW);
     }
 
-    /** Returns a type with these codecs and the node's timeout. */
+    /** Returns a type with these codecs and the member's timeout. */
     public static <Q, R> RequestType<Q, R> of(String name, Codec<Q> request, Codec<R> reply) {
         return new RequestType<>(name, request, reply, null);
     }

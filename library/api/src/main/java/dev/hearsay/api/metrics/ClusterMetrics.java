@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A node's metrics under the agent's names, such as {@code hearsay.members}. Thread-safe. The values are at most half a second old.
+ * A member's metrics under the agent's names, such as {@code hearsay.members}. Thread-safe. The values are at most half a second old.
  *
  * <pre>{@code
  * new ClusterMetrics(cluster).bindTo(registry);
@@ -24,7 +24,7 @@ public final class ClusterMetrics implements MeterBinder {
 
     private final Cluster cluster;
 
-    /** Makes the metrics of this node. A registry takes those of one node only. */
+    /** Makes the metrics of this member. A registry takes those of one member only. */
     public ClusterMetrics(Cluster cluster) {
         this.cluster = requireNonNull(cluster, "cluster is null");
     }

@@ -3,7 +3,7 @@ package dev.hearsay.api.partition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the requests of one name to the keys that a node holds.
+ * Handles the requests of one name to the keys that a member holds.
  *
  * @param <Q> the type of the payload
  * @param <R> the type of the reply

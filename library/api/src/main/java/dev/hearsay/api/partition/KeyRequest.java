@@ -11,6 +11,6 @@ public interface KeyRequest<Q> extends Request<Q> {
     /** Returns the key that the sender gave to {@link Partitions#request}. */
     String key();
 
-    /** Returns the key's partition, which this node holds. */
+    /** Returns the key's partition, which this member holds. */
     int partition();
 }

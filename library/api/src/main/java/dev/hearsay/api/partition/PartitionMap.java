@@ -83,7 +83,7 @@ public final class PartitionMap {
         return members;
     }
 
-    /** Returns a hash of the members and their partitions, to compare maps between nodes. Versions have no order. */
+    /** Returns a hash of the members and their partitions, to compare two members' maps. Versions have no order. */
     public long version() {
         return version;
     }

@@ -17,14 +17,28 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * A {@link PartitionMap} that follows a cluster's members. Each node computes it from its own member list, so
+ * Sharding: gives every key an owner, and moves a partition's state when its owner changes.
+ *
+ * <pre>{@code
+ * Map<Integer, Long> hits = new ConcurrentHashMap<>();
+ * Codec<Long> number = Codec.json(Long.class);
+ * RequestType<Long, Long> add = RequestType.of("add", number, number);
+ * Partitions partitions = cluster.partitions()
+ *         .onAcquire(number, (partition, received) -> hits.put(partition, received.orElse(0L)))
+ *         .onRelease(number, partition -> hits.remove(partition))
+ *         .onRequest(add, request -> hits.merge(request.partition(), request.payload(), Long::sum))
+ *         .build();
+ * long total = partitions.request("alice", add, 1L).join(); // runs on the owner of "alice"
+ * }</pre>
+ *
+ * <p>The {@link PartitionMap} follows the cluster's members. Each member computes it from its own member list, so
  * <b>a partition has an owner on each side of a split</b>.
  *
  * <p>Any thread may call any method, and none blocks. Nothing may be null. Use {@link #map()} for several answers from
  * the same map.
  */
 public interface Partitions extends AutoCloseable {
-    /** A member with this tag is in no map. A node sets it while it hands over before leaving. */
+    /** A member with this tag is in no map. A member sets it while it hands over before leaving. */
     String LEAVING_TAG = "hearsay-leaving";
 
     /** Most bytes in the state of one partition. */
@@ -40,7 +54,7 @@ public interface Partitions extends AutoCloseable {
     }
 
     /**
-     * Returns the start and end of all handovers on a node, for frameworks.
+     * Returns the start and end of all handovers on a member, for frameworks.
      *
      * @throws IllegalStateException on bare memberlist
      */
@@ -93,10 +107,10 @@ public interface Partitions extends AutoCloseable {
         return map().subset(tenant, size);
     }
 
-    /** Returns whether the map names this node as the key's owner. A handover may still be under way. */
+    /** Returns whether the map names this member as the key's owner. A handover may still be under way. */
     boolean isMine(String key);
 
-    /** Returns the partitions whose owner in the map is this node, in order. Immutable. */
+    /** Returns the partitions whose owner in the map is this member, in order. Immutable. */
     List<Integer> mine();
 
     /**
@@ -117,22 +131,22 @@ public interface Partitions extends AutoCloseable {
     Cluster.Subscription listen(Consumer<? super PartitionChange> listener);
 
     /**
-     * Ends the listeners, and returns at once. With a handover, the node releases its partitions, leaves the maps with this
+     * Ends the listeners, and returns at once. With a handover, the member releases its partitions, leaves the maps with this
      * {@linkplain Builder#name name} by the tag {@code hearsay-closed/NAME}, and hands the states over within
      * {@link Builder#leaveTimeout}. {@link Cluster#close} waits for that. Repeating the call has no effect.
      */
     @Override
     void close();
 
-    /** Completes after {@link #close} or the end of the node, when the handover and its callbacks have ended or timed out. */
+    /** Completes after {@link #close} or the end of the member, when the handover and its callbacks have ended or timed out. */
     default CompletableFuture<Void> closed() {
         throw new UnsupportedOperationException("these partitions do not report their end");
     }
 
-    /** Starts and ends all handovers of a node, for a framework that does not see each of them. Thread-safe. */
+    /** Starts and ends all handovers of a member, for a framework that does not see each of them. Thread-safe. */
     interface Lifecycle {
         /**
-         * Keeps the node from acquiring partitions until the result is closed. For a node that gets its seeds late, prefer
+         * Keeps the member from acquiring partitions until the result is closed. For a member that gets its seeds late, prefer
          * {@link dev.hearsay.api.Lifecycle#hold}, which also covers claims and jobs.
          */
         Cluster.Subscription hold();
@@ -179,7 +193,7 @@ public interface Partitions extends AutoCloseable {
         Builder keyHash(KeyHash keyHash);
 
         /**
-         * Sets what starts work on a partition that this node owns. It gets the partition and the state that the former
+         * Sets what starts work on a partition that this member owns. It gets the partition and the state that the former
          * owner's {@link #onRelease} returned. The state is empty at first and after a crash. A member that may not have
          * been the only holder, as after a split or a long pause, releases the partition and acquires it again.
          *
@@ -251,7 +265,7 @@ public interface Partitions extends AutoCloseable {
         }
 
         /**
-         * Sets a handler that replies later. {@link #onRelease} waits for its stages, at most for the node's request timeout.
+         * Sets a handler that replies later. {@link #onRelease} waits for its stages, at most for the member's request timeout.
          *
          * <p><b>The stages overlap, even for one key:</b> the partition's next call starts as soon as the handler has
          * returned. Handlers that read, wait and then write lose updates, unless the application chains their stages.
@@ -306,11 +320,11 @@ public interface Partitions extends AutoCloseable {
         Builder executor(Executor executor);
 
         /**
-         * Computes the first map, and follows the members from then on. A node that knows no other member owns
+         * Computes the first map, and follows the members from then on. A member that knows no other member owns
          * everything. It acquires a partition without state only after its seeds, and joins that are under way, have answered
-         * or failed. So give the node its seeds first.
+         * or failed. So give the member its seeds first.
          *
-         * @throws IllegalStateException if the node is closed, or has another handover with this name
+         * @throws IllegalStateException if the member is closed, or has another handover with this name
          * @throws IllegalArgumentException if {@link #loadConcurrency} exceeds {@link #concurrency}
          */
         Partitions build();

@@ -189,7 +189,7 @@ public sealed interface CheckTarget {
     }
 
     /**
-     * A program, run without a shell. Exit code 0 passes, 1 warns, and all else is critical. A node refuses it unless it allows script
+     * A program, run without a shell. Exit code 0 passes, 1 warns, and all else is critical. A member refuses it unless it allows script
      * checks.
      *
      * @param args the program and its arguments; 1 to 256

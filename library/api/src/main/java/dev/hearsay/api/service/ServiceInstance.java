@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A service on one member, as this node sees it. Immutable.
+ * A service on one member, as the local member sees it. Immutable.
  *
  * @param service what the member has registered
  * @param member the member's name

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * <p>Any thread may call any method, and none blocks. Returned collections are immutable. Names match in any letter case.
  *
  * <p>The future of a change completes when this member's look-ups show it. It fails with {@link IllegalArgumentException} above a limit or
- * for a check that the node cannot run. It fails with {@link IllegalStateException} if the node is closed, or if shared state is off or
+ * for a check that the member cannot run. It fails with {@link IllegalStateException} if the member is closed, or if shared state is off or
  * full. A change that fails has no effect.
  */
 public interface Services {
@@ -63,7 +63,7 @@ public interface Services {
     /**
      * Has {@link #random}, {@link #roundRobin} and {@link #candidates} keep calls in this member's zone or region. A zone
      * with less weight than the mean of its region's zones keeps that fraction of its calls, and gives the rest to zones
-     * above the mean. That assumes evenly spread callers. Without the tag, the node has the condition {@code zone_unknown}.
+     * above the mean. That assumes evenly spread callers. Without the tag, the member has the condition {@code zone_unknown}.
      *
      * @throws UnsupportedOperationException if this is a wrapper that does not forward the call
      */

@@ -6,7 +6,15 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A named channel from any member to all that subscribe. Each listener gets each message once and in its publisher's
- * order, or hears of a {@link Gap}. Messages are kept in memory only. A message vanishes without a gap only if its
+ * order, or hears of a {@link Gap}.
+ *
+ * <pre>{@code
+ * Topic<String> orders = cluster.topic("orders", Codec.TEXT);
+ * orders.subscribe(message -> System.out.println(message.publisher() + ": " + message.payload()));
+ * orders.publish("order 17 is paid").join();
+ * }</pre>
+ *
+ * <p>Messages are kept in memory only. A message vanishes without a gap only if its
  * publisher crashes or reports {@link dev.hearsay.api.ShutdownReport#lostData()}. The gaps of a stopped publisher are
  * known for an hour. Thread-safe.
  *
@@ -53,12 +61,12 @@ public interface Topic<T> {
     }
 
     /**
-     * Delivers all messages published after this call, including this node's own, until the subscription is closed.
+     * Delivers all messages published after this call, including this member's own, until the subscription is closed.
      * Messages that are still under way may arrive too.
      *
      * @param last how many earlier messages of each publisher come first, as far as they are kept
      * @throws IllegalArgumentException if {@code last} is not 0 to {@value #MAX_HISTORY}
-     * @throws IllegalStateException if the node is closed, or has {@linkplain #MAX_SUBSCRIPTIONS too many} subscriptions
+     * @throws IllegalStateException if the member is closed, or has {@linkplain #MAX_SUBSCRIPTIONS too many} subscriptions
      */
     Cluster.Subscription subscribe(int last, TopicListener<T> listener);
 

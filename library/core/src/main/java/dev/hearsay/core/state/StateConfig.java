@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * How shared state spreads, and how much of it there may be. Immutable; {@link #DEFAULTS} are for a LAN.
  *
- * @param enabled whether this node takes part. If not, it stores and sends nothing
+ * @param enabled whether this member takes part. If not, it stores and sends nothing
  * @param mode how writes spread; default {@link Mode#PUSH_THEN_PULL}
  * @param fanout to how many members a round goes, 1 to 32, default 4. Spreading takes log(n) / log(fanout) hops, so
  *     more are faster, but cost announcements
@@ -18,21 +18,21 @@ import java.time.Duration;
  *     {@link dev.hearsay.core.Config#forwardDelayNanos()}
  * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100
  *     bytes. Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
- * @param bytesPerSecond the most bytes of entries that this node sends in all; default 8 MiB
+ * @param bytesPerSecond the most bytes of entries that this member sends in all; default 8 MiB
  * @param peerBytesPerSecond the most bytes of entries that one member gets on request; default 4 MiB
  * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. Facts may exceed this
- *     and {@code maxBytes} by a tenth. A node on real sockets
+ *     and {@code maxBytes} by a tenth. A member on real sockets
  *     lowers that default to one for each KiB of heap
- * @param maxBytes how many bytes all entries may take in memory; default 256 MiB. A node on real sockets lowers that
+ * @param maxBytes how many bytes all entries may take in memory; default 256 MiB. A member on real sockets lowers that
  *     default to a third of the heap
  * @param maxValueBytes longest value of an entry, at most {@value #MOST_VALUE_BYTES}, default 65,536. What does not fit
  *     into a packet is announced, and fetched over a stream
- * @param maxBacklogBytes how many bytes of this node's own writes may wait to be pushed; then a write is refused.
+ * @param maxBacklogBytes how many bytes of this member's own writes may wait to be pushed; then a write is refused.
  *     Beyond an eighth of it, writes complete later.
  *     Default 4 MiB: half a second at {@code bytesPerSecond}
  * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and how
  *     long a nearly full state keeps one; default 1 h
- * @param skewNanos how far this machine's clock may differ from most members' before the node warns and uses the
+ * @param skewNanos how far this machine's clock may differ from most members' before the member warns and uses the
  *     pool's time instead. Default 1 min; less than a second counts as one. An expired entry gives up its value after
  *     twice this time
  * @param leaseNanos how long a member's own facts hold after it has last confirmed them, which it does at half that

@@ -1,7 +1,7 @@
 package dev.hearsay.core.state;
 
 /**
- * A write was refused because this node has written faster than it can send. Nothing has changed, and the caller may
+ * A write was refused because this member has written faster than it can send. Nothing has changed, and the caller may
  * try again later.
  */
 public final class StateOverrun extends IllegalStateException {

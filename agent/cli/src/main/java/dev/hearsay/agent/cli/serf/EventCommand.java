@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay event [options] name [payload]",
         description = {
             "",
-            "Sends an event to all members. Each receives it once and runs its matching event handlers. Name and payload together have at most 512 bytes by default. Flags go before the name.",
+            "Sends an event to all members. Each receives it once and runs its matching event handlers. By default, an event has at most 512 bytes, of which its encoding takes 30 to 40. Flags go before the name.",
             ""
         },
         footer = {
