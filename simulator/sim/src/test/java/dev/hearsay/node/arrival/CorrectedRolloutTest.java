@@ -1,0 +1,121 @@
+package dev.hearsay.node.arrival;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Machine 3 is the new pod of a rollout with {@code majority}. DNS lists all four pods, and a second name the ready ones. */
+class CorrectedRolloutTest {
+    private static final String SEED = "ready=orders-ready/orders";
+
+    private SimulatedClusters clusters;
+    private List<Integer> readyPods = List.of();
+
+    @SimulatedTest(nodes = 4, seeds = 3)
+    void correctedPodIsReadyBesideBrokenOnes(SimulatedClustersBuilder builder) {
+        refuseAtOldPods(builder);
+        CompletableFuture<Void> ready = start(3, SEED);
+        clusters.run(ofSeconds(55));
+        assertFalse(ready.isDone());
+        assertTrue(clusters.cluster(3).lifecycle().reason().contains("DNS lists no ready member"));
+        clusters.await(ready, ofSeconds(15));
+
+        clusters.restart(2);
+        clusters.await(start(2, SEED), ofSeconds(3));
+    }
+
+    /** To the new pod, a firewall that rejects looks like these machines without a process. */
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void refusalsDoNotCountWhileAnyPodIsReady(SimulatedClustersBuilder builder) {
+        refuseAtOldPods(builder);
+        readyPods = List.of(0);
+        assertWaits(start(3, SEED));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void readyPodThatDnsListsLateEndsTheCount(SimulatedClustersBuilder builder) {
+        refuseAtOldPods(builder);
+        clusters.after(ofSeconds(45), () -> readyPods = List.of(0));
+        assertWaits(start(3, SEED));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void silenceNeverCounts(SimulatedClustersBuilder builder) {
+        begin(builder).isolate(3);
+        assertWaits(start(3, SEED));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void failingDnsEndsTheCount(SimulatedClustersBuilder builder) {
+        refuseAtOldPods(builder);
+        clusters.after(ofSeconds(30), () -> clusters.failLookups(3, true));
+        assertWaits(start(3, SEED));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void refusalsDoNotCountWithoutAReadyName(SimulatedClustersBuilder builder) {
+        refuseAtOldPods(builder);
+        assertWaits(start(3, "orders"));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void readyNameSpeaksOnlyForItsOwnSeed(SimulatedClustersBuilder builder) {
+        refuseAtOldPods(builder);
+        clusters.dns(name -> name.equals("orders") ? List.of(3) : List.of());
+        assertWaits(start(3, SEED, clusters.address(0), clusters.address(1)));
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void readyMemberReportsANameThatListsNobody(SimulatedClustersBuilder builder) {
+        clusters = builder.start().dns(name -> name.equals("orders") ? List.of(0) : readyPods);
+        clusters.await(start(0, SEED), ofSeconds(10));
+        clusters.run(ofMinutes(7));
+        assertEquals("1", clusters.cluster(0).stats().get("hearsay.condition_ready_name_empty"));
+        readyPods = List.of(0);
+        clusters.run(ofMinutes(2));
+        assertEquals("0", clusters.cluster(0).stats().get("hearsay.condition_ready_name_empty"));
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void malformedReadyNameIsRefused(SimulatedClustersBuilder builder) {
+        Cluster member = builder.start().cluster(0);
+        for (String seed : List.of("ready=orders", "ready=/orders", "ready=a:7946/orders", "ready=10.0.0.1/orders")) {
+            assertTrue(assertThrows(IllegalArgumentException.class, () -> member.seeds(Seeds.of(seed)))
+                    .getMessage()
+                    .contains("write ready=NAME/SEED"));
+        }
+    }
+
+    private SimulatedClusters begin(SimulatedClustersBuilder builder) {
+        clusters = builder.bootstrapWaits().start();
+        return clusters.dns(name -> name.equals("orders") ? List.of(0, 1, 2, 3) : readyPods);
+    }
+
+    private void refuseAtOldPods(SimulatedClustersBuilder builder) {
+        begin(builder).crash(0).crash(1).crash(2);
+    }
+
+    private CompletableFuture<Void> start(int node, String... seeds) {
+        Cluster member = clusters.cluster(node);
+        member.lifecycle().bootstrap(Bootstrap.MAJORITY);
+        member.seeds(Seeds.of(seeds));
+        return member.ready();
+    }
+
+    private void assertWaits(CompletableFuture<Void> ready) {
+        clusters.run(ofMinutes(10));
+        assertFalse(ready.isDone());
+    }
+}

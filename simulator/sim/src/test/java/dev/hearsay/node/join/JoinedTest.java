@@ -1,0 +1,100 @@
+package dev.hearsay.node.join;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Pool;
+import dev.hearsay.api.lease.Leases;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JoinedTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private final SimulatedClusters clusters =
+            SimulatedClusters.of(2).seed(1).seeds(0).start();
+
+    @Test
+    void aNodeThatIsItsOnlySeedWaitsForNobody() {
+        Cluster first = clusters.crash(1).crash(0).restart(0);
+
+        clusters.await(Pool.of(first).joined(), Duration.ofSeconds(1));
+
+        assertEquals(List.of(first.self()), Pool.of(first).liveMembers());
+    }
+
+    @Test
+    void aNewcomerWaitsForItsSeedAndThenHasTheState() {
+        clusters.run(MINUTE).crash(1).isolate(1);
+        clusters.await(clusters.cluster(0).state().map("m", Codec.TEXT).put("k", "v"), MINUTE);
+        Cluster newcomer = clusters.restart(1);
+        CompletableFuture<String> read = Pool.of(newcomer)
+                .joined()
+                .thenApply(done -> newcomer.state().map("m", Codec.TEXT).get("k"));
+
+        clusters.run(MINUTE);
+        assertFalse(read.isDone());
+        assertEquals(2, clusters.cluster(0).members().size());
+        assertEquals(
+                List.of(clusters.cluster(0).self()),
+                Pool.of(clusters.cluster(0)).liveMembers());
+
+        assertEquals("v", clusters.heal().await(read, MINUTE));
+    }
+
+    @Test
+    void aFailedJoinDoesNotCountAsJoined() {
+        SimulatedClusters two = SimulatedClusters.of(2).start().crash(0);
+        assertEquals(0, two.await(two.cluster(1).join("n0"), MINUTE).contacted());
+        CompletableFuture<Void> joined = Pool.of(two.cluster(1)).joined();
+        two.run(MINUTE);
+        assertFalse(joined.isDone());
+
+        two.await(two.restart(0).join("n1"), MINUTE);
+        two.await(joined, MINUTE);
+    }
+
+    @Test
+    void aCancelledJoinDoesNotCountAsJoined() {
+        SimulatedClusters two = SimulatedClusters.of(2).start().powerOff(0);
+        two.cluster(1).join("n0").cancel(false);
+        CompletableFuture<Void> joined = Pool.of(two.cluster(1)).joined();
+        two.run(MINUTE);
+        assertFalse(joined.isDone());
+    }
+
+    @Test
+    void aJoinThroughItselfOrAFailureInCompanyLeavesItJoined() {
+        SimulatedClusters three = SimulatedClusters.of(3).start().crash(2);
+        for (String seed : List.of("n0", "n1", "n2")) {
+            three.await(three.cluster(0).join(seed), MINUTE);
+            three.await(Pool.of(three.cluster(0)).joined(), MINUTE);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aVoterIsNotReadyUntilItsJoinEnds(boolean succeeds) {
+        SimulatedClusters voters =
+                SimulatedClusters.of(3).voters(0, 1, 2).start().pause(0);
+        CompletableFuture<JoinResult> join = voters.cluster(1).join("n0");
+        CompletableFuture<Void> ready = Leases.of(voters.cluster(1)).ready();
+        voters.await(Leases.of(voters.cluster(2)).ready(), MINUTE);
+        voters.run(Duration.ofSeconds(2));
+        assertFalse(join.isDone() || ready.isDone());
+
+        if (succeeds) {
+            voters.resume(0);
+        }
+        assertEquals(succeeds ? 1 : 0, voters.await(join, MINUTE).contacted());
+        voters.await(ready, Duration.ofSeconds(1));
+    }
+}

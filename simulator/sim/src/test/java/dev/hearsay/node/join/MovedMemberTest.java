@@ -1,0 +1,66 @@
+package dev.hearsay.node.join;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.sim.Network;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+
+/** A member's name passes to a process at another address when the old process is gone, and not otherwise. */
+@Tag("slow")
+class MovedMemberTest {
+    private static final Duration PATIENCE = ofSeconds(30);
+    private static final int MOVES = 1;
+    private static final int OBSERVER = 2;
+
+    private SimulatedClusters clusters;
+
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void lateReplyOfAMovedSeedDoesNotBringItsOldAddressBack(SimulatedClustersBuilder builder) {
+        clusters = builder.start().run(ofSeconds(5));
+        clusters.network(Network.fixed(ofMillis(500)));
+        var late = clusters.cluster(OBSERVER).join("n1");
+        clusters.await(() -> clusters.cluster(MOVES).members().size() == 2, PATIENCE);
+        clusters.network(Network.lan());
+        clusters.await(clusters.powerOff(MOVES).restartElsewhere(MOVES).join("n0"), PATIENCE);
+        clusters.await(clusters.cluster(OBSERVER).join("n0"), PATIENCE);
+        assertTrue(listsPresentAddress(OBSERVER) && !late.isDone());
+
+        clusters.await(late, PATIENCE);
+
+        assertTrue(listsPresentAddress(OBSERVER));
+    }
+
+    @SimulatedTest(nodes = 8, seeds = 6)
+    void memberThatWasCutOffAcceptsASuccessorWithoutConfirmations(SimulatedClustersBuilder builder) {
+        clusters = builder.seeds(0).start().run(ofSeconds(70));
+        clusters.isolate(OBSERVER).crash(MOVES).restartElsewhere(MOVES);
+        clusters.run(ofSeconds(10)).heal();
+
+        clusters.await(clusters.cluster(OBSERVER).join("n0"), PATIENCE);
+
+        clusters.await(() -> IntStream.range(0, 8).allMatch(this::listsPresentAddress), ofSeconds(15));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 5)
+    void holderThatHasAnsweredKeepsItsNameAtAMemberThatIsCutOff(SimulatedClustersBuilder builder) {
+        clusters = builder.start();
+        clusters.await(clusters.cluster(OBSERVER).join("n0", "n1"), PATIENCE);
+        var unused = clusters.run(ofSeconds(70)).crash(3).restartAs(3, MOVES).join("n2");
+
+        clusters.run(ofSeconds(2)).isolate(OBSERVER).run(ofSeconds(12));
+
+        assertTrue(listsPresentAddress(OBSERVER));
+    }
+
+    private boolean listsPresentAddress(int observer) {
+        var listed = clusters.cluster(observer).member(clusters.name(MOVES)).orElseThrow();
+        return listed.address().equals(clusters.cluster(MOVES).self().address());
+    }
+}

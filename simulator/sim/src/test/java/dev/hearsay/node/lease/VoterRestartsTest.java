@@ -1,0 +1,133 @@
+package dev.hearsay.node.lease;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.lease.Lease;
+import dev.hearsay.api.lease.Leases;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A holder keeps its lease while the voters restart one at a time, each as soon as the one before is ready. */
+@Tag("slow")
+class VoterRestartsTest {
+    private static final Duration LIMIT = ofMinutes(5);
+
+    private final StringBuilder story = new StringBuilder();
+    private SimulatedClusters pool;
+    private SplittableRandom random;
+
+    /** {@code -Dhearsay.leaseSeeds=2000} sweeps, and {@code -Dhearsay.seed=17} runs one. */
+    @Test
+    void holderKeepsItsLease() {
+        Long only = Long.getLong("hearsay.seed");
+        assertKept(
+                only == null ? LongStream.rangeClosed(1, Long.getLong("hearsay.leaseSeeds", 40)) : LongStream.of(only));
+    }
+
+    /** With these seeds, a voter returns at a new address while the holder still suspects the old process. */
+    @Test
+    void holderLearnsTheNewAddressOfAVoterInTime() {
+        assertKept(LongStream.of(24, 56, 74, 87, 146));
+    }
+
+    private void assertKept(LongStream seeds) {
+        assertEquals(
+                "",
+                String.join(
+                        "\n",
+                        seeds.mapToObj(this::run).flatMap(Optional::stream).toList()));
+    }
+
+    /** Returns the story of a run that has lost the lease. */
+    private Optional<String> run(long seed) {
+        random = new SplittableRandom(seed);
+        story.setLength(0);
+        pool = SimulatedClusters.of(random.nextInt(3, 6))
+                .seed(seed)
+                .voters(0, 1, 2)
+                .start();
+        if (random.nextInt(3) == 0) {
+            note("TCP");
+            pool.simulation().tcp().enable(false);
+        }
+        IntStream.range(0, pool.size()).forEach(this::join);
+        pool.run(ofSeconds(8));
+        int holder = pool.size() - 1;
+        Lease lease = hold(holder);
+        for (int faults = random.nextInt(6); faults > 0; faults--) {
+            disturb(random.nextInt(pool.size()));
+        }
+        // For one term, a voter may be unable to stand in: a fault has lost a release, or hit the first handshake.
+        pool.run(Leases.TERM);
+        lease = lease.isHeld() ? lease : hold(holder);
+        note("n" + holder + " holds");
+        for (int restarts = 0; restarts < 4 && lease.isHeld(); restarts++) {
+            if (restarts % 3 != holder) {
+                restart(restarts % 3);
+            }
+        }
+        pool.run(ofSeconds(5));
+        return lease.isHeld() ? Optional.empty() : Optional.of("seed " + seed + story);
+    }
+
+    private Lease hold(int node) {
+        Lease lease = pool.await(pool.cluster(node).leases().hold("job"), LIMIT);
+        var unused = lease.ended().thenRun(() -> note("lost"));
+        return lease;
+    }
+
+    private void join(int node) {
+        pool.cluster(node).seeds(Seeds.of("n0", "n1", "n2"));
+    }
+
+    private void disturb(int node) {
+        switch (pick(node, "pause", "isolate", "cut", "drop")) {
+            case "cut" ->
+                pool.cutLink(node, (node + 1) % pool.size()).run(outage()).heal();
+            case "pause" -> pool.pause(node).run(outage()).resume(node);
+            case "isolate" -> pool.isolate(node).run(outage()).heal();
+            default -> pool.dropConnections(node);
+        }
+        pool.run(ofMillis(random.nextInt(3_000)));
+    }
+
+    private void restart(int voter) {
+        switch (pick(voter, "leave", "kill", "power cut")) {
+            case "leave" -> pool.await(pool.terminate(voter), LIMIT);
+            case "kill" -> pool.crash(voter);
+            default -> pool.powerOff(voter);
+        }
+        pool.run(outage());
+        Cluster restarted = pick(voter, "start", "start", "move").equals("start")
+                ? pool.restart(voter)
+                : pool.restartElsewhere(voter);
+        join(voter);
+        pool.await(restarted.ready(), LIMIT);
+    }
+
+    private Duration outage() {
+        return ofMillis(random.nextInt(List.of(300, 3_000, 12_000, 25_000).get(random.nextInt(4))));
+    }
+
+    private String pick(int node, String... faults) {
+        String fault = faults[random.nextInt(faults.length)];
+        note(fault + " n" + node);
+        return fault;
+    }
+
+    private void note(String what) {
+        story.append("; ").append(pool.now().toMillis()).append(' ').append(what);
+    }
+}

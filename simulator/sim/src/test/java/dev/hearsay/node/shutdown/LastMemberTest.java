@@ -1,0 +1,327 @@
+package dev.hearsay.node.shutdown;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stopping a whole cluster reports no loss, but stopping one side of a split does. */
+@Tag("slow")
+class LastMemberTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private SimulatedClusters pool;
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 20_000})
+    void stoppingAllAfterAPowerCutAndAForceLeaveIsNoError(int millisApart) {
+        startThree("n0,n1").powerOff(2).run(MINUTE);
+        addFourth().await(pool.cluster(0).forceLeave("n2", false), MINUTE);
+        pool.run(MINUTE);
+
+        assertFalse(reportsLoss(millisApart, 3, 0, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 20_000})
+    void stoppingAllAfterAReplacedCrashIsNoError(int millisApart) {
+        startThree("n0,n1").powerOff(2).run(MINUTE);
+        addFourth().run(MINUTE);
+
+        assertFalse(reportsLoss(millisApart, 3, 0, 1));
+    }
+
+    @Test
+    void lastHolderOfPartitionsRecognizesACrashWithoutSharedState() {
+        startThree("n0")
+                .cluster(0)
+                .partitions()
+                .count(8)
+                .onRelease(partition -> new byte[1])
+                .build();
+        pool.crash(1).crash(2).run(MINUTE);
+
+        assertFalse(pool.await(pool.cluster(0).shutdown(), MINUTE).lostData());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true, true", "false, false, true", "true, true, true", "true, false, false"})
+    void restartingMembersCountUnlessAllRestartWithNothingUnconfirmed(boolean restarts, boolean writes, boolean lost) {
+        Cluster last = startThree("n0").cluster(0);
+        var flags = last.state().map("flags", Codec.TEXT);
+        pool.await(flags.put("old", "v"), MINUTE);
+        for (int node = 1; node <= 2; node++) {
+            pool.run(ofSeconds(5)).await(pool.cluster(node).announceRestart(MINUTE), MINUTE);
+            pool.crash(node);
+        }
+        if (writes) {
+            pool.await(flags.put("new", "v"), MINUTE);
+        }
+
+        pool.await(restarts ? last.announceRestart(MINUTE) : last.leave(), ofSeconds(8));
+
+        assertEquals(lost, last.gracefulLeave().report().orElseThrow().lostData());
+    }
+
+    @Test
+    void shortJobDoesNotReplaceAMemberThatIsCutOff() {
+        startThree("n0,n1").isolate(2).run(MINUTE);
+        addFourth().run(ofSeconds(5));
+        assertFalse(reportsLoss(0, 3));
+        pool.run(MINUTE);
+
+        assertTrue(reportsLoss(5000, 0, 1));
+    }
+
+    @Test
+    void newMemberDoesNotReplaceASeedThatIsCutOff() {
+        startThree("n0,n1,n2").isolate(2).run(MINUTE);
+        addFourth().run(MINUTE);
+
+        assertTrue(reportsLoss(5000, 3, 0, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 60_000})
+    void newMemberLearnsOfASeedThatIsCutOff(int millisApart) {
+        startThree("n0,n1,n2").isolate(2).run(MINUTE).cluster(3).seeds(Seeds.of("n0,n1,n2"));
+        pool.run(MINUTE);
+
+        assertTrue(reportsLoss(millisApart, 0, 1, 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "close"})
+    void newMemberKnowsOfTheOtherSideHoweverTheOlderMemberEnds(String end) {
+        startThree("n0").partition(List.of(0, 3), List.of(1, 2)).run(MINUTE);
+        addFourth().run(ofSeconds(1));
+        if (end.equals("crash")) {
+            pool.crash(0);
+        } else {
+            pool.cluster(0).close();
+        }
+
+        assertTrue(reportsLossAfter(MINUTE, 3));
+    }
+
+    @Test
+    void newMemberOfALargeClusterLearnsOfAMemberThatIsCutOff() {
+        pool = SimulatedClusters.of(40).seed(1).start();
+        pool.clusters().subList(0, 39).forEach(member -> member.seeds(Seeds.of("n0")));
+        pool.run(ofSeconds(10)).isolate(1).run(MINUTE).cluster(39).seeds(Seeds.of("n0"));
+
+        assertTrue(pool.await(pool.run(ofSeconds(5)).cluster(39).forceLeave("n1", false), MINUTE));
+    }
+
+    @Test
+    void newMemberExpectsAbsenteesAsLongAsOlderMembersWould() {
+        leaveFourthAlone();
+
+        assertTrue(reportsLossAfter(Duration.ofHours(23), 3));
+    }
+
+    @Test
+    void memberThatRestartsUnnoticedLearnsWhoIsCutOff() {
+        startThree("n0").isolate(2).run(MINUTE).powerOff(1).restart(1).seeds(Seeds.of("n0"));
+        pool.run(MINUTE).crash(0);
+
+        assertTrue(reportsLossAfter(MINUTE, 1));
+    }
+
+    @Test
+    void doctorNamesAbsenteesThatNobodyLists() {
+        leaveFourthAlone();
+
+        assertEquals(
+                2,
+                pool.await(pool.cluster(3).conditions().examinePool(), MINUTE).notes().stream()
+                        .filter(note -> note.name().equals("member_silent"))
+                        .count());
+    }
+
+    @Test
+    void newMemberWaitsForAnAbsenteeToTakeItsWrite() {
+        leaveFourthAlone();
+        pool.after(ofSeconds(8), () -> pool.heal().cluster(1).seeds(Seeds.of("n3")));
+
+        assertFalse(reportsLoss(0, 3));
+        assertEquals(
+                "v",
+                pool.run(MINUTE).cluster(1).state().map("flags", Codec.TEXT).get("k"));
+    }
+
+    @Test
+    void nobodyIsReplacedWhileTheSeedsCannotBeLookedUp() {
+        startThree("n0").dns(name -> List.of(0, 1, 2)).cluster(1).seeds(Seeds.of("shop"));
+        pool.isolate(2).failLookups(1, true).run(MINUTE);
+        addFourth().run(MINUTE);
+
+        assertTrue(reportsLossAfter(MINUTE, 3, 0, 1));
+    }
+
+    @Test
+    void nobodyIsReplacedWhileAnUnknownSeedIsSilent() {
+        pool = SimulatedClusters.of(5).seed(1).start().isolate(4);
+        pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of("n0,n4")));
+        pool.run(MINUTE).partition(List.of(0, 1, 3), List.of(2, 4)).run(MINUTE);
+        addFourth();
+
+        assertTrue(reportsLossAfter(MINUTE, 3, 0, 1));
+    }
+
+    @Test
+    void newMembersPassOnThatTheirSideIsTooSmall() {
+        leaveFourthAlone();
+        pool.restart(0).seeds(Seeds.of("n3"));
+        assertFalse(reportsLossAfter(MINUTE, 3));
+
+        assertTrue(reportsLossAfter(MINUTE, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "force-leave", "return", "a day"})
+    void newMemberStopsExpectingAbsenteesAfter(String evidence) {
+        leaveFourthAlone();
+        switch (evidence) {
+            case "crash" -> pool.crash(1).crash(2).heal();
+            case "force-leave" ->
+                List.of("n1", "n2")
+                        .forEach(name -> assertTrue(pool.await(pool.cluster(3).forceLeave(name, false), MINUTE)));
+            case "return" -> {
+                pool.heal().await(pool.cluster(3).join(pool.address(1)), MINUTE);
+                assertFalse(reportsLossAfter(MINUTE, 1, 2));
+            }
+            default -> pool.powerOff(1).powerOff(2).run(Duration.ofDays(1));
+        }
+
+        assertFalse(reportsLoss(0, 3));
+    }
+
+    @Test
+    void stoppingAllAfterARolloutHasReplacedACrashIsNoError() {
+        startThree("n0,n1").powerOff(2).run(MINUTE);
+        addFourth();
+        for (int node = 0; node < 2; node++) {
+            assertFalse(reportsLossAfter(ofSeconds(5), node));
+            pool.exit(node).restart(node).seeds(Seeds.of("n3"));
+        }
+
+        assertFalse(reportsLossAfter(MINUTE, 0, 1, 3));
+    }
+
+    @Test
+    void earlierJoinReplacesAMemberThatIsKilledDuringItsShutdown() {
+        startThree("n0,n1").cluster(2).gracefulLeave().drainPeriod(MINUTE);
+        var unused = addFourth().run(ofSeconds(5)).cluster(2).shutdown();
+        pool.run(ofSeconds(5)).powerOff(2);
+
+        assertFalse(reportsLossAfter(MINUTE, 3, 0, 1));
+    }
+
+    @Test
+    void replacedMemberCountsAgainAfterItsReturn() {
+        startThree("n0,n1").isolate(2).run(MINUTE);
+        addFourth().run(MINUTE).heal().run(MINUTE).isolate(2).run(MINUTE);
+
+        assertTrue(reportsLoss(5000, 3, 0, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, true", "false, false"})
+    void stoppingPartitionHoldersWithTheirFrontEndsIsNoError(boolean holdersDrain, boolean frontEndsDrain) {
+        for (int seed = 1; seed <= 3; seed++) {
+            pool = SimulatedClusters.of(4)
+                    .seed(seed)
+                    .seeds(0)
+                    .tags(node -> Map.of("role", node < 2 ? "carts" : "web"))
+                    .start()
+                    .run(ofSeconds(5));
+            for (int node = 0; node < 4; node++) {
+                Cluster member = pool.cluster(node);
+                if (node < 2) {
+                    member.partitions()
+                            .among("role", "carts")
+                            .count(8)
+                            .onRelease(partition -> new byte[1])
+                            .build();
+                }
+                if (node < 2 ? holdersDrain : frontEndsDrain) {
+                    member.onShutdown(() -> {});
+                }
+            }
+            pool.run(ofSeconds(5));
+
+            assertFalse(reportsLoss(100, 0, 1, 2, 3), "seed " + seed);
+        }
+    }
+
+    @Test
+    void drainingMemberDoesNotExcuseAFailedHandoff() {
+        pool = SimulatedClusters.of(2).seed(1).seeds(0).start().run(ofSeconds(5));
+        pool.cluster(0).gracefulLeave().drainPeriod(MINUTE);
+        var unused = pool.cluster(0).shutdown();
+        pool.run(ofSeconds(1)).isolate(1).cluster(1).gracefulLeave().timeout(ofSeconds(2));
+
+        assertTrue(reportsLoss(0, 1));
+    }
+
+    @Test
+    void firstEntryThatArrivesDuringAShutdownIsNoLoss() {
+        startThree("n0,n1,n2").isolate(0).run(MINUTE);
+        pool.cluster(1).state().map("flags", Codec.TEXT).put("k", "v").join();
+
+        assertFalse(pool.await(pool.cluster(2).shutdown(), MINUTE).lostData());
+    }
+
+    private SimulatedClusters startThree(String seeds) {
+        pool = SimulatedClusters.of(4).seed(1).start();
+        pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of(seeds)));
+        return pool.run(ofSeconds(10));
+    }
+
+    private SimulatedClusters addFourth() {
+        pool.cluster(3).seeds(Seeds.of("n0"));
+        return pool;
+    }
+
+    /** Cuts n1 and n2 off. Then n3 joins n0, and n0 leaves. */
+    private void leaveFourthAlone() {
+        startThree("n0").partition(List.of(0, 3), List.of(1, 2)).run(MINUTE);
+        addFourth();
+        assertFalse(reportsLossAfter(MINUTE, 0));
+        pool.exit(0);
+    }
+
+    private boolean reportsLossAfter(Duration time, int... nodes) {
+        pool.run(time);
+        return reportsLoss(5000, nodes);
+    }
+
+    /** Writes a key, stops the members in turn, and returns whether any of them reports a loss. */
+    private boolean reportsLoss(int millisApart, int... nodes) {
+        pool.await(pool.cluster(nodes[0]).state().map("flags", Codec.TEXT).put("k", "v"), MINUTE);
+        List<CompletableFuture<ShutdownReport>> reports = new ArrayList<>();
+        for (int node : nodes) {
+            reports.add(pool.cluster(node).shutdown());
+            pool.run(ofMillis(millisApart));
+        }
+        return reports.stream().anyMatch(report -> pool.await(report, MINUTE).lostData());
+    }
+}

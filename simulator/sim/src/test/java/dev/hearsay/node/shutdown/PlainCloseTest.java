@@ -1,0 +1,199 @@
+package dev.hearsay.node.shutdown;
+
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.node.partition.Shards;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A {@code close()} after {@code start()} sends no leave message, but hands the data over or reports the loss. */
+class PlainCloseTest {
+    private static final Duration PROMISED = ofSeconds(10);
+
+    /** The limit if partitions need all their time. */
+    private static final Duration WITH_PARTITIONS = ofSeconds(25);
+
+    private static ShutdownReport close(Shards shards, int node, Duration within) {
+        Cluster cluster = shards.clusters.cluster(node);
+        shards.maps.remove(node);
+        cluster.close();
+        return awaitReport(shards.clusters, cluster, within);
+    }
+
+    private static ShutdownReport awaitReport(SimulatedClusters clusters, Cluster cluster, Duration within) {
+        clusters.await(cluster.closed(), within);
+        return cluster.gracefulLeave().report().orElseThrow();
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 10)
+    void membersThatCloseInTurnPassEveryStateOn(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(4);
+
+        for (int node = 3; node > 0; node--) {
+            assertFalse(close(shards, node, ofSeconds(1)).lostData());
+            shards.assertSettlesWithoutFaults(ofSeconds(2));
+        }
+
+        shards.clusters.run(ofSeconds(5));
+        assertEquals(
+                Status.FAILED,
+                shards.clusters.cluster(0).member("n3").orElseThrow().status());
+        assertTrue(close(shards, 0, ofSeconds(2)).lastMember());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 10)
+    void aMemberThatReturnsUnderItsNameOwnsPartitionsAgain(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(3);
+
+        close(shards, 2, ofSeconds(1));
+        shards.clusters.restart(2);
+        shards.clusters.await(shards.clusters.cluster(2).join("n0"), PROMISED).orThrow();
+        shards.start(2);
+
+        shards.assertSettlesWithoutFaults(ofSeconds(5));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 10)
+    void closingAllMembersAtOnceIsNoLoss(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(4);
+        List<Cluster> all = shards.clusters.clusters();
+
+        all.forEach(Cluster::close);
+
+        for (Cluster each : all) {
+            assertFalse(awaitReport(shards.clusters, each, ofSeconds(3)).lostData());
+        }
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void aHungSuccessorCostsTheStatesAndTheReportSaysSo(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(2);
+        int held = shards.held.get(1).size();
+        shards.clusters.pause(0);
+
+        ShutdownReport report = close(shards, 1, WITH_PARTITIONS);
+
+        assertTrue(report.lostData());
+        assertEquals(held, report.lostPartitionStates());
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void partitionsThatWereClosedFirstKeepTheTimeoutAndCountInTheReport(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(2);
+        int held = shards.held.get(1).size();
+        shards.clusters.pause(0).cluster(1).gracefulLeave().timeout(PROMISED);
+        shards.maps.get(1).close();
+
+        ShutdownReport report = close(shards, 1, PROMISED);
+
+        assertTrue(report.lostData());
+        assertEquals(held, report.lostPartitionStates());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 10)
+    void theStatesGoAroundABrokenLink(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(3);
+        shards.clusters.cutLink(1, 2);
+
+        assertFalse(close(shards, 2, WITH_PARTITIONS).lostData());
+
+        shards.assertSettlesWithoutFaults(ofSeconds(5));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void aShutdownTimeoutDoesNotLengthenTheCloseOfAMemberWithoutPartitions(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
+        Cluster cluster = clusters.pause(0).cluster(1);
+        cluster.gracefulLeave().timeout(ofSeconds(60));
+        var unused = cluster.state().map("orders", Codec.TEXT).put("last", "paid");
+
+        cluster.close();
+
+        assertTrue(awaitReport(clusters, cluster, PROMISED).lostData());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 10)
+    void waitingForAHungOwnerLeavesTimeForTheWrites(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(3);
+        shards.clusters.pause(1);
+        var unused =
+                shards.clusters.cluster(2).state().map("orders", Codec.TEXT).put("last", "paid");
+
+        assertEquals(0, close(shards, 2, WITH_PARTITIONS).unconfirmedWrites());
+
+        assertEquals(
+                "paid",
+                shards.clusters.cluster(0).state().map("orders", Codec.TEXT).get("last"));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void theLastOwnerAsksItsSeedsBeforeItDiscardsAState(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(1);
+        SimulatedClusters clusters = shards.clusters;
+        List<Integer> listed = new ArrayList<>(List.of(0));
+        clusters.dns(name -> listed);
+        clusters.cluster(0).seeds(Seeds.of("shop"));
+        clusters.run(ofSeconds(425));
+        listed.set(0, 1);
+        clusters.cluster(1)
+                .partitions()
+                .count(Shards.COUNT)
+                .onAcquire((partition, state) -> {})
+                .build();
+        clusters.run(ofSeconds(1));
+        assertEquals(1, clusters.cluster(0).members().size());
+
+        ShutdownReport report = close(shards, 0, PROMISED);
+
+        assertFalse(report.lastMember());
+        assertEquals(0, report.lostPartitionStates());
+    }
+
+    @SimulatedTest(nodes = 5, seeds = 6)
+    void oneSideOfASplitReportsTheWritesThatItTakesWithIt(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1, 2, 3, 4).start().run(ofSeconds(30));
+        clusters.partition(List.of(0, 1), List.of(2, 3, 4)).run(ofSeconds(60));
+        clusters.cluster(0)
+                .state()
+                .map("orders", Codec.TEXT)
+                .put("last", "paid")
+                .join();
+        List<Cluster> side = clusters.run(ofSeconds(10)).clusters().subList(0, 2);
+
+        side.get(0).close();
+        clusters.run(ofSeconds(clusters.seed() % 2 == 0 ? 0 : 30));
+        side.get(1).close();
+
+        assertTrue(awaitReport(clusters, side.get(1), PROMISED).lostData());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void aCrashedMemberIsNoReasonForAnAlarm(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1, 2).start().run(ofSeconds(10));
+        clusters.cluster(0)
+                .state()
+                .map("orders", Codec.TEXT)
+                .put("last", "paid")
+                .join();
+        List<Cluster> rest = clusters.clusters().subList(0, 2);
+        clusters.crash(2);
+
+        for (Cluster each : rest) {
+            clusters.run(ofSeconds(30));
+            each.close();
+            assertFalse(awaitReport(clusters, each, ofSeconds(2)).lostData());
+        }
+    }
+}

@@ -1,0 +1,417 @@
+package dev.hearsay.node.shutdown;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.GracefulLeave.WhenLate;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.api.State;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.node.NodeCluster;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every orderly stop hands its data over, or says that it has not. */
+@SuppressWarnings("FutureReturnValueIgnored") // The effects are asserted.
+class ShutdownTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final RequestType<byte[], byte[]> WORK = RequestType.of("work");
+
+    private SimulatedClusters pool;
+
+    private void start(int members, int seed) {
+        pool = SimulatedClusters.of(members).seed(seed).seeds(0).start().run(ofSeconds(10));
+    }
+
+    private State.SharedMap<String> map(int node) {
+        return pool.cluster(node).state().map("orders", Codec.TEXT);
+    }
+
+    private void write(int node, int keys) {
+        pool.await(
+                map(node)
+                        .putAll(IntStream.range(0, keys)
+                                .boxed()
+                                .collect(Collectors.toMap(i -> node + "/" + i, i -> "v".repeat(100)))),
+                MINUTE);
+    }
+
+    private Duration close(int node) {
+        Duration began = pool.now();
+        pool.cluster(node).close();
+        pool.await(pool.cluster(node).closed(), MINUTE);
+        return pool.now().minus(began);
+    }
+
+    private ShutdownReport report(int node) {
+        return pool.cluster(node).gracefulLeave().report().orElseThrow();
+    }
+
+    private Status statusOfN1() {
+        return pool.cluster(0).member("n1").orElseThrow().status();
+    }
+
+    private void serve(int node, long millis) {
+        pool.cluster(node).onRequestAsync(WORK, request -> {
+            CompletableFuture<byte[]> reply = new CompletableFuture<>();
+            pool.scheduler(node).schedule(() -> reply.complete(new byte[0]), millis, TimeUnit.MILLISECONDS);
+            return reply;
+        });
+    }
+
+    @Test
+    void plainCloseHandsWritesOverAndLooksLikeAFailure() {
+        start(3, 1);
+        write(1, 2000);
+
+        assertEquals(0, close(1).toSeconds());
+
+        pool.await(() -> map(0).size() == 2000 && statusOfN1() == Status.FAILED, MINUTE);
+        assertFalse(report(1).lostData());
+    }
+
+    @Test
+    void plainCloseWithNothingToHandOverTakesNoTime() {
+        start(3, 1);
+        write(1, 10);
+        pool.run(ofSeconds(5));
+
+        assertEquals(0, close(1).toMillis());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 12})
+    void closingAllMembersInTurnIsQuickAndNoError(int members) {
+        start(members, 1);
+        for (int node = 0; node < members; node++) {
+            write(node, 1);
+            assertTrue(close(node).toMillis() < 200, "n" + node);
+            assertFalse(report(node).lostData());
+        }
+        assertTrue(report(members - 1).lastMember());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stoppingAllMembersAtOnceIsNoError(boolean graceful) {
+        for (int seed = 1; seed <= 20; seed++) {
+            start(4, seed);
+            List<Cluster> all = pool.clusters();
+            IntStream.range(0, 4).forEach(node -> map(node).put("k" + node, "v"));
+            all.forEach(graceful ? Cluster::shutdown : Cluster::close);
+
+            for (int node = 0; node < 4; node++) {
+                pool.await(all.get(node).closed(), ofSeconds(3));
+                assertFalse(report(node).lostData(), "seed " + seed);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 120})
+    void memberThatIsCutOffReportsItsWrites(int secondsAlone) {
+        start(4, 1);
+        pool.isolate(1).isolate(2).run(ofSeconds(secondsAlone));
+        write(1, 100);
+        write(2, 50);
+
+        assertTrue(close(2).toSeconds() < 10);
+        ShutdownReport left = pool.await(pool.cluster(1).shutdown(), ofSeconds(25));
+
+        assertTrue(left.lostData() && report(2).lostData());
+        assertEquals(
+                List.of(100, 50), List.of(left.unconfirmedWrites(), report(2).unconfirmedWrites()));
+    }
+
+    @Test
+    void othersCountAShutdownThatHasLostPartitionStates() {
+        start(4, 1);
+        pool.cluster(1).tag("role", "carts");
+        pool.cluster(1)
+                .partitions()
+                .among("role", "carts")
+                .count(8)
+                .onRelease(partition -> new byte[1])
+                .build();
+        pool.run(ofSeconds(5));
+
+        assertFalse(pool.await(pool.cluster(3).shutdown(), MINUTE).lostData());
+        ShutdownReport report = pool.await(pool.cluster(1).shutdown(), MINUTE);
+        pool.run(MINUTE);
+
+        assertTrue(report.lostData());
+        assertEquals(8, report.lostPartitionStates());
+        assertEquals("1", pool.cluster(0).stats().get("hearsay.shutdowns_incomplete"));
+        assertEquals("1", pool.cluster(2).stats().get("hearsay.shutdowns_incomplete"));
+    }
+
+    @Test
+    void leaverFindsTheSeedThatHasJustRestarted() {
+        for (int seed = 1; seed <= 10; seed++) {
+            start(2, seed);
+            write(0, 50);
+            pool.await(pool.cluster(0).shutdown(), MINUTE);
+            pool.run(ofMillis(100)).exit(0);
+            pool.await(pool.restart(0).ready(), MINUTE);
+
+            pool.await(pool.cluster(1).shutdown(), MINUTE);
+
+            assertEquals(50, map(0).size(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void flappingMemberIsASuccessor() {
+        for (int seed = 1; seed <= 5; seed++) {
+            start(4, seed);
+            for (int i = 0; i < 3; i++) {
+                pool.pause(1).run(ofSeconds(10)).resume(1).run(ofSeconds(3));
+            }
+            assertTrue(pool.cluster(0).member("n1").orElseThrow().damped());
+            write(0, 500);
+
+            IntStream.of(0, 2, 3)
+                    .mapToObj(node -> pool.cluster(node).shutdown())
+                    .toList()
+                    .forEach(each -> assertFalse(pool.await(each, MINUTE).lostData()));
+
+            assertEquals(500, map(1).size(), "seed " + seed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void ownRequestsAreFinished(boolean graceful) {
+        start(2, 1);
+        serve(0, 2000);
+        CompletableFuture<byte[]> reply = pool.cluster(1).request("n0", WORK, new byte[0]);
+
+        if (graceful) {
+            pool.await(pool.cluster(1).leave(), MINUTE);
+        }
+        close(1);
+
+        assertEquals(0, pool.await(reply, MINUTE).length);
+    }
+
+    @Test
+    void callersLearnOfALeaveWhileItsHandlersStillRun() {
+        start(3, 1);
+        serve(1, 5000);
+        pool.cluster(0).request("n1", WORK, new byte[0]);
+        pool.run(ofMillis(100)).cluster(1).leave();
+        pool.await(() -> statusOfN1() == Status.LEAVING, ofMillis(300));
+
+        pool.cluster(1).tag("role", "old");
+        pool.run(ofSeconds(2));
+
+        assertTrue(pool.cluster(0).member("n1").orElseThrow().draining());
+    }
+
+    @Test
+    void gracefulCloseServesDuringTheDrainAndThenStopsServersInReverseOrder() {
+        start(3, 1);
+        Cluster leaver = pool.cluster(1);
+        List<String> stopped = new ArrayList<>();
+        ((NodeCluster<?>) leaver).closeGracefully();
+        serve(1, 10);
+        leaver.services().register(Service.of("web", 80));
+        leaver.onShutdown(() -> map(1).put("last", "v"));
+        leaver.onShutdown(() -> stopped.add("database"));
+        leaver.onShutdown(() -> stopped.add("web"));
+        leaver.onShutdown(() -> stopped.add("cancelled")).close();
+        pool.run(ofSeconds(2));
+
+        leaver.close();
+        pool.run(ofMillis(1500)).await(pool.cluster(0).request("n1", WORK, new byte[0]), MINUTE);
+        assertEquals(List.of(), pool.cluster(0).services().instances("web"));
+        assertEquals(List.of(), stopped);
+
+        pool.await(() -> statusOfN1() == Status.LEFT && map(0).size() == 1, ofSeconds(2));
+        assertEquals(List.of("web", "database"), stopped);
+    }
+
+    @Test
+    void jobWithoutCallersSkipsTheDefaultDrain() {
+        start(2, 1);
+        ((NodeCluster<?>) pool.cluster(1)).closeGracefully();
+
+        assertEquals(0, close(1).toSeconds());
+        assertEquals(Status.LEFT, statusOfN1());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 10, 55})
+    void timeoutCoversTheDrainAndAllStuckSteps(int seconds) {
+        start(3, 1);
+        Cluster leaver = pool.isolate(1).cluster(1);
+        write(1, 1);
+        leaver.gracefulLeave().admit(new CompletableFuture<>());
+        leaver.gracefulLeave().drainPeriod(ofSeconds(5));
+        leaver.gracefulLeave().timeout(ofSeconds(seconds));
+
+        assertEquals(1, pool.await(leaver.shutdown(), ofSeconds(seconds)).abandonedTasks());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void memberGoesOnAsFarAsALateFrameworkAllows(WhenLate whenLate) {
+        start(2, 1);
+        Cluster leaver = pool.cluster(1);
+        leaver.gracefulLeave().drainPeriod(ofSeconds(2));
+
+        leaver.gracefulLeave().begin(whenLate);
+        pool.run(ofSeconds(21));
+        write(1, 1);
+        pool.run(ofSeconds(4));
+
+        assertEquals(whenLate == WhenLate.WAIT, leaver.gracefulLeave().admit(CompletableFuture.completedFuture(null)));
+        assertEquals(whenLate == WhenLate.LEAVE, statusOfN1() == Status.LEFT);
+        assertFalse(pool.await(leaver.shutdown(), ofSeconds(1)).lostData());
+    }
+
+    @Test
+    void lateFrameworkKeepsItsLockAndTheMemberLeavesOnceItIsReleased() {
+        start(3, 1);
+        var claim = pool.await(pool.cluster(1).leases().claim(List.of("report")), MINUTE);
+
+        pool.cluster(1).gracefulLeave().begin(WhenLate.LEAVE);
+        pool.run(ofSeconds(27));
+        assertEquals(Status.ALIVE, statusOfN1());
+
+        claim.close();
+        pool.await(() -> statusOfN1() == Status.LEFT, ofSeconds(1));
+    }
+
+    @Test
+    void lastMemberOnOneSideOfASplitReportsWhatItHasInherited() {
+        start(3, 1);
+        pool.isolate(0).run(MINUTE);
+        write(1, 200);
+
+        assertFalse(pool.await(pool.cluster(1).shutdown(), MINUTE).lostData());
+        assertTrue(pool.await(pool.cluster(2).shutdown(), MINUTE).lostData());
+    }
+
+    @Test
+    void plainClosePassesInheritedWritesOn() {
+        for (int seed = 1; seed <= 6; seed++) {
+            start(3, seed);
+            write(1, 2000);
+
+            close(1);
+            close(2);
+
+            assertEquals(2000, map(0).size(), "seed " + seed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 50, 500})
+    void stoppingAllOwnersOfPartitionsIsNoError(int millisApart) {
+        start(3, 1);
+        List<Cluster> all = pool.clusters();
+        all.forEach(each ->
+                each.partitions().count(64).onRelease(partition -> new byte[1]).build());
+        pool.run(ofSeconds(5));
+
+        List<CompletableFuture<ShutdownReport>> reports = new ArrayList<>();
+        for (Cluster each : all) {
+            reports.add(each.shutdown());
+            pool.run(ofMillis(millisApart));
+        }
+
+        reports.forEach(each -> assertFalse(pool.await(each, MINUTE).lostData()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void jobWhoseSeedsAreAllDownReportsItsWrites(boolean graceful) {
+        startAlone("n0,n2", Bootstrap.AUTO);
+        write(1, 5);
+
+        if (graceful) {
+            pool.await(pool.cluster(1).leave(), MINUTE);
+        }
+        close(1);
+
+        assertTrue(report(1).lostData());
+        assertFalse(report(1).lastMember());
+        assertEquals(5, report(1).unconfirmedWrites());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, AUTO, 5", "'n0,n1,n2', AUTO, 5", "no-such-name, AUTO, 5", "n0, ALWAYS, 5", "n0, AUTO, 0"})
+    void stoppingALoneMemberIsNoError(String seeds, Bootstrap mode, int writes) {
+        startAlone(seeds, mode);
+        write(1, writes);
+
+        assertFalse(pool.await(pool.cluster(1).shutdown(), MINUTE).lostData());
+    }
+
+    @Test
+    void memberThatStartsBeforeItsSeedAndStopsAfterItIsTheLastMember() {
+        startAlone("n0", Bootstrap.AUTO);
+        write(1, 5);
+        pool.restart(0);
+        pool.run(MINUTE).await(pool.cluster(0).shutdown(), MINUTE);
+        pool.run(MINUTE).exit(0).run(MINUTE);
+
+        assertTrue(pool.await(pool.cluster(1).shutdown(), MINUTE).lastMember());
+    }
+
+    private void startAlone(String seeds, Bootstrap mode) {
+        pool = SimulatedClusters.of(3).seed(1).start().crash(0).powerOff(2);
+        pool.cluster(1).lifecycle().bootstrap(mode);
+        pool.cluster(1).seeds(Seeds.of(seeds));
+        pool.await(pool.cluster(1).ready(), MINUTE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 25, 55})
+    void stuckOnReleaseIsReportedWithinTheTimeout(int seconds) {
+        try (SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(1).seeds(0).callbackThreads().start()) {
+            pool = clusters.run(ofSeconds(5));
+            pool.cluster(0)
+                    .partitions()
+                    .count(8)
+                    .onRelease(partition -> new byte[1])
+                    .build();
+            pool.cluster(1)
+                    .partitions()
+                    .count(8)
+                    .onRelease(partition -> {
+                        pool.sleep(Duration.ofHours(1));
+                        return new byte[1];
+                    })
+                    .build();
+            pool.run(ofSeconds(5)).cluster(1).gracefulLeave().timeout(ofSeconds(seconds));
+
+            CompletableFuture<ShutdownReport> report = pool.cluster(1).shutdown();
+            pool.await(pool.cluster(1).closed(), ofSeconds(seconds));
+
+            assertTrue(pool.await(report, MINUTE).lostData());
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.hearsay.node.state;
+
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.util.concurrent.CompletableFuture;
+
+/** The application's facts never take the room of Hearsay's. */
+class FactLimitsTest {
+    private SimulatedClusters clusters;
+    private Cluster member;
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void memberWithTheMostFactsStillRegistersServices(SimulatedClustersBuilder builder) {
+        start(builder);
+        assertTrue(succeeds(member.services().register(Service.of("auctions", 8080))));
+        assertEquals(1024, fillWithFacts());
+        assertTrue(succeeds(member.services().register(Service.of("rooms", 8080))));
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void factsThatFillTheStateLeaveRoomForServices(SimulatedClustersBuilder builder) {
+        start(builder.state(StateConfig.DEFAULTS.with(config -> config.maxEntries = 200)));
+        assertEquals(219, fillWithFacts(), "a tenth more, less the entry that names the process");
+        assertTrue(succeeds(member.services().register(Service.of("auctions", 8080))));
+    }
+
+    private void start(SimulatedClustersBuilder builder) {
+        clusters = builder.start();
+        member = clusters.cluster(0);
+    }
+
+    /** Returns how many facts the member has accepted. */
+    private int fillWithFacts() {
+        int users = 0;
+        while (succeeds(member.state().fact("user/" + users, new byte[0]))) {
+            users++;
+        }
+        return users;
+    }
+
+    private boolean succeeds(CompletableFuture<?> call) {
+        clusters.await(call::isDone, ofSeconds(1));
+        return !call.isCompletedExceptionally();
+    }
+}

@@ -1,0 +1,203 @@
+package dev.hearsay.node.topic;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.api.topic.Gap;
+import dev.hearsay.api.topic.TopicListener;
+import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.sim.Network;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+
+/** A publisher stops while a subscriber is away. The subscriber gets the messages or a gap, or the shutdown reports a loss. */
+class StoppedPublisherTest {
+    private static final Duration PATIENCE = ofSeconds(30);
+    private static final Duration PROMISED = ofSeconds(10);
+    private static final int STAYS = 0;
+    private static final int SUBSCRIBER = 1;
+    private static final int PUBLISHER = 2;
+
+    private SimulatedClusters clusters;
+
+    @SimulatedTest(nodes = 3, seeds = 10)
+    void aReturningSubscriberHearsOfTheGapWithinTenSeconds(SimulatedClustersBuilder builder) {
+        List<String> heard = start(builder);
+        publish("a");
+        clusters.pause(SUBSCRIBER).run(PATIENCE);
+        publish("b");
+        publish("c");
+        assertFalse(stop(PUBLISHER).lostData());
+        clusters.resume(SUBSCRIBER).run(PROMISED);
+        assertEquals(List.of("a", "gap 2-3"), heard);
+        clusters.run(ofMinutes(2));
+        assertEquals(2, heard.size());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void aJobThatOnlyClosesLeavesAGapEvenIfItsClockIsBehind(SimulatedClustersBuilder builder) {
+        List<String> heard = start(builder);
+        stop(PUBLISHER);
+        clusters.pause(SUBSCRIBER)
+                .run(ofSeconds(15))
+                .setClock(PUBLISHER, ofSeconds(-55))
+                .restart(PUBLISHER);
+        publish("a");
+        clusters.cluster(PUBLISHER).close();
+        clusters.run(PATIENCE).resume(SUBSCRIBER).run(PROMISED);
+        assertEquals(List.of("gap 1-1"), heard);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void aSubscriptionThatThePublisherCouldNotKnowCounts(SimulatedClustersBuilder builder) {
+        clusters = builder.together().start().isolate(SUBSCRIBER).run(PATIENCE);
+        List<String> heard = subscribe(SUBSCRIBER);
+        publish("a");
+        stop(PUBLISHER);
+        clusters.heal().run(ofMinutes(1));
+        assertEquals(List.of("gap 1-1"), heard);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void aSubscriptionAfterTheLastMessageGetsNoGap(SimulatedClustersBuilder builder) {
+        clusters = builder.together().start().isolate(SUBSCRIBER).run(PATIENCE);
+        publish("a");
+        stop(PUBLISHER);
+        List<String> heard = subscribe(SUBSCRIBER);
+        clusters.heal().run(ofMinutes(1));
+        assertEquals(List.of(), heard);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void anInstantSuccessorGetsNoGapForItsPredecessorsMessage(SimulatedClustersBuilder builder) {
+        List<String> heard = start(builder);
+        clusters.network(Network.fixed(ofMillis(20)));
+        publish("a");
+        var unused = clusters.cluster(PUBLISHER).topic("news", Codec.TEXT).publish("b");
+        clusters.run(ofMillis(25)).crash(PUBLISHER).restart(PUBLISHER);
+        List<String> successor = listen(PUBLISHER);
+        publish("c");
+        clusters.run(PROMISED);
+        assertEquals(List.of("c"), successor);
+        assertEquals(List.of("a", "b", "c"), heard);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void aSuccessorWhoseClockIsBehindGetsNoGapForItsPredecessorsRecord(SimulatedClustersBuilder builder) {
+        start(builder);
+        clusters.pause(SUBSCRIBER).run(PATIENCE);
+        publish("a");
+        stop(PUBLISHER);
+        clusters.setClock(PUBLISHER, ofSeconds(-55)).restart(PUBLISHER);
+        List<String> successor = subscribe(PUBLISHER);
+        clusters.run(PROMISED);
+        assertEquals(List.of(), successor);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 10)
+    void messagesThatAnotherSubscriberHoldsAreNoGap(SimulatedClustersBuilder builder) {
+        List<String> heard = start(builder);
+        subscribe(STAYS);
+        clusters.pause(SUBSCRIBER).run(PATIENCE);
+        publish("a");
+        stop(PUBLISHER);
+        clusters.resume(SUBSCRIBER).run(PROMISED);
+        assertEquals(List.of("a"), heard);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void aPublisherThatIsCutOffReportsTheLossDespiteAStateFile(SimulatedClustersBuilder builder) {
+        start(builder.durable());
+        clusters.isolate(PUBLISHER).run(ofMinutes(1));
+        publish("a");
+        assertTrue(stop(PUBLISHER).lostData());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void aRecordThatTheStateRefusesIsALoss(SimulatedClustersBuilder builder) {
+        start(builder.state(StateConfig.DEFAULTS.with(b -> b.maxValueBytes = 20)));
+        clusters.pause(SUBSCRIBER).run(PATIENCE);
+        publish("a");
+        assertTrue(stop(PUBLISHER).lostData());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void nothingIsRecordedIfAllSubscribersHaveTheMessages(SimulatedClustersBuilder builder) {
+        start(builder);
+        String entries = clusters.cluster(STAYS).stats().get("hearsay.state_entries");
+        publish("a");
+        stop(PUBLISHER);
+        assertEquals(entries, clusters.cluster(STAYS).stats().get("hearsay.state_entries"));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void theRecordIsNotTheApplicationsData(SimulatedClustersBuilder builder) {
+        start(builder);
+        clusters.crash(SUBSCRIBER).run(PATIENCE);
+        int size = clusters.cluster(STAYS).state().snapshot().size();
+        publish("a");
+        stop(PUBLISHER);
+        assertEquals(size, clusters.cluster(STAYS).state().snapshot().size());
+        assertEquals(0, stop(STAYS).entriesNotHandedOver());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void aMemberThatHasLeftRefusesToPublish(SimulatedClustersBuilder builder) {
+        start(builder);
+        clusters.await(clusters.cluster(PUBLISHER).leave(), PATIENCE);
+        Throwable refusal =
+                assertThrows(CompletionException.class, () -> publish("a")).getCause();
+        assertInstanceOf(IllegalStateException.class, refusal);
+    }
+
+    private List<String> start(SimulatedClustersBuilder builder) {
+        clusters = builder.seeds(STAYS).start().run(ofSeconds(15));
+        return subscribe(SUBSCRIBER);
+    }
+
+    private List<String> subscribe(int member) {
+        List<String> heard = listen(member);
+        clusters.run(ofSeconds(2));
+        return heard;
+    }
+
+    private List<String> listen(int member) {
+        List<String> heard = new ArrayList<>();
+        clusters.cluster(member).topic("news", Codec.TEXT).subscribe(new TopicListener<>() {
+            @Override
+            public void onMessage(TopicMessage<String> message) {
+                heard.add(message.payload());
+            }
+
+            @Override
+            public void onGap(Gap gap) {
+                heard.add("gap " + gap.first() + "-" + gap.last());
+            }
+        });
+        return heard;
+    }
+
+    private void publish(String text) {
+        clusters.await(clusters.cluster(PUBLISHER).topic("news", Codec.TEXT).publish(text), PATIENCE);
+    }
+
+    private ShutdownReport stop(int member) {
+        ShutdownReport report = clusters.await(clusters.cluster(member).shutdown(), PATIENCE);
+        clusters.crash(member);
+        return report;
+    }
+}
