@@ -67,32 +67,32 @@ final class Finishing extends WaitingCall<FinalModel> {
 
     private void look() {
         model.rememberProgress();
-        Roster roster = new Roster(cluster, model.name, own.version());
-        boolean ready = isLate() || (roster.training.isEmpty() && roster.waiting.size() >= terms.minMembers);
+        Trainers trainers = new Trainers(cluster, model.name, own.version());
+        boolean ready = isLate() || (trainers.training.isEmpty() && trainers.waiting.size() >= terms.minMembers);
         String leader;
         long enlistment;
         synchronized (this) {
-            if (collector == null && !roster.finished.isEmpty()) {
-                collector = roster.finished.get(downloads++ % roster.finished.size());
+            if (collector == null && !trainers.finished.isEmpty()) {
+                collector = trainers.finished.get(downloads++ % trainers.finished.size());
             }
             leader = collector;
             enlistment = enlistments;
             collecting = leader == null && ready;
         }
         if (leader != null) {
-            follow(leader, enlistment, roster);
+            follow(leader, enlistment, trainers);
         } else if (ready) {
-            enlist(roster, 0, new ArrayList<>(), terms.trust);
+            enlist(trainers, 0, new ArrayList<>(), terms.trust);
         } else {
             after(POLL, this::look);
         }
     }
 
-    private void follow(String leader, long enlistment, Roster roster) {
+    private void follow(String leader, long enlistment, Trainers trainers) {
         Consumer<Throwable> onFailure = failure -> {
             release(enlistment);
             // Making another final model beside one that exists would break the promise.
-            if (roster.finished.contains(leader) && isLate() && downloads > MAX_RETRIES + roster.finished.size()) {
+            if (trainers.finished.contains(leader) && isLate() && downloads > MAX_RETRIES + trainers.finished.size()) {
                 result.completeExceptionally(failure);
             } else {
                 after(RETRY, this::look);
@@ -103,7 +103,7 @@ final class Finishing extends WaitingCall<FinalModel> {
                 adopt(leader, standing, onFailure);
             } else if (standing.role() == Role.COLLECTING) {
                 after(POLL, this::look);
-            } else if (roster.finished.contains(leader)) {
+            } else if (trainers.finished.contains(leader)) {
                 onFailure.accept(withdrawn(leader));
             } else {
                 release(enlistment);
@@ -140,15 +140,15 @@ final class Finishing extends WaitingCall<FinalModel> {
     }
 
     /** Enlists the waiting members from the index on. The least trust among them applies to all. */
-    private void enlist(Roster roster, int index, List<Offer> enlisted, Trust trust) {
-        if (index == roster.waiting.size()) {
-            collect(roster, enlisted, trust);
+    private void enlist(Trainers trainers, int index, List<Offer> enlisted, Trust trust) {
+        if (index == trainers.waiting.size()) {
+            collect(trainers, enlisted, trust);
             return;
         }
-        Offer offer = roster.waiting.get(index);
+        Offer offer = trainers.waiting.get(index);
         Consumer<String> skip = cause -> {
-            roster.skipped.put(offer.member(), cause);
-            enlist(roster, index + 1, enlisted, trust);
+            trainers.skipped.put(offer.member(), cause);
+            enlist(trainers, index + 1, enlisted, trust);
         };
         Consumer<Throwable> onFailure = failure -> skip.accept(String.valueOf(failure.getMessage()));
         then(cluster.request(offer.member(), Standing.ENLIST, model.name), onFailure, standing -> {
@@ -156,7 +156,7 @@ final class Finishing extends WaitingCall<FinalModel> {
                 case ENLISTED -> {
                     enlisted.add(offer);
                     enlist(
-                            roster,
+                            trainers,
                             index + 1,
                             enlisted,
                             trust.compareTo(standing.trust()) < 0 ? trust : standing.trust());
@@ -168,17 +168,17 @@ final class Finishing extends WaitingCall<FinalModel> {
         });
     }
 
-    private void collect(Roster roster, List<Offer> enlisted, Trust trust) {
-        if (!accepts(enlisted.stream().map(Offer::member).toList(), roster)) {
+    private void collect(Trainers trainers, List<Offer> enlisted, Trust trust) {
+        if (!accepts(enlisted.stream().map(Offer::member).toList(), trainers)) {
             return;
         }
         Averaging.Method method = new Averaging.Method(WirePrecision.EXACT, trust, true);
-        PeerChoice.Chosen chosen = new PeerChoice.Chosen(enlisted, roster.skipped);
+        PeerChoice.Chosen chosen = new PeerChoice.Chosen(enlisted, trainers.skipped);
         Averaging averaging = new Averaging(cluster, model, own, method);
         averaging.start(chosen);
         then(averaging.result, result::completeExceptionally, merge -> {
-            roster.skipped.putAll(merge.skipped());
-            if (accepts(merge.peers(), roster)) {
+            trainers.skipped.putAll(merge.skipped());
+            if (accepts(merge.peers(), trainers)) {
                 confirm(new FinalModel(merge.tensors(), merge.peers(), merge.skipped()), 0);
             }
         });
@@ -204,15 +204,15 @@ final class Finishing extends WaitingCall<FinalModel> {
     }
 
     /** Returns whether these members are enough. If not, it tries again later, or throws when the time is up. */
-    private boolean accepts(List<String> members, Roster roster) {
+    private boolean accepts(List<String> members, Trainers trainers) {
         boolean tooFew = members.size() < terms.minMembers;
-        boolean missesSome = members.size() < roster.waiting.size();
+        boolean missesSome = members.size() < trainers.waiting.size();
         if ((tooFew && !isLate()) || (missesSome && retries++ < MAX_RETRIES)) {
             stopCollecting(null, RETRY);
             return false;
         }
         if (tooFew) {
-            throw new TooFewMembersException(terms.minMembers, members, roster.skipped);
+            throw new TooFewMembersException(terms.minMembers, members, trainers.skipped);
         }
         return true;
     }

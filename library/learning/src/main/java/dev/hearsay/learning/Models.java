@@ -129,7 +129,7 @@ public final class Models {
             start.run();
         } else {
             model.pace.await(
-                    () -> new Roster(cluster, name, posted.version()).training,
+                    () -> new Trainers(cluster, name, posted.version()).training,
                     settings.pace(),
                     averaging.result,
                     start);

@@ -66,8 +66,8 @@ final class Starting extends WaitingCall<InitialModel> {
         // Until it has joined, a member cannot tell a new run from one whose offers it has not heard of.
         Lifecycle lifecycle = Lifecycle.of(cluster);
         boolean arriving = own.placeholder() && lifecycle.phase().arriving();
-        Roster roster = new Roster(cluster, model.name, own);
-        List<Offer> sources = sources(roster);
+        Trainers trainers = new Trainers(cluster, model.name, own);
+        List<Offer> sources = sources(trainers);
         if (recallsLeft > 0 && !sources.isEmpty()) {
             recall(sources.iterator());
             return;
@@ -75,15 +75,15 @@ final class Starting extends WaitingCall<InitialModel> {
         if (own.placeholder() && earlier.equals(Progress.NONE)) {
             models.checkNotFinished(model.name);
         }
-        List<String> members = roster.present.stream().map(Offer::member).toList();
-        boolean tooFew = members.size() < terms.minMembers && roster.finished.isEmpty();
+        List<String> members = trainers.present.stream().map(Offer::member).toList();
+        boolean tooFew = members.size() < terms.minMembers && trainers.finished.isEmpty();
         if (!tooFew && !arriving) {
             choose(sources, members);
         } else if (!isLate()) {
             after(POLL, this::look);
         } else if (tooFew) {
-            roster.skipped.keySet().removeAll(members);
-            throw new TooFewMembersException("the start", terms.minMembers, members, roster.skipped);
+            trainers.skipped.keySet().removeAll(members);
+            throw new TooFewMembersException("the start", terms.minMembers, members, trainers.skipped);
         } else {
             throw new IllegalStateException("this member has not joined its cluster in time: " + lifecycle.reason());
         }
@@ -105,8 +105,8 @@ final class Starting extends WaitingCall<InitialModel> {
     }
 
     /** Returns the offers that may be adopted, by falling age. Without trust the highest age goes last: a liar would claim it. */
-    private List<Offer> sources(Roster roster) {
-        List<Offer> sources = new ArrayList<>(roster.present);
+    private List<Offer> sources(Trainers trainers) {
+        List<Offer> sources = new ArrayList<>(trainers.present);
         sources.removeIf(offer -> offer.placeholder);
         sources.sort(Comparator.comparingLong(Offer::age).reversed());
         if (terms.trust == Trust.NONE) {

@@ -13,7 +13,7 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.AdmissionRules;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.net.tls.Credentials;
-import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;

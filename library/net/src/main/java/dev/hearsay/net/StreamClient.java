@@ -6,7 +6,7 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.PendingJoins;
 import dev.hearsay.node.runtime.PublishedView;
-import dev.hearsay.node.runtime.SeedOutcome.Kind;
+import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.StreamDecoder;
@@ -288,7 +288,7 @@ final class StreamClient {
             if (cause instanceof SSLException) {
                 joins.failsAs(
                         join,
-                        cause instanceof NotSslRecordException ? Kind.REFUSED_TRANSPORT : Kind.REFUSED_CERTIFICATE);
+                        cause instanceof NotSslRecordException ? SeedAnswer.REFUSED_TRANSPORT : SeedAnswer.REFUSED_CERTIFICATE);
                 fail(StreamFailure.REJECTED, "TLS failed: " + detail);
             } else if (cause instanceof ConnectTimeoutException
                     || (cause instanceof ConnectException && detail.contains("timed out"))) {
@@ -308,7 +308,7 @@ final class StreamClient {
                 return;
             }
             if (failure == StreamFailure.TIMEOUT && channel != null && channel.isActive()) {
-                joins.failsAs(join, Kind.STALLED);
+                joins.failsAs(join, SeedAnswer.STALLED);
             }
             end();
             if (asked && request.holds() && failure != StreamFailure.MALFORMED) {
@@ -324,11 +324,11 @@ final class StreamClient {
                 return;
             }
             if (failure == StreamFailure.CLOSED && received == TcpTransport.MISMATCH_BYTES) {
-                joins.failsAs(join, Kind.REFUSED_TRANSPORT);
+                joins.failsAs(join, SeedAnswer.REFUSED_TRANSPORT);
             } else if (failure == StreamFailure.CLOSED && asked && received == 0 && tcp != null && tcp.tls != null) {
                 // In TLS 1.3 the server judges the certificate after the client's handshake, and a reset can overtake
                 // its alert.
-                joins.failsAs(join, Kind.REFUSED_CERTIFICATE);
+                joins.failsAs(join, SeedAnswer.REFUSED_CERTIFICATE);
             }
             traffic.count(Traffic.Kind.STREAMS_OUT_FAILED);
             StreamFailure told = tcp != null && request instanceof StreamMessage.StreamPing

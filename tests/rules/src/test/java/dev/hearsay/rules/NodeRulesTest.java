@@ -1,6 +1,7 @@
 package dev.hearsay.rules;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -70,6 +71,11 @@ class NodeRulesTest {
                 Set.of(),
                 problems,
                 "use the FeatureContext, or the other capability's Feature. The base's order is " + BASE);
+    }
+
+    @Test
+    void packagesFormNoCycle() {
+        slices().matching(NODE + ".(*)..").should().beFreeOfCycles().check(classes);
     }
 
     private static boolean mayUse(String from, JavaClass target) {

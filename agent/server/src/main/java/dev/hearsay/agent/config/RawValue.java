@@ -3,7 +3,7 @@ package dev.hearsay.agent.config;
 import dev.hearsay.agent.ValueParser;
 import dev.hearsay.core.membership.AllowList;
 import dev.hearsay.net.host.EnvironmentVariable;
-import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.text.HostPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

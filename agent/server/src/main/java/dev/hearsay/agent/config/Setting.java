@@ -20,7 +20,7 @@ import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.state.StateConfig;
-import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.GossipKey;

@@ -1,7 +1,7 @@
 package dev.hearsay.agent.handler;
 
-import dev.hearsay.agent.CatchUp;
 import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.ReplayedJoins;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.IncomingQuery;
@@ -69,7 +69,7 @@ public final class EventHandlers implements AutoCloseable {
             Cluster cluster, ConditionList conditions, List<HandlerSpec> specs, Duration timeout) {
         EventHandlers handlers = new EventHandlers(cluster, conditions);
         handlers.update(specs, timeout);
-        handlers.subscription = CatchUp.listen(cluster, new Cluster.Listener() {
+        handlers.subscription = ReplayedJoins.listen(cluster, new Cluster.Listener() {
             @Override
             public void onEvent(MemberEvent event) {
                 handlers.onMember(event);

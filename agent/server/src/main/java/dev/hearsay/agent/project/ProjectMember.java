@@ -62,7 +62,7 @@ public final class ProjectMember implements AutoCloseable {
     private final ScheduledExecutorService timer;
     private final Board board;
     private final Meeting meeting;
-    private final CatchUp catchUp;
+    private final MissedWrites missedWrites;
     private final SharedPort port;
     private final @Nullable StableName stableName;
 
@@ -86,7 +86,7 @@ public final class ProjectMember implements AutoCloseable {
             Cluster cluster,
             Board board,
             Meeting meeting,
-            CatchUp catchUp,
+            MissedWrites missedWrites,
             SharedPort port,
             @Nullable StableName stableName) {
         this.folder = folder;
@@ -94,7 +94,7 @@ public final class ProjectMember implements AutoCloseable {
         this.timer = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("rejoin"));
         this.board = board;
         this.meeting = meeting;
-        this.catchUp = catchUp;
+        this.missedWrites = missedWrites;
         this.port = port;
         this.stableName = stableName;
     }
@@ -169,7 +169,7 @@ public final class ProjectMember implements AutoCloseable {
 
     private void serve(Path dataDir, Project project) {
         board.warnFrom(empty -> warnings(dataDir, empty));
-        board.holdWritesUntil(catchUp::ifBehind);
+        board.holdWritesUntil(missedWrites::fetchIfBehind);
         board.holdMessagesUntil(() -> StartMarker.awaitNone(folder(dataDir, project)));
         attempt(this::markSilent);
         every(REJOIN_SECONDS, () -> {
@@ -177,7 +177,7 @@ public final class ProjectMember implements AutoCloseable {
             meeting.rejoin();
         });
         every(1, () -> {
-            var unused = catchUp.ifBehind();
+            var unused = missedWrites.fetchIfBehind();
             markSilent();
             port.inherit();
         });
@@ -215,7 +215,7 @@ public final class ProjectMember implements AutoCloseable {
 
     private List<String> warnings(Path dataDir, boolean empty) {
         List<String> all = new ArrayList<>(port.warnings());
-        all.addAll(catchUp.warnings());
+        all.addAll(missedWrites.warnings());
         try {
             all.addAll(meeting.warnings());
             all.addAll(empty ? MovedBoards.hint(dataDir) : List.of());
@@ -255,13 +255,13 @@ public final class ProjectMember implements AutoCloseable {
         Cluster cluster = builder(settings, bind).name(name).stateStore(store).start();
         try {
             Meeting meeting = new Meeting(cluster, folder, siblings, copied, settings.list(Setting.JOIN));
-            CatchUp catchUp = new CatchUp(folder, meeting, () -> builder(settings, new HostPort(bind.host(), 0)));
+            MissedWrites missedWrites = new MissedWrites(folder, meeting, () -> builder(settings, new HostPort(bind.host(), 0)));
             ProjectMember member = new ProjectMember(
                     folder,
                     cluster,
                     Board.open(cluster, project, new ListedClaims(folder, meeting::isLive)),
                     meeting,
-                    catchUp,
+                    missedWrites,
                     port,
                     stable);
             port.announce(bind.port() == 0 ? cluster.self().address().getPort() : bind.port());

@@ -26,16 +26,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionMap {
     private final PartitionSettings settings;
-    private final Roster roster;
+    private final Participants participants;
     private final List<String> members;
     private final List<List<String>> owners;
     private final long version;
 
-    private PartitionMap(PartitionSettings settings, Roster roster) {
+    private PartitionMap(PartitionSettings settings, Participants participants) {
         this.settings = settings;
-        this.roster = roster;
-        this.members = roster.candidates().stream().map(Candidate::name).toList();
-        this.owners = Placement.of(roster.candidates(), settings);
+        this.participants = participants;
+        this.members = participants.candidates().stream().map(Candidate::name).toList();
+        this.owners = Placement.of(participants.candidates(), settings);
         this.version = digest();
     }
 
@@ -46,18 +46,18 @@ public final class PartitionMap {
      */
     public static PartitionMap of(Collection<ClusterMember> members, PartitionSettings settings) {
         requireNonNull(settings, "settings is null");
-        return new PartitionMap(settings, Roster.of(requireNonNull(members, "members is null"), settings));
+        return new PartitionMap(settings, Participants.of(requireNonNull(members, "members is null"), settings));
     }
 
     /** Returns the map of another member list. That is this object if nothing relevant has changed. */
     public PartitionMap withMembers(Collection<ClusterMember> members) {
-        Roster next = Roster.of(requireNonNull(members, "members is null"), settings);
-        return next.equals(roster) ? this : new PartitionMap(settings, next);
+        Participants next = Participants.of(requireNonNull(members, "members is null"), settings);
+        return next.equals(participants) ? this : new PartitionMap(settings, next);
     }
 
     private long digest() {
         long hash = KeyHash.hash(settings.keyHash().name()) + count();
-        for (Candidate member : roster.candidates()) {
+        for (Candidate member : participants.candidates()) {
             hash = Prng.mix(hash + member.seed());
         }
         for (List<String> replicas : owners) {
@@ -90,7 +90,7 @@ public final class PartitionMap {
 
     /** Returns messages about fewer members than replicas, missing zones and malformed weights. */
     public List<String> warnings() {
-        return roster.warnings();
+        return participants.warnings();
     }
 
     /** Returns the partition of a key. It does not depend on the members. */
@@ -111,7 +111,7 @@ public final class PartitionMap {
     public String owner(String key) {
         List<String> replicas = owners(key);
         if (replicas.isEmpty()) {
-            throw new IllegalStateException(Roster.nobody(settings));
+            throw new IllegalStateException(Participants.nobody(settings));
         }
         return replicas.get(0);
     }
@@ -184,7 +184,7 @@ public final class PartitionMap {
     }
 
     private List<Candidate> byScore(ToDoubleFunction<Candidate> score) {
-        return roster.candidates().stream()
+        return participants.candidates().stream()
                 .map(member -> Map.entry(score.applyAsDouble(member), member))
                 .sorted(Map.Entry.comparingByKey())
                 .map(Map.Entry::getValue)
@@ -208,7 +208,7 @@ public final class PartitionMap {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof PartitionMap map && settings.equals(map.settings) && roster.equals(map.roster);
+        return other instanceof PartitionMap map && settings.equals(map.settings) && participants.equals(map.participants);
     }
 
     @Override

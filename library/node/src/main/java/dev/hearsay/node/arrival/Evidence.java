@@ -1,6 +1,6 @@
 package dev.hearsay.node.arrival;
 
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.join.SeedOutcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

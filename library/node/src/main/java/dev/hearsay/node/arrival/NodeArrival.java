@@ -7,9 +7,10 @@ import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -85,18 +86,9 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
         waits = next;
     }
 
-    /**
-     * Returns whether there may be a pool which the member has not met. Company proves nothing while the member searches,
-     * because the others may be starting too. A member that stops before its join stays apart. Any thread.
-     */
-    public boolean isApart() {
-        return (!context.lifecycle().hasArrived() && context.lifecycle().phase() != Phase.FETCHING)
-                || (context.loop().snapshot().live() <= 1 && joins.underWay());
-    }
-
     /** Returns whether the member has never joined, because a live member has its name. */
     public boolean isNameTaken() {
-        return !context.lifecycle().hasArrived() && SeedOutcome.has(joins.outcomes(), SeedOutcome.Kind.NAME_TAKEN);
+        return !context.lifecycle().hasArrived() && SeedOutcome.has(joins.outcomes(), SeedAnswer.NAME_TAKEN);
     }
 
     /** See {@link Joins#withdraw}. */

@@ -6,7 +6,8 @@ import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.Obstacle;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.join.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ record Readiness(
         boolean careful = known.rule().mode() != Bootstrap.ALWAYS;
         Readiness sign = careful ? signOfCluster(known) : null;
         // Members would talk to the other process of this name, so catching up does not help.
-        if (sign != null && SeedOutcome.has(known.seeds(), SeedOutcome.Kind.NAME_TAKEN)) {
+        if (sign != null && SeedOutcome.has(known.seeds(), SeedAnswer.NAME_TAKEN)) {
             return sign;
         }
         if (known.fromReady() != Fetch.NONE || known.has(Kind.READY)) {
@@ -86,7 +87,7 @@ record Readiness(
                 .filter(seed -> seed.kind().clusterMayExist())
                 .toList();
         if (!signs.isEmpty()) {
-            SeedOutcome.Kind kind = signs.get(0).kind();
+            SeedAnswer kind = signs.get(0).kind();
             String detail = SeedOutcome.toResult(signs).failures();
             return blocked(
                     Step.WAIT,

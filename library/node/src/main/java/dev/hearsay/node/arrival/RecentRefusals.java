@@ -1,6 +1,6 @@
 package dev.hearsay.node.arrival;
 
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.join.SeedOutcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.hearsay.node.arrival;
 
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.join.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ record SeedCount(int answered, int broken, int hosts, boolean local) {
             answered += countHosts(fresh.stream().filter(SeedCount::hasAnswered).toList());
             known += countHosts(fresh.stream()
                     .filter(each -> hasAnswered(each)
-                            || (each.kind() == SeedOutcome.Kind.PORT_CLOSED
+                            || (each.kind() == SeedAnswer.PORT_CLOSED
                                     && hasNoReadyMember.test(each.result().seed())))
                     .toList());
         }
@@ -74,7 +75,7 @@ record SeedCount(int answered, int broken, int hosts, boolean local) {
     }
 
     private static boolean hasAnswered(SeedOutcome seed) {
-        return seed.kind() == SeedOutcome.Kind.JOINED || seed.kind() == SeedOutcome.Kind.SELF;
+        return seed.kind() == SeedAnswer.JOINED || seed.kind() == SeedAnswer.SELF;
     }
 
     private static boolean isLocal(SeedOutcome seed) {

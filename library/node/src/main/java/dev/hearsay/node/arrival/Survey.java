@@ -6,9 +6,10 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.util.Collections;
@@ -56,7 +57,7 @@ final class Survey {
     void update(List<SeedOutcome> seeds) {
         Set<String> admitting = new TreeSet<>();
         seeds.stream()
-                .filter(seed -> seed.tried() && seed.kind() == SeedOutcome.Kind.JOINED)
+                .filter(seed -> seed.tried() && seed.kind() == SeedAnswer.JOINED)
                 .forEach(seed -> admitting.add(seed.result().address()));
         if (version == loop.snapshot().version() && admitting.equals(joined)) {
             return;

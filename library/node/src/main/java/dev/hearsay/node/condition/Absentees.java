@@ -13,9 +13,10 @@ import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
@@ -91,7 +92,7 @@ final class Absentees {
     /** Returns whether the seeds may lead to the failed member, or to one that has started beside it since. */
     private boolean seedsSuggestSplit(Address address, long failedAt) {
         return isSeed(address, failedAt)
-                || SeedOutcome.has(joins.outcomes(), SeedOutcome.Kind.LOOKUP_FAILED)
+                || SeedOutcome.has(joins.outcomes(), SeedAnswer.LOOKUP_FAILED)
                 || hasUnknownSilentSeed();
     }
 

@@ -1,8 +1,9 @@
 package dev.hearsay.node.condition;
 
 import dev.hearsay.node.feature.Checkup;
+import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.PublishedView;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,11 +18,11 @@ final class SeedChecks {
                 .subList(0, view.live())
                 .forEach(member -> live.add(member.address().toString()));
         List<SeedOutcome> others = outcomes.stream()
-                .filter(seed -> seed.kind() != SeedOutcome.Kind.SELF)
+                .filter(seed -> seed.kind() != SeedAnswer.SELF)
                 .toList();
         // A load balancer has no member's address, and a member may have started since its address was tried.
         boolean anyWorks = others.stream()
-                .anyMatch(seed -> seed.kind() == SeedOutcome.Kind.JOINED
+                .anyMatch(seed -> seed.kind() == SeedAnswer.JOINED
                         || live.contains(seed.result().address()));
         if (view.live() > 1 && !others.isEmpty() && !anyWorks) {
             checkup.note(

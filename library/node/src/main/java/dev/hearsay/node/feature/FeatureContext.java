@@ -1,6 +1,7 @@
 package dev.hearsay.node.feature;
 
 import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.Entry;
@@ -66,6 +67,15 @@ public interface FeatureContext {
 
     /** Returns whether a join is under way, so that the node may not have met the cluster yet. */
     boolean joining();
+
+    /**
+     * Returns whether there may be a cluster which the member has not met. Other members prove nothing while this one
+     * searches, because they may be starting too. A member that stops before its join stays apart.
+     */
+    default boolean isApart() {
+        return (!lifecycle().hasArrived() && lifecycle().phase() != Phase.FETCHING)
+                || (loop().snapshot().live() <= 1 && joining());
+    }
 
     /**
      * On the loop: asks the seeds once more, so that a leaving member may find a successor. Completes on the loop when

@@ -10,7 +10,6 @@ import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.callback.Callbacks;
-import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;

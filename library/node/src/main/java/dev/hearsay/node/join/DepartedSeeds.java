@@ -3,7 +3,6 @@ package dev.hearsay.node.join;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.SeedOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -6,8 +6,7 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
-import dev.hearsay.node.runtime.SeedOutcome;
-import dev.hearsay.node.runtime.SeedOutcome.Kind;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -151,7 +150,7 @@ final class JoinRun {
             boolean unknown =
                     cause instanceof Seed.Unresolved unresolved && unresolved.isLookupFailure() && !loop.isOffline();
             slots.add(failed(index, error == null ? String.valueOf(cause) : error)
-                    .withKind(unknown ? Kind.LOOKUP_FAILED : Kind.ABSENT));
+                    .withKind(unknown ? SeedAnswer.LOOKUP_FAILED : SeedAnswer.ABSENT));
             finishIfComplete();
             return;
         }
@@ -189,10 +188,10 @@ final class JoinRun {
                     .set(
                             slot,
                             new SeedOutcome(
-                                    new JoinResult.Seed(text, address.toString(), true, 0, ""), Kind.JOINED, false));
+                                    new JoinResult.Seed(text, address.toString(), true, 0, ""), SeedAnswer.JOINED, false));
         } else if (address.equals(loop.snapshot().self().address())) {
             results.get(index)
-                    .set(slot, new SeedOutcome(JoinResult.Seed.self(text, address.toString()), Kind.SELF, true));
+                    .set(slot, new SeedOutcome(JoinResult.Seed.self(text, address.toString()), SeedAnswer.SELF, true));
         } else {
             join(address, ownClusterOnly, outcome -> answered(index, slot, address, outcome, 1));
         }
@@ -235,7 +234,7 @@ final class JoinRun {
     private void settle(int index, int slot, Address address, PendingJoins.Outcome outcome) {
         String text = seeds.get(index).text();
         boolean joined = outcome.error().isEmpty();
-        if (outcome.kind() == Kind.REFUSED_KEY && loop.snapshot().live() <= 1) {
+        if (outcome.kind() == SeedAnswer.REFUSED_KEY && loop.snapshot().live() <= 1) {
             loop.conditions()
                     .observe(
                             ConditionKind.KEY_REFUSED,
@@ -246,11 +245,11 @@ final class JoinRun {
                 ? JoinResult.Seed.self(text, address.toString())
                 : new JoinResult.Seed(text, address.toString(), joined, outcome.members(), outcome.error());
         // Another datacenter may have taken over a former member's address.
-        boolean foreign = ownClusterOnly && outcome.kind() == Kind.REFUSED_POLICY;
+        boolean foreign = ownClusterOnly && outcome.kind() == SeedAnswer.REFUSED_POLICY;
         // A repeated attempt that reaches nobody else does not take back an earlier answer.
         if (results.get(index).get(slot) == null
-                || !(outcome.self() || outcome.kind() == Kind.ABSENT || outcome.kind() == Kind.PORT_CLOSED)) {
-            results.get(index).set(slot, new SeedOutcome(result, foreign ? Kind.ABSENT : outcome.kind(), true));
+                || !(outcome.self() || outcome.kind() == SeedAnswer.ABSENT || outcome.kind() == SeedAnswer.PORT_CLOSED)) {
+            results.get(index).set(slot, new SeedOutcome(result, foreign ? SeedAnswer.ABSENT : outcome.kind(), true));
         }
         next();
     }

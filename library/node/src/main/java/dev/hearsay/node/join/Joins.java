@@ -12,8 +12,7 @@ import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.SeedOutcome;
-import dev.hearsay.node.runtime.SeedOutcome.Kind;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -122,11 +121,11 @@ public final class Joins {
 
     /** Nothing asks the address of a single join again, so waiting for its answer would be useless. */
     private void remember(List<SeedOutcome> outcomes) {
-        if (SeedOutcome.has(outcomes, Kind.JOINED)) {
-            recent.values().removeIf(each -> each.outcome().kind() == Kind.NAME_TAKEN);
+        if (SeedOutcome.has(outcomes, SeedAnswer.JOINED)) {
+            recent.values().removeIf(each -> each.outcome().kind() == SeedAnswer.NAME_TAKEN);
         }
         for (SeedOutcome each : outcomes) {
-            SeedOutcome kept = each.kind().unanswered() ? each.withKind(Kind.ABSENT) : each;
+            SeedOutcome kept = each.kind().unanswered() ? each.withKind(SeedAnswer.ABSENT) : each;
             recent.put(each.result().address(), new Recent(kept, loop.nanoTime()));
         }
     }
@@ -227,7 +226,7 @@ public final class Joins {
      */
     public boolean hasMissedCluster() {
         return !hadCompany
-                && !SeedOutcome.has(search.outcomes(), Kind.SELF)
+                && !SeedOutcome.has(search.outcomes(), SeedAnswer.SELF)
                 && search.outcomes().stream()
                         .anyMatch(seed -> !seed.result().address().isEmpty());
     }

@@ -3,7 +3,7 @@ package dev.hearsay.node.join;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -97,7 +97,7 @@ final class NameHolderCheck {
 
     private void refuse() {
         String error = "name '" + name() + "' is already taken by the live member at " + holder.address();
-        onVerdict.accept(new PendingJoins.Outcome(0, error, SeedOutcome.Kind.NAME_TAKEN, null, null));
+        onVerdict.accept(new PendingJoins.Outcome(0, error, SeedAnswer.NAME_TAKEN, null, null));
     }
 
     private String name() {

@@ -13,7 +13,7 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PublishedView;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -160,7 +160,7 @@ final class RetryJoin {
             int before = loop.snapshot().live();
             betweenRounds = startJoin(parsed, outcomes -> {
                 betweenRounds = null;
-                if (SeedOutcome.has(outcomes, SeedOutcome.Kind.JOINED)) {
+                if (SeedOutcome.has(outcomes, SeedAnswer.JOINED)) {
                     asked(outcomes, before);
                 } else {
                     lastRound = outcomes;
@@ -246,7 +246,7 @@ final class RetryJoin {
     private void retry(String seed, Consumer<List<SeedOutcome>> onDone) {
         if (!loop.stopped()) {
             startJoin(parsed.stream().filter(each -> each.text().equals(seed)).toList(), outcomes -> {
-                if (!lastRound.isEmpty() && SeedOutcome.has(outcomes, SeedOutcome.Kind.JOINED)) {
+                if (!lastRound.isEmpty() && SeedOutcome.has(outcomes, SeedAnswer.JOINED)) {
                     // The seed may have moved, and may depart again before the next round.
                     lastRound = Stream.concat(
                                     lastRound.stream()
@@ -263,7 +263,7 @@ final class RetryJoin {
     private boolean noSeedRuns() {
         Set<String> addresses = new HashSet<>();
         outcomes().forEach(seed -> addresses.add(seed.result().address()));
-        return !SeedOutcome.has(lastRound, SeedOutcome.Kind.SELF)
+        return !SeedOutcome.has(lastRound, SeedAnswer.SELF)
                 && loop.snapshot().members().stream()
                         .noneMatch(member -> member.state().live()
                                 && addresses.contains(member.address().toString()));
@@ -328,7 +328,7 @@ final class RetryJoin {
 
     /** Only another join shows whether a taken name has become free. */
     private boolean isNeedless(Address address) {
-        return isLive(address) && !(lifecycle.isSearching() && SeedOutcome.has(lastRound, SeedOutcome.Kind.NAME_TAKEN));
+        return isLive(address) && !(lifecycle.isSearching() && SeedOutcome.has(lastRound, SeedAnswer.NAME_TAKEN));
     }
 
     /**
@@ -438,7 +438,7 @@ final class RetryJoin {
                 : "check the seed source, the network, and the addresses that members advertise. It keeps trying";
         // A failing source has had its own warning.
         boolean warned = result.seeds().size() == unanswered;
-        boolean refused = lastRound.stream().anyMatch(seed -> seed.kind() == SeedOutcome.Kind.REFUSED_POLICY);
+        boolean refused = lastRound.stream().anyMatch(seed -> seed.kind() == SeedAnswer.REFUSED_POLICY);
         if (refused || (!warned && loop.nanoTime() - aloneSince >= QUIET.toNanos())) {
             loop.conditions().raise(ConditionKind.CUT_OFF, detail, remedy);
         } else {

@@ -1,6 +1,6 @@
 package dev.hearsay.node.join;
 
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -63,7 +63,7 @@ final class SeedRound {
         collect(outcomes.stream()
                 .map(each -> each.kind().refused()
                                 && source.source().mayBeForeign(each.result().seed())
-                        ? each.withKind(SeedOutcome.Kind.ABSENT)
+                        ? each.withKind(SeedAnswer.ABSENT)
                         : each)
                 .toList());
     }
@@ -72,7 +72,7 @@ final class SeedRound {
     List<SeedOutcome> answered() {
         return joins.stream()
                 .flatMap(join -> join.outcomes().stream())
-                .filter(each -> each.kind() == SeedOutcome.Kind.JOINED || each.kind() == SeedOutcome.Kind.NAME_TAKEN)
+                .filter(each -> each.kind() == SeedAnswer.JOINED || each.kind() == SeedAnswer.NAME_TAKEN)
                 .toList();
     }
 

@@ -6,7 +6,6 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.SeedOutcome;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.Collections;

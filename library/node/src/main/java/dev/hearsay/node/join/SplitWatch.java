@@ -1,7 +1,7 @@
 package dev.hearsay.node.join;
 
 import dev.hearsay.api.Seeds;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,7 +43,7 @@ final class SplitWatch {
             String renewer = renewals.get(outcome.result().seed());
             Outsider known = before.get(address);
             boolean absent = outcome.kind().unanswered() || outcome.kind().clusterMayExist();
-            boolean rival = outcome.kind() == SeedOutcome.Kind.SELF
+            boolean rival = outcome.kind() == SeedAnswer.SELF
                     && (renewer != null || (known != null && now - known.renewedAt < RENEWAL_NANOS));
             if (!absent && !rival) {
                 continue;

@@ -5,12 +5,12 @@ import static dev.hearsay.node.lease.Time.SECOND;
 
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Prng;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
 import dev.hearsay.node.lease.LeaseOutbox.Timer;
-import dev.hearsay.node.runtime.Voters;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

@@ -66,7 +66,7 @@ final class Claimant {
     private static final long REPAIR_EVERY = 250 * MILLISECOND;
 
     /** What the member list says beyond who takes part. */
-    interface Roster {
+    interface MemberDetails {
         /** Returns a member's process, which a restart changes even if nobody has seen it fail. */
         ProcessId process(String member);
 
@@ -76,7 +76,7 @@ final class Claimant {
 
     private final String self;
     private final ClaimTable table;
-    private final Roster roster;
+    private final MemberDetails details;
     private final Prng random;
     private final NavigableSet<String> members = new TreeSet<>();
     private final Map<Long, Request> requests = new LinkedHashMap<>();
@@ -121,10 +121,10 @@ final class Claimant {
     }
 
     /** The random numbers name attempts, so they must differ from those of this member's earlier processes. */
-    Claimant(String self, ClaimTable table, Roster roster, Prng random) {
+    Claimant(String self, ClaimTable table, MemberDetails details, Prng random) {
         this.self = self;
         this.table = table;
-        this.roster = roster;
+        this.details = details;
         this.random = random;
     }
 
@@ -197,7 +197,7 @@ final class Claimant {
             fail(request, "this member has left the cluster", now, out);
         } else if (members.size() > MAX_MEMBERS) {
             fail(request, "claims work among at most " + MAX_MEMBERS + " live members: use a lease", now, out);
-        } else if (roster.joining()) {
+        } else if (details.joining()) {
             pause(request, now, out);
         } else {
             request.attempt = random.nextLong();
@@ -443,7 +443,7 @@ final class Claimant {
     void onRepairTimer(Time now, LeaseOutbox out) {
         repairDue = false;
         for (String member : List.copyOf(acquainted.keySet())) {
-            ProcessId process = roster.process(member);
+            ProcessId process = details.process(member);
             ProcessId before = acquainted.put(member, process);
             boolean restarted = before != null && !before.isSame(process);
             if ((brokenLinks.remove(member) || restarted) && members.contains(member)) {
@@ -502,7 +502,7 @@ final class Claimant {
     }
 
     private void meet(String member, Time now, LeaseOutbox out) {
-        acquainted.computeIfAbsent(member, roster::process);
+        acquainted.computeIfAbsent(member, details::process);
         repairSoon(now, out);
     }
 }

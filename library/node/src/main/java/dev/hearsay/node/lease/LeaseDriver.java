@@ -10,14 +10,13 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
-import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.util.HashMap;
@@ -391,7 +390,7 @@ final class LeaseDriver {
     }
 
     /** The protocol's view of the node. */
-    private final class Output implements LeaseOutbox, Claimant.Roster {
+    private final class Output implements LeaseOutbox, Claimant.MemberDetails {
         private final boolean endsGrant;
 
         Output(boolean endsGrant) {
@@ -405,7 +404,7 @@ final class LeaseDriver {
 
         @Override
         public boolean joining() {
-            return context.feature(NodeArrival.class).isApart();
+            return context.isApart();
         }
 
         @Override

@@ -1,8 +1,8 @@
 package dev.hearsay.node.lease;
 
 import dev.hearsay.core.Prng;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseOutbox.Timer;
-import dev.hearsay.node.runtime.Voters;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one process's state machines, and routes messages and timers to them. */
@@ -14,13 +14,13 @@ final class LeaseProtocol {
     final ListGuard guard;
 
     /** The seed must differ from those of this member's earlier processes. */
-    LeaseProtocol(String self, Voters voters, ClaimTable table, Claimant.Roster roster, long seed, Time start) {
+    LeaseProtocol(String self, Voters voters, ClaimTable table, Claimant.MemberDetails details, long seed, Time start) {
         Prng random = new Prng(seed);
         this.voter = new Voter(self, voters, start);
         this.candidate = new Candidate(voters, random);
         this.guard = new ListGuard(self, voters, voter);
         this.surveys = new Surveys(voters, guard.dissenters());
-        this.claimant = new Claimant(self, table, roster, random);
+        this.claimant = new Claimant(self, table, details, random);
     }
 
     /** Returns the id of the request that is making an attempt, or null if the attempt has ended. */

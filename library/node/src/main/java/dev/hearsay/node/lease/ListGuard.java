@@ -1,10 +1,10 @@
 package dev.hearsay.node.lease;
 
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseOutbox.Timer;
-import dev.hearsay.node.runtime.Voters;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

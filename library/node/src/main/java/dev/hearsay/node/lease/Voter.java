@@ -2,6 +2,7 @@ package dev.hearsay.node.lease;
 
 import dev.hearsay.api.lease.Holder;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseMessage.Freed;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
@@ -10,7 +11,6 @@ import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
 import dev.hearsay.node.lease.ListGuard.Standing;
-import dev.hearsay.node.runtime.Voters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

@@ -1,10 +1,10 @@
 package dev.hearsay.node.lease;
 
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.wire.Trailer;
 import java.util.HashSet;
 import java.util.Set;

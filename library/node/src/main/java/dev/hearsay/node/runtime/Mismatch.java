@@ -30,10 +30,10 @@ public final class Mismatch {
     }
 
     /** Returns what an unreadable reply says about a seed. */
-    public static SeedOutcome.Kind outcome(WireException e) {
+    public static SeedAnswer outcome(WireException e) {
         return switch (e.reason()) {
-            case NOT_DECRYPTED, ENCRYPTED, NOT_ENCRYPTED -> SeedOutcome.Kind.REFUSED_KEY;
-            default -> SeedOutcome.Kind.ABSENT;
+            case NOT_DECRYPTED, ENCRYPTED, NOT_ENCRYPTED -> SeedAnswer.REFUSED_KEY;
+            default -> SeedAnswer.ABSENT;
         };
     }
 

@@ -33,12 +33,12 @@ public final class PendingJoins {
     public record Outcome(
             int members,
             String error,
-            SeedOutcome.Kind kind,
+            SeedAnswer kind,
             @Nullable StreamFailure failure,
             @Nullable Holder holder) {
         /** Returns whether this node itself answered. */
         public boolean self() {
-            return kind == SeedOutcome.Kind.SELF;
+            return kind == SeedAnswer.SELF;
         }
     }
 
@@ -53,7 +53,7 @@ public final class PendingJoins {
         private final Consumer<Outcome> onDone;
         private @Nullable Holder holder;
         private boolean self;
-        private SeedOutcome.Kind ifFailed = SeedOutcome.Kind.ABSENT;
+        private SeedAnswer ifFailed = SeedAnswer.ABSENT;
 
         Waiting(Consumer<Outcome> onDone) {
             this.onDone = onDone;
@@ -80,7 +80,7 @@ public final class PendingJoins {
     }
 
     /** Notes what the driver knows about a join that is about to fail. */
-    public void failsAs(long join, SeedOutcome.Kind kind) {
+    public void failsAs(long join, SeedAnswer kind) {
         Waiting waiting = open.get(join);
         if (waiting != null) {
             waiting.ifFailed = kind;
@@ -114,17 +114,17 @@ public final class PendingJoins {
                 waiting.onDone.accept(new Outcome(
                         joined.members(),
                         "",
-                        waiting.self ? SeedOutcome.Kind.SELF : SeedOutcome.Kind.JOINED,
+                        waiting.self ? SeedAnswer.SELF : SeedAnswer.JOINED,
                         null,
                         waiting.holder));
             }
         } else if (event instanceof Event.SeedFailed failed) {
             Waiting waiting = open.remove(failed.join());
             if (waiting != null) {
-                SeedOutcome.Kind kind = switch (failed.failure()) {
-                    case DENIED -> SeedOutcome.Kind.REFUSED_POLICY;
+                SeedAnswer kind = switch (failed.failure()) {
+                    case DENIED -> SeedAnswer.REFUSED_POLICY;
                     case REFUSED ->
-                        waiting.ifFailed == SeedOutcome.Kind.ABSENT ? SeedOutcome.Kind.PORT_CLOSED : waiting.ifFailed;
+                        waiting.ifFailed == SeedAnswer.ABSENT ? SeedAnswer.PORT_CLOSED : waiting.ifFailed;
                     default -> waiting.ifFailed;
                 };
                 waiting.onDone.accept(

@@ -28,7 +28,7 @@ final class ConfirmCodec {
             names.add(wanted.collection().getBytes(UTF_8));
             names.add(wanted.key().toArray());
         }
-        return encode(request.roster(), names, request.entries());
+        return encode(request.confirmers(), names, request.entries());
     }
 
     static byte[] encode(ConfirmReply reply) {
@@ -64,14 +64,14 @@ final class ConfirmCodec {
     static @Nullable ConfirmRequest decodeRequest(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
-            long roster = in.getLong();
+            long confirmers = in.getLong();
             List<byte[]> names = readList(in);
             EntryId wanted = names.size() < 3
                     ? null
                     : EntryId.first(StateKind.MAP, new String(names.get(1), UTF_8), Bytes.adopt(names.get(2)));
             return names.isEmpty()
                     ? null
-                    : new ConfirmRequest(new String(names.get(0), UTF_8), roster, wanted, readEntries(in));
+                    : new ConfirmRequest(new String(names.get(0), UTF_8), confirmers, wanted, readEntries(in));
         } catch (BufferUnderflowException | WireException e) {
             return null;
         }

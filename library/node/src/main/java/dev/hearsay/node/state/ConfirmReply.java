@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer to a {@link ConfirmRequest}.
  *
- * @param members the names in the sender's {@link Roster}, if the request had another digest
+ * @param members the names in the sender's {@link Confirmers}, if the request had another digest
  * @param entries the sender's version of the wanted key, if it has one
  */
 record ConfirmReply(Standing standing, List<String> members, List<Entry> entries) {

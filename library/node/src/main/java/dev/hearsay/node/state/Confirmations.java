@@ -60,7 +60,7 @@ final class Confirmations {
 
     private void onTick() {
         ticking = false;
-        late.removeIf(member -> !exchange.roster().canAsk(member));
+        late.removeIf(member -> !exchange.confirmers().canAsk(member));
         List.copyOf(rounds).forEach(Round::advance);
         scheduleTick();
     }
@@ -86,7 +86,7 @@ final class Confirmations {
                 return;
             }
             long now = context.loop().nanoTime();
-            Demand demand = quorum.demand(exchange.roster(), tally);
+            Demand demand = quorum.demand(exchange.confirmers(), tally);
             if (demand.members().isEmpty() && context.lifecycle().phase().arriving()) {
                 if (now - deadline >= 0) {
                     end("this member has not joined its cluster yet");
@@ -108,10 +108,10 @@ final class Confirmations {
 
         @Override
         public void ask(String member, String receiver) {
-            long roster = quorum.comparesRosters() ? exchange.roster().digest : 0;
+            long confirmers = quorum.comparesConfirmers() ? exchange.confirmers().digest : 0;
             exchange.ask(
                     receiver,
-                    new ConfirmRequest(member, roster, wanted, entries),
+                    new ConfirmRequest(member, confirmers, wanted, entries),
                     reply -> onReply(member, receiver, reply));
         }
 
@@ -120,12 +120,12 @@ final class Confirmations {
             if (direct && reply.standing() == Standing.CONFIRMED) {
                 late.remove(member);
             }
-            Standing standing = exchange.merge(reply) ? quorum.judge(reply, exchange.roster()) : Standing.NO_ROOM_HERE;
+            Standing standing = exchange.merge(reply) ? quorum.judge(reply, exchange.confirmers()) : Standing.NO_ROOM_HERE;
             if (!rounds.contains(this)) {
                 return;
             }
             // A forwarder that cannot reach the member may know that the member has left.
-            if (!direct && standing == Standing.UNREACHABLE && quorum.comparesRosters()) {
+            if (!direct && standing == Standing.UNREACHABLE && quorum.comparesConfirmers()) {
                 context.loop().compareMembers(receiver);
             }
             if (tally.onAnswer(member, direct, standing, reply.standing() == Standing.LEAVING)) {
@@ -135,7 +135,7 @@ final class Confirmations {
 
         @Override
         public boolean isLive(String member) {
-            return exchange.roster().canAsk(member);
+            return exchange.confirmers().canAsk(member);
         }
 
         @Override

@@ -18,16 +18,16 @@ record CooldownQuorum(List<String> voters) implements Quorum {
     private static final int STAND_INS = 3;
 
     @Override
-    public Demand demand(Roster roster, Tally tally) {
+    public Demand demand(Confirmers confirmers, Tally tally) {
         if (!voters.isEmpty()) {
             return new Demand(new LinkedHashSet<>(voters), voters.size() / 2 + 1, voters.size());
         }
-        Set<String> standIns = roster.live.stream()
+        Set<String> standIns = confirmers.live.stream()
                 .filter(member -> !tally.standing(member).isRefusal() && tally.standing(member) != Standing.NOT_YET)
                 .limit(STAND_INS)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         return standIns.isEmpty()
-                ? new Demand(roster.live, 1, STAND_INS)
+                ? new Demand(confirmers.live, 1, STAND_INS)
                 : new Demand(standIns, standIns.size(), STAND_INS);
     }
 

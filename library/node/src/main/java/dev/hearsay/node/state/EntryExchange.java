@@ -24,7 +24,7 @@ final class EntryExchange {
     private final FeatureContext context;
     private final NodeSharedState state;
     private final @Nullable StateStore store;
-    private @Nullable Roster roster;
+    private @Nullable Confirmers confirmers;
 
     EntryExchange(FeatureContext context, NodeSharedState state, @Nullable StateStore store) {
         this.context = context;
@@ -33,12 +33,12 @@ final class EntryExchange {
         this.earlier = new EarlierCooldowns(context, state, this);
     }
 
-    Roster roster() {
+    Confirmers confirmers() {
         List<ClusterMember> members = context.members().all();
-        if (roster == null || !roster.isFrom(members)) {
-            roster = new Roster(context.members().self(), members);
+        if (confirmers == null || !confirmers.isFrom(members)) {
+            confirmers = new Confirmers(context.members().self(), members);
         }
-        return roster;
+        return confirmers;
     }
 
     /** Sends a request to its member or to a forwarder, and reports the reply in a later turn. */
@@ -51,7 +51,7 @@ final class EntryExchange {
             if (failure == null) {
                 ConfirmReply decoded = ConfirmCodec.decodeReply(reply);
                 // A forwarder does this too, and so repairs the list of a member that the writer cannot reach.
-                if (!roster().accountsFor(decoded.members())) {
+                if (!confirmers().accountsFor(decoded.members())) {
                     context.loop().compareMembers(receiver);
                 }
                 then.accept(decoded);
@@ -101,10 +101,10 @@ final class EntryExchange {
 
     private ConfirmReply receipt(ConfirmRequest request, @Nullable Entry version) {
         boolean leaving = context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0;
-        boolean sameRoster = request.roster() == 0 || request.roster() == roster().digest;
+        boolean sameConfirmers = request.confirmers() == 0 || request.confirmers() == confirmers().digest;
         return new ConfirmReply(
                 leaving ? Standing.LEAVING : Standing.CONFIRMED,
-                sameRoster ? List.of() : List.copyOf(roster().running),
+                sameConfirmers ? List.of() : List.copyOf(confirmers().running),
                 version == null ? List.of() : List.of(version));
     }
 

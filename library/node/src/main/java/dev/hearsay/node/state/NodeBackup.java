@@ -10,7 +10,6 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Write;
-import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedMaps;
@@ -118,7 +117,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     }
 
     private boolean isCutOff() {
-        return context.feature(NodeArrival.class).isApart()
+        return context.isApart()
                 || context.loop().conditions().has(ConditionKind.CUT_OFF);
     }
 

@@ -140,7 +140,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     private List<String> voters() {
         return voters.stream()
                 .filter(voter ->
-                        context.members().find(voter).map(Roster::sharesState).orElse(true))
+                        context.members().find(voter).map(Confirmers::sharesState).orElse(true))
                 .toList();
     }
 }

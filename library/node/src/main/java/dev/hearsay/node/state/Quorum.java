@@ -13,15 +13,15 @@ interface Quorum {
      */
     record Demand(Set<String> members, int needed, int width) {}
 
-    Demand demand(Roster roster, Tally tally);
+    Demand demand(Confirmers confirmers, Tally tally);
 
     /** Returns how a reply counts. By default, the copy of a leaving member is good enough. */
-    default Standing judge(ConfirmReply reply, Roster roster) {
+    default Standing judge(ConfirmReply reply, Confirmers confirmers) {
         return reply.standing() == Standing.LEAVING ? Standing.CONFIRMED : reply.standing();
     }
 
     /** Returns whether a member must name the members that it knows, if they differ from those known here. */
-    default boolean comparesRosters() {
+    default boolean comparesConfirmers() {
         return false;
     }
 
@@ -44,23 +44,23 @@ interface Quorum {
         }
 
         @Override
-        public Demand demand(Roster roster, Tally tally) {
-            int forCopies = copies + tally.confirmedLeavers(roster.others);
-            int forReaders = all ? roster.others.size() : 0;
+        public Demand demand(Confirmers confirmers, Tally tally) {
+            int forCopies = copies + tally.confirmedLeavers(confirmers.others);
+            int forReaders = all ? confirmers.others.size() : 0;
             int needed = Math.max(forCopies, forReaders);
-            return new Demand(roster.others, needed, needed);
+            return new Demand(confirmers.others, needed, needed);
         }
 
         @Override
-        public Standing judge(ConfirmReply reply, Roster roster) {
+        public Standing judge(ConfirmReply reply, Confirmers confirmers) {
             if (!all) {
                 return reply.standing();
             }
-            return roster.accountsFor(reply.members()) ? Quorum.super.judge(reply, roster) : Standing.KNOWS_OTHERS;
+            return confirmers.accountsFor(reply.members()) ? Quorum.super.judge(reply, confirmers) : Standing.KNOWS_OTHERS;
         }
 
         @Override
-        public boolean comparesRosters() {
+        public boolean comparesConfirmers() {
             return all;
         }
 

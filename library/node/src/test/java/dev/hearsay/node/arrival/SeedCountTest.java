@@ -3,7 +3,8 @@ package dev.hearsay.node.arrival;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.JoinResult;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.join.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,7 @@ class SeedCountTest {
         boolean joined = text.charAt(1) == '+';
         return new SeedOutcome(
                 new JoinResult.Seed(text.substring(0, 1), text.substring(2), joined, 0, joined ? "" : "refused"),
-                joined ? SeedOutcome.Kind.JOINED : SeedOutcome.Kind.ABSENT,
+                joined ? SeedAnswer.JOINED : SeedAnswer.ABSENT,
                 true);
     }
 }

@@ -5,11 +5,11 @@ import static dev.hearsay.node.lease.Time.SECOND;
 
 import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.core.Prng;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
-import dev.hearsay.node.runtime.Voters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

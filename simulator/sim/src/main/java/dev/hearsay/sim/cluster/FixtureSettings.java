@@ -4,7 +4,7 @@ import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.state.StateConfig;
-import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.wire.WireConfig;
 import java.util.function.IntFunction;
 

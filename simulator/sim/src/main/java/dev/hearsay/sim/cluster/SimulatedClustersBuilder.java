@@ -8,7 +8,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.state.StateConfig;
-import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.feature.Voters;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimulationBuilder;
 import dev.hearsay.sim.Zones;

@@ -9,7 +9,7 @@ import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
 import dev.hearsay.node.runtime.PublishedView;
-import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.node.runtime.ViewPublisher;
 import dev.hearsay.node.runtime.WatchedTable;
@@ -57,7 +57,7 @@ final class VirtualLoop implements NodeLoop {
     /** Takes an event that the node emits during a turn. */
     void emitted(Event event) {
         if (event instanceof Event.SeedFailed failed && failed.detail().equals(Timeline.UNANSWERED)) {
-            joins.failsAs(failed.join(), SeedOutcome.Kind.STALLED);
+            joins.failsAs(failed.join(), SeedAnswer.STALLED);
         } else if (event instanceof Event.SeedJoined joined) {
             inspect(joined.join(), process.timeline().reply(process.node()));
         }

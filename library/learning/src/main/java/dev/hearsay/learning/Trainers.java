@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The members of a run at one moment, sorted by what their announcements mean for this member. */
-final class Roster {
+final class Trainers {
     /** The live members with this member's layout, in any stage. Ordered by name, with this member. */
     final List<Offer> present = new ArrayList<>();
 
@@ -23,7 +23,7 @@ final class Roster {
     /** Without this member. */
     final List<Offer> training = new ArrayList<>();
 
-    Roster(Cluster cluster, String model, Version own) {
+    Trainers(Cluster cluster, String model, Version own) {
         StateView view = cluster.state().snapshot();
         String self = cluster.self().name();
         for (ClusterMember member : cluster.members()) {

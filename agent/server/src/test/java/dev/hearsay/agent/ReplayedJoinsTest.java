@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A subscription that comes after the first joins. */
-class CatchUpTest {
+class ReplayedJoinsTest {
     private final FakeCluster cluster = FakeCluster.captured();
     private final ClusterMember early = cluster.member("real2").orElseThrow();
     private final List<String> heard = new ArrayList<>();
@@ -40,7 +40,7 @@ class CatchUpTest {
     }
 
     private void listen() {
-        CatchUp.listen(
+        ReplayedJoins.listen(
                 cluster, event -> heard.add(event.kind() + " " + event.member().name()));
     }
 }

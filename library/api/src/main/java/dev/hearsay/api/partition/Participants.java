@@ -16,11 +16,11 @@ import java.util.Map;
  * @param candidates ordered by name
  * @param warnings where the members do not fit the settings
  */
-record Roster(List<Candidate> candidates, List<String> warnings) {
+record Participants(List<Candidate> candidates, List<String> warnings) {
     private static final double MIN_WEIGHT = 0.001;
     private static final double MAX_WEIGHT = 1_000_000;
 
-    static Roster of(Collection<ClusterMember> members, PartitionSettings settings) {
+    static Participants of(Collection<ClusterMember> members, PartitionSettings settings) {
         List<Candidate> candidates = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         Map<String, Integer> zones = new HashMap<>();
@@ -40,7 +40,7 @@ record Roster(List<Candidate> candidates, List<String> warnings) {
                             + ": must be at most the number of members that take part, which is " + candidates.size()
                             + ". Partitions lack replicas until more members join");
         }
-        return new Roster(List.copyOf(candidates), List.copyOf(warnings));
+        return new Participants(List.copyOf(candidates), List.copyOf(warnings));
     }
 
     static String nobody(PartitionSettings settings) {

@@ -1,10 +1,11 @@
-package dev.hearsay.node.runtime;
+package dev.hearsay.node.feature;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;

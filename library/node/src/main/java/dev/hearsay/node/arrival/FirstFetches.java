@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** Fetches the state of members, once from each. On the loop. */
-final class CatchUp {
+final class FirstFetches {
     /** The pause before a fetch without room is repeated, in case data was deleted. The core pauses as long. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -22,7 +22,7 @@ final class CatchUp {
     private final Runnable onEnd;
     private final Map<String, Fetch> fetches = new TreeMap<>();
 
-    CatchUp(FeatureContext context, Survey survey, Runnable onEnd) {
+    FirstFetches(FeatureContext context, Survey survey, Runnable onEnd) {
         this.context = context;
         this.survey = survey;
         this.onEnd = onEnd;

@@ -13,19 +13,19 @@ import java.util.Set;
  * A subscription that begins with a join for each member that is there already. A node accepts joins, and rejoins from its snapshot,
  * before the agent can subscribe.
  */
-public final class CatchUp implements Cluster.Listener {
+public final class ReplayedJoins implements Cluster.Listener {
     private final Cluster.Listener listener;
 
     /** Members whose real join may still be on its way: a node publishes its list before its events. */
     private final Set<String> replayed = new HashSet<>();
 
-    private CatchUp(Cluster.Listener listener) {
+    private ReplayedJoins(Cluster.Listener listener) {
         this.listener = listener;
     }
 
     /** Reports this node and then the other live members as joined, on the calling thread. Later events follow, one at a time. */
     public static Cluster.Subscription listen(Cluster cluster, Cluster.Listener listener) {
-        return new CatchUp(listener).subscribe(cluster);
+        return new ReplayedJoins(listener).subscribe(cluster);
     }
 
     private synchronized Cluster.Subscription subscribe(Cluster cluster) {

@@ -1,4 +1,4 @@
-package dev.hearsay.node.runtime;
+package dev.hearsay.node.feature;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

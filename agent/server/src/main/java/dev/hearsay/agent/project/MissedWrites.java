@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * at once, and then only their stores have it. A running node reads no store, so a short-lived second node opens a copy of
  * them and joins this one. Thread-safe.
  */
-final class CatchUp {
-    private static final Logger LOG = LoggerFactory.getLogger(CatchUp.class);
+final class MissedWrites {
+    private static final Logger LOG = LoggerFactory.getLogger(MissedWrites.class);
     private static final int PATIENCE_SECONDS = 20;
 
     private final ProjectFolder folder;
@@ -36,14 +36,14 @@ final class CatchUp {
     private volatile boolean failed;
 
     /** @param nodes prepares a node with the project's settings and a free port */
-    CatchUp(ProjectFolder folder, Meeting meeting, Supplier<Hearsay.Builder> nodes) {
+    MissedWrites(ProjectFolder folder, Meeting meeting, Supplier<Hearsay.Builder> nodes) {
         this.folder = folder;
         this.meeting = meeting;
         this.nodes = nodes;
     }
 
     /** Completes when this process has what it missed, or has failed to get it. Usually it has missed nothing. */
-    synchronized CompletableFuture<Void> ifBehind() {
+    synchronized CompletableFuture<Void> fetchIfBehind() {
         if (running.isDone() && folder.isBehind()) {
             running = CompletableFuture.runAsync(this::run, task -> DaemonThreads.start("catch-up", task));
         }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The members that can be asked to confirm entries, derived from one version of the member list. Immutable. */
-final class Roster {
+final class Confirmers {
     private final List<ClusterMember> source;
 
     /** The live members that share state, this one included, by name. */
@@ -26,7 +26,7 @@ final class Roster {
     final long digest;
 
     /** @param members ordered by name */
-    Roster(ClusterMember self, List<ClusterMember> members) {
+    Confirmers(ClusterMember self, List<ClusterMember> members) {
         source = members;
         long hash = Fnv.START;
         for (ClusterMember member : members) {

@@ -1,0 +1,35 @@
+package dev.hearsay.node.join;
+
+import dev.hearsay.api.JoinResult;
+import dev.hearsay.node.runtime.SeedAnswer;
+import java.util.List;
+
+/**
+ * The result of a join through one address of a seed.
+ *
+ * @param tried false if a live member has the address, so that it needed no attempt
+ */
+public record SeedOutcome(JoinResult.Seed result, SeedAnswer kind, boolean tried) {
+    /** Returns whether one of the outcomes is of this kind. */
+    public static boolean has(List<SeedOutcome> outcomes, SeedAnswer kind) {
+        return outcomes.stream().anyMatch(each -> each.kind() == kind);
+    }
+
+    /** Returns the outcome of a seed, or a source, that has no address. */
+    public static SeedOutcome unresolved(String seed, String error) {
+        return new SeedOutcome(new JoinResult.Seed(seed, "", false, 0, error), SeedAnswer.ABSENT, true);
+    }
+
+    /** Returns the attempts among the outcomes, as the application sees them. */
+    public static JoinResult toResult(List<SeedOutcome> outcomes) {
+        return new JoinResult(outcomes.stream()
+                .filter(SeedOutcome::tried)
+                .map(SeedOutcome::result)
+                .toList());
+    }
+
+    /** Returns a copy of another kind. */
+    public SeedOutcome withKind(SeedAnswer other) {
+        return new SeedOutcome(result, other, tried);
+    }
+}
