@@ -288,7 +288,9 @@ final class StreamClient {
             if (cause instanceof SSLException) {
                 joins.failsAs(
                         join,
-                        cause instanceof NotSslRecordException ? SeedAnswer.REFUSED_TRANSPORT : SeedAnswer.REFUSED_CERTIFICATE);
+                        cause instanceof NotSslRecordException
+                                ? SeedAnswer.REFUSED_TRANSPORT
+                                : SeedAnswer.REFUSED_CERTIFICATE);
                 fail(StreamFailure.REJECTED, "TLS failed: " + detail);
             } else if (cause instanceof ConnectTimeoutException
                     || (cause instanceof ConnectException && detail.contains("timed out"))) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,11 +91,11 @@ class MessageTimesTest {
                 pool.run(ofSeconds(2));
                 assertNextMessageArrives();
             }
-            pool.tap = (from, to, chunk) -> {
+            LinkAccess.tap(pool, (from, to, chunk) -> {
                 if (from.index() > 0 && chunk.remaining() > PAYLOAD_BYTES) {
                     relayed.merge(from.index(), 1, Integer::sum);
                 }
-            };
+            });
             assertNextMessageArrives();
         }
 

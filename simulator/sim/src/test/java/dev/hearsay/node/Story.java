@@ -18,6 +18,7 @@ import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.topic.TopicFrames;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -101,7 +102,7 @@ final class Story {
                 .network(Network.fixed(Duration.ofMillis(1)))
                 .start();
         pool.joinAll(Duration.ofMinutes(1));
-        pool.tap = this::onChunk;
+        LinkAccess.tap(pool, this::onChunk);
     }
 
     private void await(String node, CompletableFuture<? extends Grant> request) {

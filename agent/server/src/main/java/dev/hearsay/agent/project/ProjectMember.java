@@ -255,7 +255,8 @@ public final class ProjectMember implements AutoCloseable {
         Cluster cluster = builder(settings, bind).name(name).stateStore(store).start();
         try {
             Meeting meeting = new Meeting(cluster, folder, siblings, copied, settings.list(Setting.JOIN));
-            MissedWrites missedWrites = new MissedWrites(folder, meeting, () -> builder(settings, new HostPort(bind.host(), 0)));
+            MissedWrites missedWrites =
+                    new MissedWrites(folder, meeting, () -> builder(settings, new HostPort(bind.host(), 0)));
             ProjectMember member = new ProjectMember(
                     folder,
                     cluster,

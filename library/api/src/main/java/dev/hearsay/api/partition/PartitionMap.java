@@ -208,7 +208,9 @@ public final class PartitionMap {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof PartitionMap map && settings.equals(map.settings) && participants.equals(map.participants);
+        return other instanceof PartitionMap map
+                && settings.equals(map.settings)
+                && participants.equals(map.participants);
     }
 
     @Override

@@ -17,9 +17,8 @@ final class SeedChecks {
         view.members()
                 .subList(0, view.live())
                 .forEach(member -> live.add(member.address().toString()));
-        List<SeedOutcome> others = outcomes.stream()
-                .filter(seed -> seed.kind() != SeedAnswer.SELF)
-                .toList();
+        List<SeedOutcome> others =
+                outcomes.stream().filter(seed -> seed.kind() != SeedAnswer.SELF).toList();
         // A load balancer has no member's address, and a member may have started since its address was tried.
         boolean anyWorks = others.stream()
                 .anyMatch(seed -> seed.kind() == SeedAnswer.JOINED

@@ -188,7 +188,9 @@ final class JoinRun {
                     .set(
                             slot,
                             new SeedOutcome(
-                                    new JoinResult.Seed(text, address.toString(), true, 0, ""), SeedAnswer.JOINED, false));
+                                    new JoinResult.Seed(text, address.toString(), true, 0, ""),
+                                    SeedAnswer.JOINED,
+                                    false));
         } else if (address.equals(loop.snapshot().self().address())) {
             results.get(index)
                     .set(slot, new SeedOutcome(JoinResult.Seed.self(text, address.toString()), SeedAnswer.SELF, true));
@@ -248,7 +250,9 @@ final class JoinRun {
         boolean foreign = ownClusterOnly && outcome.kind() == SeedAnswer.REFUSED_POLICY;
         // A repeated attempt that reaches nobody else does not take back an earlier answer.
         if (results.get(index).get(slot) == null
-                || !(outcome.self() || outcome.kind() == SeedAnswer.ABSENT || outcome.kind() == SeedAnswer.PORT_CLOSED)) {
+                || !(outcome.self()
+                        || outcome.kind() == SeedAnswer.ABSENT
+                        || outcome.kind() == SeedAnswer.PORT_CLOSED)) {
             results.get(index).set(slot, new SeedOutcome(result, foreign ? SeedAnswer.ABSENT : outcome.kind(), true));
         }
         next();

@@ -123,8 +123,7 @@ public final class PendingJoins {
             if (waiting != null) {
                 SeedAnswer kind = switch (failed.failure()) {
                     case DENIED -> SeedAnswer.REFUSED_POLICY;
-                    case REFUSED ->
-                        waiting.ifFailed == SeedAnswer.ABSENT ? SeedAnswer.PORT_CLOSED : waiting.ifFailed;
+                    case REFUSED -> waiting.ifFailed == SeedAnswer.ABSENT ? SeedAnswer.PORT_CLOSED : waiting.ifFailed;
                     default -> waiting.ifFailed;
                 };
                 waiting.onDone.accept(

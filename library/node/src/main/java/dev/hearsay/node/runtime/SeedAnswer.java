@@ -18,8 +18,7 @@ public enum SeedAnswer {
     REFUSED_KEY(
             "the cluster refuses this member's key",
             "give it the cluster's key and label: a wrong label looks like a wrong key"),
-    REFUSED_CERTIFICATE(
-            "the cluster refuses this member's certificate", "check its certificate and both sides' CAs"),
+    REFUSED_CERTIFICATE("the cluster refuses this member's certificate", "check its certificate and both sides' CAs"),
     REFUSED_TRANSPORT(
             "the cluster refuses this member's transport", "give it the cluster's transport and TLS settings"),
     /** It has sent a refusal, such as for another datacenter. */

@@ -12,4 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param confirmers the sender's {@link Confirmers#digest}, if the sender has to hear of members that it lacks; otherwise 0
  * @param wanted a map's key whose version the reply must carry; null for none
  */
-record ConfirmRequest(String member, long confirmers, @Nullable EntryId wanted, List<Entry> entries) {}
+record ConfirmRequest(
+        String member, long confirmers, @Nullable EntryId wanted, List<Entry> entries) {}

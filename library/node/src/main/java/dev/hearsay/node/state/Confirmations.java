@@ -120,7 +120,8 @@ final class Confirmations {
             if (direct && reply.standing() == Standing.CONFIRMED) {
                 late.remove(member);
             }
-            Standing standing = exchange.merge(reply) ? quorum.judge(reply, exchange.confirmers()) : Standing.NO_ROOM_HERE;
+            Standing standing =
+                    exchange.merge(reply) ? quorum.judge(reply, exchange.confirmers()) : Standing.NO_ROOM_HERE;
             if (!rounds.contains(this)) {
                 return;
             }

@@ -117,8 +117,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     }
 
     private boolean isCutOff() {
-        return context.isApart()
-                || context.loop().conditions().has(ConditionKind.CUT_OFF);
+        return context.isApart() || context.loop().conditions().has(ConditionKind.CUT_OFF);
     }
 
     private void checkReady() {

@@ -139,8 +139,10 @@ public final class NodeCooldowns implements CooldownStore, Feature {
 
     private List<String> voters() {
         return voters.stream()
-                .filter(voter ->
-                        context.members().find(voter).map(Confirmers::sharesState).orElse(true))
+                .filter(voter -> context.members()
+                        .find(voter)
+                        .map(Confirmers::sharesState)
+                        .orElse(true))
                 .toList();
     }
 }

@@ -56,7 +56,9 @@ interface Quorum {
             if (!all) {
                 return reply.standing();
             }
-            return confirmers.accountsFor(reply.members()) ? Quorum.super.judge(reply, confirmers) : Standing.KNOWS_OTHERS;
+            return confirmers.accountsFor(reply.members())
+                    ? Quorum.super.judge(reply, confirmers)
+                    : Standing.KNOWS_OTHERS;
         }
 
         @Override

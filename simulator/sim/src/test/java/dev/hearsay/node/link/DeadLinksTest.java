@@ -12,9 +12,9 @@ import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.sim.Network;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.cluster.VirtualCluster;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,11 +142,11 @@ class DeadLinksTest {
     @Test
     void aClaimThatArrivesAfterItsReleaseIsDropped() {
         List<ByteBuffer> frames = new ArrayList<>();
-        pool.tap = (from, to, chunk) -> {
+        LinkAccess.tap(pool, (from, to, chunk) -> {
             if (from.index() == 0 && chunk.get(0) == FIRST && chunk.get(1) == Frame.Kind.LEASE.ordinal()) {
                 frames.add(chunk.duplicate());
             }
-        };
+        });
         pool.await(Leases.of(pool.cluster(0)).claim(List.of("job")), SECOND).close();
         pool.run(SECOND).pause(0);
         Connection.Listener old = linkFromN0();
@@ -165,7 +165,7 @@ class DeadLinksTest {
     }
 
     private Connection.Listener linkFromN0() {
-        Connection.Listener link = ((VirtualCluster) pool.cluster(1)).accept(new Connection() {
+        Connection.Listener link = LinkAccess.accept(pool.cluster(1), new Connection() {
             @Override
             public boolean writable() {
                 return true;

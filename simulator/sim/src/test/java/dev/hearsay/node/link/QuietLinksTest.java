@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.sim.Network;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
@@ -37,7 +38,7 @@ class QuietLinksTest {
         });
         pool.await(echo((int) (pool.seed() % 2)), ofSeconds(1));
         pool.run(ofSeconds(20));
-        pool.tap = (from, to, chunk) -> handshakes += chunk.get(0) == HELLO ? 1 : 0;
+        LinkAccess.tap(pool, (from, to, chunk) -> handshakes += chunk.get(0) == HELLO ? 1 : 0);
     }
 
     @SimulatedTest(nodes = 3, seeds = 4)

@@ -17,26 +17,26 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** An application with a handover, for tests. Each release returns a new token, so a lost or stale state shows. */
-final class Shards {
-    static final int COUNT = 24;
-    static final Duration LONG = Duration.ofMinutes(5);
+public final class Shards {
+    public static final int COUNT = 24;
+    public static final Duration LONG = Duration.ofMinutes(5);
 
-    final SimulatedClusters clusters;
-    final Map<Integer, Partitions> maps = new TreeMap<>();
-    final Map<Integer, Set<Integer>> held = new TreeMap<>();
+    public final SimulatedClusters clusters;
+    public final Map<Integer, Partitions> maps = new TreeMap<>();
+    public final Map<Integer, Set<Integer>> held = new TreeMap<>();
 
     /** Second holders and wrong states. */
-    final List<String> faults = new ArrayList<>();
+    public final List<String> faults = new ArrayList<>();
 
     private final Map<Integer, String> tokens = new TreeMap<>();
     private int releases;
 
-    Shards(SimulatedClustersBuilder builder) {
+    public Shards(SimulatedClustersBuilder builder) {
         this.clusters = builder.start();
     }
 
     /** Joins the first nodes, starts the application on them, and waits until they hold all partitions. */
-    Shards begin(int nodes, UnaryOperator<Partitions.Builder> settings) {
+    public Shards begin(int nodes, UnaryOperator<Partitions.Builder> settings) {
         for (int node = 0; node < nodes; node++) {
             if (node > 0) {
                 clusters.await(clusters.cluster(node).join("n0"), LONG).orThrow();
@@ -48,15 +48,15 @@ final class Shards {
         return this;
     }
 
-    Shards begin(int nodes) {
+    public Shards begin(int nodes) {
         return begin(nodes, settings -> settings);
     }
 
-    Partitions start(int node) {
+    public Partitions start(int node) {
         return start(node, settings -> settings);
     }
 
-    Partitions start(int node, UnaryOperator<Partitions.Builder> settings) {
+    public Partitions start(int node, UnaryOperator<Partitions.Builder> settings) {
         Set<Integer> mine = new TreeSet<>();
         held.put(node, mine);
         Partitions.Builder builder = Partitions.of(clusters.cluster(node))
@@ -82,13 +82,13 @@ final class Shards {
     }
 
     /** The node's process is gone, and its states with it. */
-    void lose(int node) {
+    public void lose(int node) {
         maps.remove(node);
         held.remove(node).forEach(tokens::remove);
     }
 
     /** Returns how long it took until each open map's node held what it owns, and all partitions were held. */
-    Duration awaitSettled(Duration within) {
+    public Duration awaitSettled(Duration within) {
         Duration from = clusters.now();
         while (!settled()) {
             assertTrue(clusters.now().minus(from).compareTo(within) < 0, () -> "not settled: " + held);
@@ -104,7 +104,7 @@ final class Shards {
                                 && maps.get(node).map().members().size() == maps.size());
     }
 
-    void assertSettlesWithoutFaults(Duration within) {
+    public void assertSettlesWithoutFaults(Duration within) {
         awaitSettled(within);
         assertEquals(List.of(), faults);
     }

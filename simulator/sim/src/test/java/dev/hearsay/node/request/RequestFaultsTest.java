@@ -13,9 +13,9 @@ import dev.hearsay.api.message.RequestException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.sim.Network;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.cluster.VirtualCluster;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -211,7 +211,7 @@ class RequestFaultsTest {
         };
         Random random = new Random(pool.seed());
         for (int i = 0; i < 2000; i++) {
-            Connection.Listener link = ((VirtualCluster) pool.cluster(1)).accept(mute);
+            Connection.Listener link = LinkAccess.accept(pool.cluster(1), mute);
             link.onChunk(ByteBuffer.wrap(HexFormat.of().parseHex("0100026e326e31")));
             byte[] request = HexFormat.of().parseHex("040000000001000d" + "0000000000000000076563686f" + "2a");
             request[random.nextInt(request.length)] ^= (byte) (1 << random.nextInt(8));

@@ -12,6 +12,7 @@ import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Zones;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -119,7 +120,7 @@ class ZoneTopicsTest {
     void aZoneForEachMemberMakesNoFullMesh() {
         start(1, 1, 1, node -> true);
         Set<Integer> told = new HashSet<>();
-        pool.tap = (from, to, chunk) -> told.add(from.index() * MEMBERS + to.index());
+        LinkAccess.tap(pool, (from, to, chunk) -> told.add(from.index() * MEMBERS + to.index()));
         publish(10);
         assertAllHeard();
         assertTrue(told.size() < MEMBERS * MEMBERS / 2, told.size() + " edges");
@@ -165,12 +166,12 @@ class ZoneTopicsTest {
     /** Finds a zone's entries by their traffic: they exchange the most frames with other zones. */
     private List<Integer> entries(int zone) {
         int[] frames = new int[MEMBERS];
-        pool.tap = (from, to, chunk) -> {
+        LinkAccess.tap(pool, (from, to, chunk) -> {
             if (from.index() / 20 != to.index() / 20) {
                 frames[from.index()]++;
                 frames[to.index()]++;
             }
-        };
+        });
         publish(25);
         return IntStream.range(20 * zone, 20 * zone + 20)
                 .boxed()

@@ -1,0 +1,26 @@
+package dev.hearsay.sim.cluster;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.node.link.Connection;
+import dev.hearsay.sim.SimNode;
+import java.nio.ByteBuffer;
+
+/** Lets the node's tests reach the simulated links, which the fixture hides from applications. */
+public final class LinkAccess {
+    private LinkAccess() {}
+
+    /** Sees each chunk as it is written, and must leave it unchanged. */
+    public interface Tap {
+        void written(SimNode from, SimNode to, ByteBuffer chunk);
+    }
+
+    /** Replaces the fixture's tap. */
+    public static void tap(SimulatedClusters clusters, Tap tap) {
+        clusters.tap = tap::written;
+    }
+
+    /** Gives a member an incoming connection, and returns the member's end. */
+    public static Connection.Listener accept(Cluster member, Connection connection) {
+        return ((VirtualCluster) member).accept(connection);
+    }
+}
