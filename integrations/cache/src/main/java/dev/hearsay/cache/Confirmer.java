@@ -95,7 +95,7 @@ final class Confirmer {
      *
      * @param confirmed the number up to which the receiver has confirmed. The batch starts later if keys have expired
      */
-    private record Delivery(long confirmed, Batch batch) {
+    record Delivery(long confirmed, Batch batch) {
         byte[] encode() {
             byte[] keys = batch.encode();
             return ByteBuffer.allocate(Long.BYTES + keys.length)

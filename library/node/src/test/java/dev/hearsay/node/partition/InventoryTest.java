@@ -1,5 +1,6 @@
 package dev.hearsay.node.partition;
 
+import static dev.hearsay.node.Formats.acceptedCuts;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,5 +76,10 @@ class InventoryTest {
         } catch (IllegalArgumentException refused) {
             assertTrue(refused.toString().contains("the inventory"));
         }
+    }
+
+    @Test
+    void inventoryMayEndOnlyBetweenItsSections() {
+        assertEquals(List.of(43, 51, 64, 73), acceptedCuts(CODEC.encode(LATEST), CODEC::decode));
     }
 }

@@ -1,5 +1,6 @@
 package dev.hearsay.node.state;
 
+import static dev.hearsay.node.Formats.assertBytes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -7,6 +8,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.wire.message.StateCodec;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -39,5 +41,14 @@ class ConfirmCodecTest {
         byte[] unknown = ConfirmCodec.encode(ConfirmReply.of(Standing.ASKED));
         assertEquals(Standing.REFUSED, ConfirmCodec.decodeReply(unknown).standing());
         assertEquals(Standing.REFUSED, ConfirmCodec.decodeReply(new byte[9]).standing());
+    }
+
+    @Test
+    void requestHasTheDocumentedBytes() {
+        byte[] entry = StateCodec.encode(ENTRY);
+        assertBytes(
+                ".07 00000003 000000016e 000000016d 000000016b 00000001 %08x".formatted(entry.length)
+                        + HexFormat.of().formatHex(entry),
+                ConfirmCodec.encode(new ConfirmRequest("n", 7, ID, List.of(ENTRY))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.hearsay.node.state;
 
+import static dev.hearsay.node.Formats.assertBytes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,7 +10,9 @@ import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.wire.message.StateCodec;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -54,5 +57,13 @@ class CooldownMessageTest {
             random.ints(3, 0, bytes.length).forEach(at -> bytes[at] = (byte) random.nextInt());
             assertDoesNotThrow(() -> CooldownMessage.decode(bytes));
         }
+    }
+
+    @Test
+    void entryFollowsWithoutALength() {
+        CooldownMessage message = message("m");
+        assertBytes(
+                "00 00016d 00036a6f62 01" + HexFormat.of().formatHex(StateCodec.encode(message.version())),
+                message.encode());
     }
 }

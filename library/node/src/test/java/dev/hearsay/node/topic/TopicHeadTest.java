@@ -1,5 +1,6 @@
 package dev.hearsay.node.topic;
 
+import static dev.hearsay.node.Formats.assertBytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -28,5 +29,13 @@ class TopicHeadTest {
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             assertNotEquals(head, TopicHead.decode(bytes), "seed " + seed);
         }
+    }
+
+    @Test
+    void headHasTheDocumentedBytesAndItsNamesAreUtf8() {
+        byte[] bytes = new TopicHead(TopicHead.Type.GOSSIP, new StreamId("t", "n1", 5), 1, 4, 3, 2, 7).encode();
+        assertBytes("04 000174 00026e31 .05 .01 .04 .03 .02 00000007", bytes);
+        bytes[3] = -1;
+        assertNull(TopicHead.decode(bytes));
     }
 }
