@@ -16,9 +16,9 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.node.callback.Promises;
-import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.state.NodeSharedState;
@@ -60,7 +60,7 @@ public abstract class ClusterFacade implements Cluster {
         CompletableFuture<Boolean> result = context().promises().make();
         context().loop().command(() -> {
             boolean[] known = {
-                context().feature(NodeConditions.class).unlistedAbsentees().contains(name)
+                context().feature(NodePresence.class).unlistedAbsentees().contains(name)
             };
             context().loop().turn((node, now, out) -> known[0] |= node.forceLeave(name, prune, now, out));
             context().loop().publish();

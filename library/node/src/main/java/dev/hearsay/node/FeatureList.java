@@ -14,6 +14,7 @@ import dev.hearsay.node.link.Frame.Kind;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.HeapBudget;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class FeatureList {
     private FeatureList() {}
 
-    /** Lists the features, and starts none but the life cycle, the conditions, and the leases of a member that names voters. The other parameters are what single features need beyond the context. */
+    /** Lists the features, and starts none but the life cycle, presence, the conditions, and the leases of a member that names voters. The other parameters are what single features need beyond the context. */
     static Features of(
             FeatureContext node,
             Joins joins,
@@ -49,6 +50,10 @@ final class FeatureList {
         Features all = new Features(node);
         all.add(ActivityLog.class, context -> new ActivityLog(context));
         all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
+        all.add(NodePresence.class, context -> new NodePresence(context, joins))
+                .answers((context, requests) -> requests.register(
+                        NodePresence.ABSENTEES,
+                        request -> all.get(NodePresence.class).onAbsentees(request.payload())));
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats))
                 .answers(NodeSharedState::answer);
         all.add(Interception.class, Interception::new);
@@ -69,6 +74,7 @@ final class FeatureList {
         all.add(NodeConditions.class, context -> new NodeConditions(context, joins, version, all::examine))
                 .answers(NodeConditions::answer);
         all.get(NodeLifecycle.class);
+        all.get(NodePresence.class);
         all.get(NodeConditions.class);
         if (!node.setup().voters().names().isEmpty()) {
             all.get(NodeLeases.class);

@@ -30,7 +30,7 @@ class NodeRulesTest {
 
     /** The packages that are no capabilities. Each may use those before it, and capabilities may use them all. */
     private static final List<String> BASE =
-            List.of("text", "file", "runtime", "callback", "link", "feature", "join", "serf");
+            List.of("text", "file", "runtime", "callback", "link", "feature", "join", "presence", "serf");
 
     /** The way to the application's threads, and the way to files. */
     private static final DescribedPredicate<JavaClass> OUTSIDE = resideInAnyPackage(NODE + ".callback", NODE + ".file");

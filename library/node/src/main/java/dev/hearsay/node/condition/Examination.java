@@ -9,6 +9,7 @@ import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.presence.NodePresence;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -38,8 +39,9 @@ final class Examination {
         this.result = result;
     }
 
-    void start(MissingMembers missing, List<String> unlistedAbsentees) {
-        for (String name : unlistedAbsentees) {
+    void start(NodePresence presence) {
+        List<String> missing = presence.missing();
+        for (String name : presence.unlistedAbsentees()) {
             notes.add(new Finding(
                     "",
                     "member_silent",

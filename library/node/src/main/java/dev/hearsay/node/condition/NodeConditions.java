@@ -11,6 +11,7 @@ import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
@@ -36,8 +37,6 @@ public final class NodeConditions implements Conditions, Feature {
     private final Joins joins;
     private final OutgoingPackets outgoing;
     private final List<Consumer<Checkup>> checks = new CopyOnWriteArrayList<>();
-    private final MissingMembers missing = new MissingMembers();
-    private final Absentees absentees;
     private Reach reach = Reach.REACHED;
     private long checkedMembers = -1;
     private boolean pastFirstTurn;
@@ -50,23 +49,15 @@ public final class NodeConditions implements Conditions, Feature {
         this.list = context.loop().conditions();
         this.version = version;
         this.outgoing = new OutgoingPackets(list);
-        this.absentees = new Absentees(context, joins, missing);
     }
 
-    /** Lets the node answer the doctor, and learn of absentees. */
+    /** Lets the node answer the doctor. */
     public static void answer(FeatureContext context, Requests requests) {
         requests.register(
                 MemberReport.REQUEST,
                 request -> context.promises()
                         .ask((node, now) ->
                                 context.feature(NodeConditions.class).report().encode()));
-        requests.register(Absentee.REQUEST, request -> {
-            List<Absentee> absentees = Absentee.decode(request.payload());
-            context.loop()
-                    .command(() ->
-                            context.feature(NodeConditions.class).absentees.inherit(absentees));
-            return CompletableFuture.completedFuture(new byte[0]);
-        });
     }
 
     @Override
@@ -98,7 +89,7 @@ public final class NodeConditions implements Conditions, Feature {
         CompletableFuture<PoolReport> result = context.promises().make();
         context.loop().command(() -> {
             context.loop().publish();
-            new Examination(context, result).start(missing, absentees.unlistedNames());
+            new Examination(context, result).start(context.feature(NodePresence.class));
         });
         return result;
     }
@@ -127,38 +118,15 @@ public final class NodeConditions implements Conditions, Feature {
         return Durations.text(Duration.ofNanos(nanos));
     }
 
-    /** On the loop: see {@link Absentees#isReplaced}. */
-    public boolean isReplaced(Member member) {
-        return absentees.isReplaced(member);
-    }
-
-    /** On the loop: see {@link Absentees#unlistedNames}. */
-    public List<String> unlistedAbsentees() {
-        return absentees.unlistedNames();
-    }
-
-    /** On the loop: see {@link Absentees#dialUnlisted}. */
-    public void dialUnlisted() {
-        absentees.dialUnlisted();
-    }
-
-    /** On the loop: see {@link Absentees#passOn}. */
-    public CompletableFuture<Void> passOnAbsentees() {
-        return absentees.passOn();
-    }
-
     @Override
     public void addFigures(Map<String, Object> figures) {
         list.addFigures(figures);
-        figures.put("hearsay.members_missing", missing.count());
         figures.put("hearsay.version", version.get());
     }
 
     @Override
     public void onEvents(List<Event> events) {
         PublishedView view = context.loop().snapshot();
-        missing.onEvents(events, view.live(), context.loop().nanoTime());
-        absentees.onEvents(events, view.live());
         for (Event event : events) {
             if (event instanceof Event.ReachChanged changed) {
                 reach = changed.reach();

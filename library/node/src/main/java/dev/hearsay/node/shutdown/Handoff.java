@@ -4,14 +4,13 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.partition.Partitions;
-import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.arrival.NodeArrival;
-import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedMaps;
+import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.presence.Presence;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
@@ -60,11 +59,9 @@ final class Handoff {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final NodeShutdown shutdown;
-    private final NodeConditions conditions;
+    private final NodePresence presence;
     private final Runnable onProgress;
     private final Set<Candidate> offered = new HashSet<>();
-    private final Set<Candidate> dialed = new HashSet<>();
-    private final Set<Candidate> refused = new HashSet<>();
 
     private long began;
     private boolean graceful;
@@ -79,9 +76,6 @@ final class Handoff {
     /** When the last attempt began or ended. */
     private long attemptAt;
 
-    private long dialedAt;
-    private long probedAt;
-
     private record Candidate(String name, int id) {
         Candidate(ClusterMember member) {
             this(member.name(), member.processId());
@@ -92,21 +86,22 @@ final class Handoff {
         this.context = context;
         this.loop = context.loop();
         this.shutdown = shutdown;
-        this.conditions = context.feature(NodeConditions.class);
+        this.presence = context.feature(NodePresence.class);
         this.onProgress = onProgress;
     }
 
     /** A plain close hands off only if data is at risk, and does not wait for members to return. */
     void begin(boolean gracefully) {
         began = loop.nanoTime();
-        dialedAt = began;
         graceful = gracefully;
         needed = unconfirmedWrites() > 0 || readAt(SharedState::hasInheritedRecently);
         skipped = !graceful && !mayLoseData();
         if (!skipped) {
             context.lifecycle().depart(Phase.HANDING_OFF);
             loop.turn((node, now, out) -> node.state().prepareHandoff());
-            absenteesPassedOn = conditions.passOnAbsentees();
+            absenteesPassedOn = presence.beginStop();
+            presence.onRefusal(
+                    member -> loop.turn((node, now, out) -> node.state().passOverHeir(member, now, out)));
         }
     }
 
@@ -177,10 +172,7 @@ final class Handoff {
 
     /** Returns the names of the members that do not answer and may still run. */
     List<String> silentMembers() {
-        return Stream.concat(
-                        candidates().filter(Handoff::isSilent).map(ClusterMember::name),
-                        conditions.unlistedAbsentees().stream())
-                .toList();
+        return presence.absentees();
     }
 
     private boolean awaitsJoin(long waited) {
@@ -209,33 +201,14 @@ final class Handoff {
     private void findEndedProcesses(long now) {
         // A member that has just refused the offer may close before the news of its stop has spread.
         boolean awaitsNotice = !offering && now - attemptAt < NOTICE_NANOS;
-        if (now - dialedAt >= (awaitsNotice ? PROBE_NANOS : NOTICE_NANOS)) {
-            dialedAt = now;
-            dialed.clear();
-            conditions.dialUnlisted();
-        }
-        List<Candidate> next = candidates()
-                .map(Candidate::new)
-                .filter(process -> !refused.contains(process))
+        long pause = awaitsNotice ? PROBE_NANOS : NOTICE_NANOS;
+        List<String> names = candidates().map(ClusterMember::name).toList();
+        names.stream().filter(presence::refuses).forEach(name -> presence.dial(name, PROBE_NANOS));
+        names.stream()
+                .filter(name -> !presence.refuses(name))
                 .limit(MAX_DIALS)
-                .toList();
-        for (Candidate process : next) {
-            if (dialed.add(process)) {
-                context.links().checkGone(process.name, () -> {
-                    refused.add(process);
-                    probe(process);
-                    loop.turn((node, time, out) -> node.state().passOverHeir(process.name, time, out));
-                });
-            }
-        }
-        if (now - probedAt >= PROBE_NANOS) {
-            candidates().map(Candidate::new).filter(refused::contains).toList().forEach(this::probe);
-        }
-    }
-
-    private void probe(Candidate process) {
-        probedAt = loop.nanoTime();
-        loop.turn((node, now, out) -> node.probe(process.name, now, out));
+                .forEach(name -> presence.dial(name, pause));
+        presence.unlistedAbsentees().forEach(name -> presence.dial(name, pause));
     }
 
     /** Returns the other members that share state and may stay, including failed ones that may only be cut off. */
@@ -251,15 +224,8 @@ final class Handoff {
                 && !hasEnded(member);
     }
 
-    /**
-     * Returns whether the member misses pings, and refuses connections or has been replaced. A
-     * refusal alone proves nothing, because a firewall or a dead proxy refuses connections too.
-     */
     private boolean hasEnded(ClusterMember member) {
-        Member known = loop.member(member.name());
-        return known == null
-                || (known.claimed() != MemberState.ALIVE
-                        && (refused.contains(new Candidate(member)) || conditions.isReplaced(known)));
+        return presence.of(member.name()) == Presence.ENDED || presence.isReplaced(member.name());
     }
 
     private static boolean isSilent(ClusterMember candidate) {
@@ -277,7 +243,7 @@ final class Handoff {
     boolean othersHaveStopped() {
         // The first other member usually decides, so members are converted one by one.
         return loop.snapshot().members().stream().map(ApiConversion::toApi).allMatch(this::hasStopped)
-                && conditions.unlistedAbsentees().isEmpty();
+                && presence.unlistedAbsentees().isEmpty();
     }
 
     private boolean hasStopped(ClusterMember member) {

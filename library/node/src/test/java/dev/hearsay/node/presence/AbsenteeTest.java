@@ -1,4 +1,4 @@
-package dev.hearsay.node.condition;
+package dev.hearsay.node.presence;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

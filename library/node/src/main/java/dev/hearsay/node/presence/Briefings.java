@@ -1,0 +1,94 @@
+package dev.hearsay.node.presence;
+
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.core.membership.ProcessId;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Trailer;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Tells newcomers who is absent: when they join, and again when this member stops. On the loop. */
+final class Briefings {
+    /** About how many members tell a newcomer, and how many a stopping member tells. One would do without faults. */
+    private static final int FANOUT = 8;
+
+    /** Short, because the shutdown waits for the replies. */
+    private static final Duration TIMEOUT_AT_SHUTDOWN = Duration.ofSeconds(1);
+
+    private final FeatureContext context;
+    private final Absences absences;
+
+    /** The live processes that this member has had to tell, by name. A quick restart only changes the process. */
+    private final Map<String, ProcessId> told = new TreeMap<>();
+
+    Briefings(FeatureContext context, Absences absences) {
+        this.context = context;
+        this.absences = absences;
+    }
+
+    void onEvent(Event.MemberEvent event) {
+        Member member = event.member();
+        if (!member.state().live() || event instanceof Event.MemberReaped) {
+            told.remove(member.name());
+        } else if (!member.name().equals(context.name()) && isChosenFor(member)) {
+            ProcessId process = ApiConversion.process(member);
+            ProcessId before = told.put(member.name(), process);
+            if ((before == null || process.restartedSince(before)) && stays(member)) {
+                context.loop().command(() -> {
+                    var unused = tell(Stream.of(member), Absentee.REQUEST);
+                });
+            }
+        }
+    }
+
+    /** Returns whether this member is among those that tell the newcomer. Each member decides that on its own. */
+    private boolean isChosenFor(Member newcomer) {
+        int live = context.loop().snapshot().live();
+        long pair = ((long) context.name().hashCode() << Integer.SIZE)
+                ^ newcomer.name().hashCode();
+        return live <= FANOUT || Math.floorMod(Prng.mix(pair), live) < FANOUT;
+    }
+
+    /** Tells the newest members, which may have missed the news at their join. */
+    CompletableFuture<Void> tellNewest() {
+        Stream<Member> newest = context.loop().snapshot().members().stream()
+                .filter(this::stays)
+                .sorted(Comparator.comparingLong(Member::since).reversed())
+                .limit(FANOUT);
+        return tell(newest, Absentee.REQUEST.withTimeout(TIMEOUT_AT_SHUTDOWN));
+    }
+
+    private CompletableFuture<Void> tell(Stream<Member> members, RequestType<byte[], byte[]> request) {
+        List<Absentee> absentees = absences.expected();
+        if (absentees.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        byte[] payload = Absentee.encode(absentees);
+        return CompletableFuture.allOf(members.map(
+                        member -> Promises.outcome(context.request(member.name(), request, payload))
+                                .handle((reply, failure) -> null))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Returns whether another member shares state, and may outlast this one. */
+    private boolean stays(Member member) {
+        Trailer trailer = Trailer.decode(member.meta());
+        return member.claimed() == MemberState.ALIVE
+                && !member.leaving()
+                && !member.name().equals(context.name())
+                && trailer.restartSeconds() == 0
+                && trailer.capabilities().contains(Capability.STATE);
+    }
+}

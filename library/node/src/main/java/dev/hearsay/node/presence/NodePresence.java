@@ -1,0 +1,159 @@
+package dev.hearsay.node.presence;
+
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Gives each member its {@link Presence}, and dials members to find out more. On the loop, unless stated otherwise. */
+public final class NodePresence implements Feature {
+    /** The request that {@link #onAbsentees} handles. */
+    public static final RequestType<byte[], byte[]> ABSENTEES = Absentee.REQUEST;
+
+    /** The dials of one member since it last answered pings. */
+    private static final class Dials {
+        long lastAt;
+        boolean refused;
+    }
+
+    private final FeatureContext context;
+    private final NodeLoop loop;
+    private final Absences absences;
+    private final Briefings briefings;
+    private final Map<String, Dials> dials = new TreeMap<>();
+    private final List<Consumer<String>> subscribers = new ArrayList<>();
+    private volatile long missingCount;
+
+    /** Starts nothing. Any thread. */
+    public NodePresence(FeatureContext context, Joins joins) {
+        this.context = context;
+        this.loop = context.loop();
+        this.absences = new Absences(context, joins);
+        this.briefings = new Briefings(context, absences);
+    }
+
+    /** Returns a member's state. A name that nobody has mentioned counts as silent, because nothing shows its end. */
+    public Presence of(String name) {
+        Member member = loop.member(name);
+        // A refusal alone proves nothing, because a firewall or a dead proxy refuses connections too.
+        if (refuses(name) && (member == null || member.claimed() != MemberState.ALIVE)) {
+            return Presence.ENDED;
+        }
+        return member == null ? Presence.SILENT : Presence.of(ApiConversion.toApi(member));
+    }
+
+    /** Returns whether the member's machine has refused a dial, even if the member has missed no ping yet. */
+    public boolean refuses(String name) {
+        Dials known = dials.get(name);
+        return known != null && known.refused;
+    }
+
+    /** Returns whether a member has failed, and the cluster does not expect the member back. */
+    public boolean isReplaced(String name) {
+        return absences.isReplaced(name);
+    }
+
+    /** Returns the members, listed or not, that share state, miss pings, and have neither ended nor been replaced. */
+    public List<String> absentees() {
+        return absences.expected().stream()
+                .map(Absentee::name)
+                .filter(name -> of(name) != Presence.ENDED)
+                .toList();
+    }
+
+    /** Returns the {@link #absentees} that this member knows only from older members. */
+    public List<String> unlistedAbsentees() {
+        return absentees().stream().filter(name -> loop.member(name) == null).toList();
+    }
+
+    /** Returns the listed members since whose failure the cluster has not regained its size. */
+    public List<String> missing() {
+        return absences.missing();
+    }
+
+    /**
+     * Dials a member's last address, unless the previous dial is more recent than the pause. A refusal goes to all
+     * subscribers, and has the failure detector probe a member that is still listed as alive. Silence shows nothing.
+     */
+    public void dial(String name, long pauseNanos) {
+        Member member = loop.member(name);
+        Address address = member == null ? absences.unlistedAddress(name) : member.address();
+        Dials earlier = dials.get(name);
+        if (address == null || (earlier != null && loop.nanoTime() - earlier.lastAt < pauseNanos)) {
+            return;
+        }
+        Dials current = dials.computeIfAbsent(name, any -> new Dials());
+        current.lastAt = loop.nanoTime();
+        context.links().checkGone(name, address, () -> {
+            if (dials.get(name) == current) {
+                current.refused = true;
+                onRefused(name);
+            }
+        });
+    }
+
+    private void onRefused(String name) {
+        Member member = loop.member(name);
+        if (member != null && member.claimed() == MemberState.ALIVE) {
+            loop.turn((node, now, out) -> node.probe(name, now, out));
+        }
+        List.copyOf(subscribers).forEach(subscriber -> subscriber.accept(name));
+    }
+
+    /** Tells the subscriber the name after each refused dial, whoever has asked for it. The result unsubscribes. */
+    public Runnable onRefusal(Consumer<String> subscriber) {
+        subscribers.add(subscriber);
+        return () -> subscribers.remove(subscriber);
+    }
+
+    /**
+     * Prepares this member's stop. Forgets earlier refusals, because a process may since have started at such an address
+     * beyond a split. Completes when the newest members know the absentees, or after a second, and never fails.
+     */
+    public CompletableFuture<Void> beginStop() {
+        dials.clear();
+        return briefings.tellNewest();
+    }
+
+    /** Takes another member's absentees, or throws {@link IllegalArgumentException}. Any thread. */
+    public CompletableFuture<byte[]> onAbsentees(byte[] payload) {
+        List<Absentee> absentees = Absentee.decode(payload);
+        loop.command(() -> absences.learn(absentees));
+        return CompletableFuture.completedFuture(new byte[0]);
+    }
+
+    @Override
+    public void onEvents(List<Event> events) {
+        List<Event.MemberEvent> changes = new ArrayList<>();
+        for (Event event : events) {
+            if (event instanceof Event.MemberEvent change) {
+                changes.add(change);
+                if (change instanceof Event.MemberReaped || change.member().claimed() == MemberState.ALIVE) {
+                    dials.remove(change.member().name());
+                }
+            }
+        }
+        if (!changes.isEmpty()) {
+            absences.onEvents(changes);
+            missingCount = absences.missing().size();
+            changes.forEach(briefings::onEvent);
+        }
+    }
+
+    @Override
+    public void addFigures(Map<String, Object> figures) {
+        figures.put("hearsay.members_missing", missingCount);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.hearsay.node.presence;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.wire.Trailer;
+
+/** Whether a member runs. The package's description has the transitions. */
+public enum Presence {
+    /** Includes a suspect until its verdict, and a damped member that answers. */
+    RUNNING,
+    /** Still answers, and has announced its shutdown. */
+    STOPPING,
+    /** Has announced a restart, and its process may be gone for the moment. */
+    RESTARTING,
+    /** Is declared failed, and may be paused or cut off. */
+    SILENT,
+    /** Has left, or misses pings while its machine refuses connections. */
+    ENDED;
+
+    /** Returns what the member list alone shows. {@link NodePresence#of} adds the results of dials. */
+    public static Presence of(ClusterMember member) {
+        if (member.status() == Status.LEFT) {
+            return ENDED;
+        }
+        if (member.status() == Status.FAILED && !member.damped()) {
+            return SILENT;
+        }
+        if (member.restarting()) {
+            return RESTARTING;
+        }
+        boolean stopping = member.status() == Status.LEAVING
+                || member.tags().containsKey(Partitions.LEAVING_TAG)
+                || (Trailer.shutdown(member.meta()) & Trailer.STOPPING) != 0;
+        return stopping ? STOPPING : RUNNING;
+    }
+
+    /** Returns whether the member can be asked. */
+    public boolean answers() {
+        return this == RUNNING || this == STOPPING;
+    }
+}
