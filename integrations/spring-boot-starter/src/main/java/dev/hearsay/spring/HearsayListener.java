@@ -19,8 +19,8 @@ import java.lang.annotation.Target;
  * Its names select those listeners. A gap that comes from no topic has this member as its publisher, and session 0.
  *
  * <p>Each method is a {@linkplain dev.hearsay.api.Cluster#listen listener} of its own: calls come one at a time, in order, and may block.
- * Exceptions are logged. Requests and different topics may run at once, and an exception fails its request. What happens while beans
- * are built is delivered when they are ready.
+ * Exceptions are logged. Requests and different topics may run at once, and an exception fails its request. To decline a request, throw a
+ * {@link dev.hearsay.api.message.Refusal}. What happens while beans are built is delivered when they are ready.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -2,7 +2,10 @@ package dev.hearsay.spring;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.message.Refusal;
+import dev.hearsay.api.message.RefusedException;
 import io.micrometer.observation.Observation;
+import io.micrometer.observation.transport.SenderContext;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -28,11 +31,16 @@ final class Observations {
     }
 
     private static void stop(Observation observation, @Nullable Throwable failure) {
-        if (failure != null) {
-            observation.error(
-                    failure instanceof CompletionException
-                            ? Objects.requireNonNullElse(failure.getCause(), failure)
-                            : failure);
+        Throwable cause = failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
+        // Only a sender is refused. In a handler, the same exception has escaped from another request.
+        if (cause instanceof RefusedException refused && observation.getContext() instanceof SenderContext) {
+            observation.highCardinalityKeyValue("refusal", refused.code());
+        } else if (cause instanceof Refusal refusal) {
+            observation.highCardinalityKeyValue("refusal", refusal.code());
+        } else if (cause != null) {
+            observation.error(cause);
         }
         observation.stop();
     }

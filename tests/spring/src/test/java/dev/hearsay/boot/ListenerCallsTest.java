@@ -11,6 +11,8 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.QueryRequest;
+import dev.hearsay.api.message.Refusal;
+import dev.hearsay.api.message.RefusedException;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
@@ -125,6 +127,11 @@ class ListenerCallsTest {
             return Mono.error(new IOException("sold out"));
         }
 
+        @HearsayListener("refusing")
+        Price refusing(Request<String> request) {
+            throw new Refusal("sold_out", "no tea is left");
+        }
+
         @HearsayListener("version")
         Mono<String> version(IncomingQuery query) {
             return Mono.just("1.4");
@@ -187,6 +194,7 @@ class ListenerCallsTest {
 
     static class Stopped implements ObservationHandler<Observation.Context> {
         final List<String> failures = new CopyOnWriteArrayList<>();
+        final List<String> refusals = new CopyOnWriteArrayList<>();
 
         @Override
         public boolean supportsContext(Observation.Context context) {
@@ -198,6 +206,9 @@ class ListenerCallsTest {
             if (context.getError() != null) {
                 failures.add(
                         context.getName() + " " + context.getError().getClass().getSimpleName());
+            } else if (context.getHighCardinalityKeyValue("refusal") != null) {
+                refusals.add(context.getName() + " "
+                        + context.getHighCardinalityKeyValue("refusal").getValue());
             }
         }
     }
@@ -236,6 +247,21 @@ class ListenerCallsTest {
                     .contains("hearsay.listener IOException", "hearsay.server.requests IOException");
             assertThat(caller.getBean(Stopped.class).failures)
                     .contains("hearsay.client.requests HandlerFailedException");
+        });
+    }
+
+    @Test
+    void a_refusal_reaches_the_caller_and_is_no_error_of_its_observations() {
+        assertThatThrownBy(() -> ask(text("refusing"), ""))
+                .cause()
+                .isInstanceOfSatisfying(RefusedException.class, refused -> {
+                    assertThat(refused.code()).isEqualTo("sold_out");
+                    assertThat(refused.reason()).isEqualTo("no tea is left");
+                });
+        eventually(() -> {
+            assertThat(handler.getBean(Stopped.class).refusals)
+                    .contains("hearsay.listener sold_out", "hearsay.server.requests sold_out");
+            assertThat(caller.getBean(Stopped.class).refusals).contains("hearsay.client.requests sold_out");
         });
     }
 

@@ -1,7 +1,7 @@
 package dev.hearsay.api.message;
 
-/** The member's handler or its codec threw. The message has the class and text of that exception. */
-public final class HandlerFailedException extends RequestException {
+/** The member's handler or its codec threw. The message has the class and text of that exception. See also {@link RefusedException}. */
+public class HandlerFailedException extends RequestException {
     private static final long serialVersionUID = 1;
 
     /** Creates a failure of a request to the named member. */

@@ -13,6 +13,7 @@ public interface RequestHandler<Q, R> {
     /**
      * Returns the reply. Null is sent as zero bytes.
      *
+     * @throws Refusal to decline the request with a code and a reason
      * @throws Exception to fail the request with {@link HandlerFailedException}
      */
     @Nullable R handle(Request<Q> request) throws Exception;

@@ -13,6 +13,7 @@ public interface KeyHandler<Q, R> {
     /**
      * Returns the reply. Null is sent as zero bytes.
      *
+     * @throws dev.hearsay.api.message.Refusal to decline the request with a code and a reason
      * @throws Exception to fail the request with {@link dev.hearsay.api.message.HandlerFailedException}
      */
     @Nullable R handle(KeyRequest<Q> request) throws Exception;

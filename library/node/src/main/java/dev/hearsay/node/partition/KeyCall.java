@@ -3,6 +3,7 @@ package dev.hearsay.node.partition;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.KeyHandler;
@@ -44,7 +45,7 @@ record KeyCall(String key, String name, byte[] payload) {
 
     /** The application's handler of one name. */
     record Handler<Q, R>(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> code) {
-        /** Runs on the application's executor, and completes with the reply's bytes. Never throws. */
+        /** Runs on the application's executor, and completes with the reply's bytes or fails with a {@link Refusal}. Never throws. */
         CompletableFuture<byte[]> handle(KeyCall call, int partition, Request<?> carrier) {
             CompletableFuture<R> result = new CompletableFuture<>();
             try {
@@ -69,8 +70,15 @@ record KeyCall(String key, String name, byte[] payload) {
             return result.thenApply(value -> Texts.tagged(
                             Outcome.REPLY.ordinal(),
                             value == null ? new byte[0] : type.reply().encode(value)))
-                    .exceptionally(failure ->
-                            Outcome.FAILED.reply(Promises.cause(failure).toString()));
+                    .exceptionally(failure -> replyTo(Promises.cause(failure)));
+        }
+
+        private static byte[] replyTo(Throwable failure) {
+            if (failure instanceof Refusal refusal) {
+                // The carrier is refused like any request, which releases up to 0.7 read as a failed handler.
+                throw refusal;
+            }
+            return Outcome.FAILED.reply(failure.toString());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.hearsay.node.request;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
@@ -158,6 +159,10 @@ final class IncomingCalls {
 
     private void refuse(Key key, CallHead.Type type, String reason, byte[] body) {
         links.counters.add(LinkCount.REQUESTS_IN_FAILED, 1);
+        answer(key, type, reason, body);
+    }
+
+    private void answer(Key key, CallHead.Type type, String reason, byte[] body) {
         if (!key.link().send(new CallHead(type, key.id(), reason).frame(body))) {
             key.link().fail("it does not read its replies");
         }
@@ -284,6 +289,11 @@ final class IncomingCalls {
 
         private void onFailure(Throwable failure) {
             Throwable cause = Promises.cause(failure);
+            if (cause instanceof Refusal refusal) {
+                links.counters.add(LinkCount.REQUESTS_IN_REFUSED, 1);
+                finish(() -> decline(refusal));
+                return;
+            }
             String reason = cause.toString();
             finish(() -> fail(CallHead.Type.HANDLER_FAILED, reason));
             if (sequence != null) {
@@ -332,6 +342,13 @@ final class IncomingCalls {
         private void fail(CallHead.Type type, String reason) {
             if (takeTurnToAnswer()) {
                 refuse(key, type, reason);
+            }
+        }
+
+        private void decline(Refusal refusal) {
+            if (takeTurnToAnswer()) {
+                String text = "refused with " + refusal.code() + ": " + refusal.reason();
+                answer(key, CallHead.Type.HANDLER_FAILED, text, RefusalCodec.encode(refusal));
             }
         }
 

@@ -4,6 +4,8 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.HandlerFailedException;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.api.message.Refusal;
+import dev.hearsay.api.message.RefusedException;
 import dev.hearsay.api.message.RequestException;
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
@@ -83,8 +85,7 @@ final class OutgoingCalls {
             case NO_HANDLER ->
                 call.fail(new NoHandlerException(
                         member, "member '" + member + "' has no handler for '" + call.name + "'"));
-            case HANDLER_FAILED ->
-                call.fail(new HandlerFailedException(member, call + " failed there: " + head.text()));
+            case HANDLER_FAILED -> call.onHandlerFailed(head.text(), RefusalCodec.decode(body));
             case OVERLOADED ->
                 call.fail(
                         Arrays.equals(body, Requests.LEAVING)
@@ -264,6 +265,15 @@ final class OutgoingCalls {
                         fail(e);
                     }
                 });
+            }
+        }
+
+        void onHandlerFailed(String reason, @Nullable Refusal refusal) {
+            if (refusal == null) {
+                fail(new HandlerFailedException(member, this + " failed there: " + reason));
+            } else {
+                links.counters.add(LinkCount.REQUESTS_OUT_REFUSED, 1);
+                promises.fail(result, new RefusedException(member, refusal));
             }
         }
 
