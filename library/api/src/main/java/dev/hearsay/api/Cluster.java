@@ -202,7 +202,8 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Replaces all tags of this member and tells the others. {@link #tag} changes one.
+     * Replaces all tags of this member and tells the others. {@link #tag} changes one. Only
+     * {@link Partitions#HOLDS_TAG} stays, and the future fails if the new tags do not fit beside it.
      *
      * @throws IllegalArgumentException if the encoded tags exceed 512 bytes, less 5 for this member's capabilities; the
      *     message has their length

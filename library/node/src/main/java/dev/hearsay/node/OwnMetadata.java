@@ -2,6 +2,7 @@ package dev.hearsay.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.wire.Tags;
@@ -10,24 +11,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Changes the tags and other metadata that this node announces. Any thread. */
 record OwnMetadata(FeatureContext context) {
 
     CompletableFuture<Void> tags(Map<String, String> tags) {
-        return updateMeta(context.setup().meta(checkTags(tags)));
+        Map<String, String> all = new TreeMap<>(checkTags(tags));
+        // Tags that cannot fit throw at once.
+        var unused = context.setup().meta(all);
+        return retag(all, key -> true);
     }
 
     CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove) {
         Map<String, String> added = new TreeMap<>(checkTags(requireNonNull(set, "set is null")));
         List<String> removed = List.copyOf(requireNonNull(remove, "remove is null"));
+        return retag(added, removed::contains);
+    }
+
+    private CompletableFuture<Void> retag(Map<String, String> added, Predicate<String> removed) {
+        // The node owns this tag. Without it, even for a moment, the member's partitions would move.
+        added.remove(Partitions.HOLDS_TAG);
         CompletableFuture<Void> result = context.promises()
                 .reported("a change of tags", context.promises().make());
         context.members().onRetag();
         context.loop().command(() -> {
             boolean changed = context.promises().attempt(result, (node, now, out) -> {
                 Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
-                removed.forEach(tags::remove);
+                tags.keySet().removeIf(key -> removed.test(key) && !key.equals(Partitions.HOLDS_TAG));
                 tags.putAll(added);
                 node.updateMeta(context.setup().withProcess(context.setup().meta(tags), node), now, out);
             });

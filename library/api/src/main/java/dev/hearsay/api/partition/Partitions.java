@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 
 /**
@@ -40,6 +41,12 @@ import java.util.function.IntFunction;
 public interface Partitions extends AutoCloseable {
     /** A member with this tag is in no map. A member sets it while it hands over before leaving. */
     String LEAVING_TAG = "hearsay-leaving";
+
+    /**
+     * The tag in which a member lists the names of its partitions that have callbacks and {@link Builder#amongHolders}:
+     * URL-encoded, and separated by commas. The application's changes of tags leave it as it is.
+     */
+    String HOLDS_TAG = "hearsay-holds";
 
     /** Most bytes in the state of one partition. */
     int MAX_STATE_BYTES = 16_000_000;
@@ -174,6 +181,18 @@ public interface Partitions extends AutoCloseable {
             throw new UnsupportedOperationException("this builder cannot select by service");
         }
 
+        /**
+         * Selects the members that can hold these partitions, because they have built them with callbacks, this
+         * {@link #name} and this setting. A release that adds partitions then works during its rollout, and a member without
+         * callbacks only sends. Other selections must match too.
+         *
+         * <p>All members need the setting, so use it from the first release that has these partitions. The name takes room
+         * in the member's tags; see {@link Partitions#HOLDS_TAG}. The member enters its own map just after {@link #build}.
+         */
+        default Builder amongHolders() {
+            throw new UnsupportedOperationException("this builder cannot select holders");
+        }
+
         /** Sets the number of partitions. Default: 1,024. */
         Builder count(int count);
 
@@ -227,6 +246,21 @@ public interface Partitions extends AutoCloseable {
             requireNonNull(codec, "codec is null");
             requireNonNull(action, "action is null");
             return onRelease(partition -> codec.encode(action.apply(partition)));
+        }
+
+        /** Like {@link #onAcquire(BiConsumer)}, for an application that hands nothing over, such as one with a database. */
+        default Builder onAcquireWithoutData(IntConsumer action) {
+            requireNonNull(action, "action is null");
+            return onAcquire((partition, state) -> action.accept(partition));
+        }
+
+        /** Like {@link #onRelease(IntFunction)}, but the next owner gets an empty state. */
+        default Builder onReleaseWithoutData(IntConsumer action) {
+            requireNonNull(action, "action is null");
+            return onRelease(partition -> {
+                action.accept(partition);
+                return new byte[0];
+            });
         }
 
         /**
@@ -324,7 +358,8 @@ public interface Partitions extends AutoCloseable {
          * everything. It acquires a partition without state only after its seeds, and joins that are under way, have answered
          * or failed. So give the member its seeds first.
          *
-         * @throws IllegalStateException if the member is closed, or has another handover with this name
+         * @throws IllegalStateException if the member is closed, has another handover with this name, or has no room in its
+         *     tags for {@link #amongHolders}
          * @throws IllegalArgumentException if {@link #loadConcurrency} exceeds {@link #concurrency}
          */
         Partitions build();

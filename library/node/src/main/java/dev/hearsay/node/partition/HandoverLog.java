@@ -154,7 +154,7 @@ final class HandoverLog {
                 ? List.of()
                 : List.of(owned + " of " + map.count() + " partitions belong to members that run no handover '"
                         + settings.name() + "': " + some(members)
-                        + ". Select the members that do with among(...) or amongService(...)");
+                        + ". Select the members that do with amongHolders(), on all members");
         if (!next.isEmpty() && !next.equals(warnings)) {
             log.warn("{}: {}", host.name(), next.get(0));
         }

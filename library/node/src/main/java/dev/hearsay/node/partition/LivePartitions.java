@@ -122,6 +122,15 @@ final class LivePartitions implements Partitions {
         return handover != null && !closed && name.equals(other);
     }
 
+    /** Returns whether this member must list the name in its {@link HoldsTag}. Any thread. */
+    boolean isListedInTag() {
+        return handsOver(name) && isAmongHolders();
+    }
+
+    private boolean isAmongHolders() {
+        return map.settings().among().containsKey(HOLDS_TAG);
+    }
+
     /** Returns whether the map has a handover, and can assign partitions to this member. */
     boolean isExpectedToHold() {
         return handover != null && map.members().contains(host.name());
@@ -251,6 +260,9 @@ final class LivePartitions implements Partitions {
         List<String> all = new ArrayList<>(current.warnings());
         if (service != null && current.members().isEmpty()) {
             all.set(0, all.get(0) + ". It must also have an instance of the service '" + service + "'");
+        }
+        if (isAmongHolders() && current.members().isEmpty()) {
+            all.set(0, all.get(0) + ". A member gets that tag when it builds '" + name + "' with callbacks");
         }
         return all;
     }

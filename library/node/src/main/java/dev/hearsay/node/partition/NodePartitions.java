@@ -80,7 +80,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         return new PartitionsBuilder(host, this);
     }
 
-    /** Any thread. Throws {@link IllegalStateException} if the handover's name is in use. */
+    /** Any thread. Throws {@link IllegalStateException} if the handover's name is in use, or does not fit in the tags. */
     void add(LivePartitions partitions) {
         HandoverDriver handover = partitions.handover();
         String name = partitions.name();
@@ -89,6 +89,10 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
                 throw new IllegalStateException("partitions named '" + name
                         + "' hand over on this member already: each map must have its own name(...)");
             }
+            if (partitions.isListedInTag()) {
+                checkRoomInTags(name);
+                host.members().onRetag();
+            }
             partitions.followService();
             open.add(partitions);
             if (handover != null) {
@@ -96,9 +100,31 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
                 if (registered.add(name)) {
                     register(name);
                 }
+                if (partitions.isListedInTag()) {
+                    host.loop().execute(this::updateTags);
+                }
             }
         }
         host.loop().execute(partitions::onMembersChanged);
+    }
+
+    /** The tag of a leave must fit too, or the member could not hand over. */
+    private void checkRoomInTags(String name) {
+        Map<String, String> tags = new TreeMap<>(host.members().self().tags());
+        HoldsTag.put(tags, Stream.concat(listedNames(), Stream.of(name)));
+        tags.put(Partitions.LEAVING_TAG, "1");
+        try {
+            var unused = host.context().setup().meta(tags);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException(
+                    "this member's tags have no room for the name '" + name + "' in " + Partitions.HOLDS_TAG
+                            + ". Shorten names or tags: with those of a shutdown, " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private Stream<String> listedNames() {
+        return open.stream().filter(LivePartitions::isListedInTag).map(LivePartitions::name);
     }
 
     private void install(String name, HandoverDriver handover) {
@@ -244,11 +270,12 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         return CompletableFuture.allOf(open.stream().map(step).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Takes this node out of maps by tags. The status "leaving" would not do: it ends by itself, and joiners miss it. */
+    /** Takes this node into and out of maps by tags. The status "leaving" would not do: it ends by itself, and joiners miss it. */
     private void updateTags() {
         ClusterMember self = host.members().self();
         Map<String, String> tags = new TreeMap<>(self.tags());
         tags.keySet().removeIf(tag -> tag.startsWith(CLOSED_TAG));
+        HoldsTag.put(tags, listedNames());
         if (withdrawn) {
             tags.put(Partitions.LEAVING_TAG, "1");
         } else {
@@ -267,7 +294,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         } catch (IllegalArgumentException e) {
             refusedTags = tags;
             log.warn(
-                    "{}: ends its partitions without handing them over, because the tag that says so does not fit: {}",
+                    "{}: cannot enter a map of partitions, or hand its partitions over, because the tag that says so does not fit: {}",
                     host.name(),
                     e.getMessage());
             open.forEach(LivePartitions::abandon);

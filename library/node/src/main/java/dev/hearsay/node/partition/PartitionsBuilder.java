@@ -38,6 +38,7 @@ final class PartitionsBuilder implements Partitions.Builder {
     private int concurrency = 1;
     private @Nullable Integer loadConcurrency;
     private boolean handsOver;
+    private boolean amongHolders;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
     PartitionsBuilder(Host host, NodePartitions node) {
@@ -58,6 +59,12 @@ final class PartitionsBuilder implements Partitions.Builder {
                     "the name in amongService is empty: must name a service, such as orders");
         }
         service = name;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder amongHolders() {
+        amongHolders = true;
         return this;
     }
 
@@ -214,7 +221,8 @@ final class PartitionsBuilder implements Partitions.Builder {
                         concurrency,
                         loadConcurrency != null ? loadConcurrency : Math.max(1, concurrency / 2))
                 : null;
-        LivePartitions partitions = new LivePartitions(host, node, name, service, settings, handover);
+        PartitionSettings selection = amongHolders ? HoldsTag.select(settings, name) : settings;
+        LivePartitions partitions = new LivePartitions(host, node, name, service, selection, handover);
         node.add(partitions);
         return partitions;
     }

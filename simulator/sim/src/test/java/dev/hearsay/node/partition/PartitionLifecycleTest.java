@@ -223,7 +223,7 @@ class PartitionLifecycleTest {
         shards.clusters.run(ofSeconds(25));
         assertEquals(
                 List.of(first.map().ownedBy("n2").size() + " of 24 partitions belong to members that run no handover "
-                        + "'default': n2. Select the members that do with among(...) or amongService(...)"),
+                        + "'default': n2. Select the members that do with amongHolders(), on all members"),
                 first.warnings());
 
         shards.start(2);
