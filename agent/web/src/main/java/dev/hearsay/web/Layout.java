@@ -41,7 +41,7 @@ final class Layout {
                         outline(document), Markdown.html(document), navigation(path, index)));
     }
 
-    /** Renders the README's first paragraph and first Java program, and a card for each section of the index. */
+    /** Renders the README's first paragraph and first Java program, and the index with its first group unfolded. */
     static String frontPage(Node readme, Node index) {
         String summary = Markdown.all(readme, Paragraph.class)
                 .findFirst()
@@ -58,11 +58,12 @@ final class Layout {
                 .filter(page -> page.startsWith("docs/"))
                 .findFirst()
                 .orElse("docs/README.html");
-        String cards = groups(index)
-                .map(group -> "<section class=\"card\"><h2>%s</h2>\n%s</section>\n"
-                        .formatted(
-                                escape(group.title()),
-                                group.blocks().stream().map(Markdown::html).collect(Collectors.joining())))
+        List<Section> groups = groups(index).toList();
+        String sections = groups.stream()
+                .map(group -> fold(
+                        group,
+                        group.equals(groups.get(0)),
+                        group.blocks().stream().map(Markdown::html).collect(Collectors.joining())))
                 .collect(Collectors.joining());
         return page(Manual.FRONT_PAGE, "Hearsay: clustering for the JVM", """
                 <main class="document front" id="document" tabindex="-1">
@@ -79,7 +80,7 @@ final class Layout {
                 %s</div>
                 </main>
                 """.formatted(
-                        summary, escape(firstGuide), program, cards));
+                        summary, escape(firstGuide), program, sections));
     }
 
     /** Renders a page that forwards to {@code target}, because a static host cannot answer with a redirect. */
@@ -133,17 +134,29 @@ final class Layout {
                 """.formatted(rootOf(path), escape(title), body);
     }
 
+    /** Lists the index's groups. Only the first group and that of the current page are unfolded. */
     private static String navigation(String path, Node index) {
+        List<Section> groups = groups(index).toList();
+        String address = rootOf(path) + path;
         StringBuilder html = new StringBuilder();
-        groups(index).forEach(group -> {
-            html.append("<h2>%s</h2>\n".formatted(escape(group.title())));
-            links(group).forEach(link -> {
-                String current = link.getDestination().equals(rootOf(path) + path) ? " aria-current=\"page\"" : "";
-                html.append("<a href=\"%s\"%s>%s</a>\n"
-                        .formatted(escape(link.getDestination()), current, escape(Markdown.text(link))));
-            });
-        });
+        for (Section group : groups) {
+            boolean open = group.equals(groups.get(0))
+                    || links(group).map(Link::getDestination).anyMatch(address::equals);
+            html.append(fold(
+                    group, open, links(group).map(link -> entry(link, address)).collect(Collectors.joining())));
+        }
         return html.toString();
+    }
+
+    private static String entry(Link link, String currentAddress) {
+        String current = link.getDestination().equals(currentAddress) ? " aria-current=\"page\"" : "";
+        return "<a href=\"%s\"%s>%s</a>\n"
+                .formatted(escape(link.getDestination()), current, escape(Markdown.text(link)));
+    }
+
+    private static String fold(Section group, boolean open, String content) {
+        return "<details%s><summary>%s</summary>\n%s</details>\n"
+                .formatted(open ? " open" : "", escape(group.title()), content);
     }
 
     private static String outline(Node document) {

@@ -50,10 +50,19 @@ class ManualTest {
     @Test
     void aPageListsTheGroupsOfTheIndexAndMarksItself() {
         assertHas(guide("# Guide\n"), """
-                <h2>Start &amp; more</h2>
+                <details open><summary>Start &amp; more</summary>
                 <a href="../../README.html">Overview</a>
                 <a href="../../a/b/guide.html" aria-current="page">Guide</a>
                 """);
+    }
+
+    @Test
+    void onlyTheFirstGroupAndThatOfThePageAreUnfolded() {
+        files.put("docs/README.md", "# Manual\n## Start\n## Build\n[Guide](../a/b/guide.md)\n## Internals\n");
+        String first = "<details open><summary>Start";
+        String last = "<details><summary>Internals";
+        assertHas(guide("# Guide\n"), first, "<details open><summary>Build", last);
+        assertHas(render("home.html"), first, "<details><summary>Build", last);
     }
 
     @Test
@@ -63,7 +72,7 @@ class ManualTest {
 
     @Test
     void theFrontPageShowsTheReadmesSummaryAndProgram() {
-        assertHas(render("home.html"), "What it is.", "class First", "<h2>Start &amp; more</h2>");
+        assertHas(render("home.html"), "What it is.", "class First", "<summary>Start &amp; more</summary>");
     }
 
     @Test

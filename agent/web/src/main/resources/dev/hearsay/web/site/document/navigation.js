@@ -1,7 +1,7 @@
 /** Shows the current page in the list of pages, and unfolds the page's contents where they have a column of their own. */
 const current = document.querySelector(".contents [aria-current]");
 if (current) {
-  current.parentElement.scrollTop = current.offsetTop - innerHeight / 2;
+  current.closest(".contents").scrollTop = current.offsetTop - innerHeight / 2;
 }
 
 const wide = matchMedia("(min-width: 1201px)");
