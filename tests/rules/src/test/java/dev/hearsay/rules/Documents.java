@@ -21,11 +21,23 @@ final class Documents {
     private static final Pattern IDLE = Pattern.compile("(?i)\\b(idle|at rest)\\b");
     private static final Pattern COST = Pattern.compile("\\d (k?B/s|bytes (a|per) second|millicores)");
 
+    /** The look-ahead leaves out quantities, and the version that is being built. */
+    private static final String VERSION = "0\\.[1-9](\\.\\d)?(?![\\d-]|\\.\\d| ?(%|[mµ]?s\\b|[kM]i?B))";
+
+    private static final Pattern RELEASE =
+            Pattern.compile("(?i)\\b(releases?|of|before|since|up to|until|from|on) " + VERSION + "|" + VERSION
+                    + " (or|and) (earlier|before|later)|\\b(earlier|older|old|previous) releases?\\b");
+
     private Documents() {}
 
     /** Whether a line gives a figure for the traffic or processor time of an idle node. */
     static boolean statesIdleCost(String line) {
         return IDLE.matcher(line).find() && COST.matcher(line).find();
+    }
+
+    /** Whether a line names a release of Hearsay, or speaks of earlier ones. */
+    static boolean namesRelease(String line) {
+        return RELEASE.matcher(line).find();
     }
 
     /** ARCHITECTURE.md speaks of each module. */

@@ -19,6 +19,15 @@ class DocumentsTest {
     }
 
     @Test
+    void aReleaseIsToldFromAQuantityAndFromAnotherProgramsVersion() {
+        assertTrue(Documents.namesRelease("Releases up to 0.6 refuse the file."));
+        assertTrue(Documents.namesRelease("It needs 0.7.0 or later."));
+        assertTrue(Documents.namesRelease("An earlier release skips it."));
+        assertFalse(Documents.namesRelease("A pause of 0.5 s costs up to 0.1 % of 0.25 rounds."));
+        assertFalse(Documents.namesRelease("It is tested with memberlist 0.5.1."));
+    }
+
+    @Test
     void aModuleThatTheArchitectureOmitsIsFound() {
         assertEquals(
                 1,

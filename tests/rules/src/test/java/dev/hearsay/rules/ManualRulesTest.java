@@ -18,6 +18,14 @@ class ManualRulesTest {
     private static final List<TextFile> DOCUMENTS =
             FILES.stream().filter(file -> file.path().endsWith(".md")).toList();
     private static final Links LINKS = new Links(REPOSITORY.root(), DOCUMENTS);
+    private static final List<String> ABOUT_RELEASES = List.of(
+            "docs/migrate/upgrading.md",
+            "docs/migrate/compatibility.md",
+            "docs/internals/wire.md",
+            "docs/internals/state-file-format.md",
+            "docs/internals/backup-format.md");
+    private static final List<String> MEASUREMENTS =
+            List.of("docs/reference/performance.md", "docs/reference/scale.md");
 
     @Test
     void linksLeadToFilesAndHeadingsThatExist() {
@@ -65,6 +73,20 @@ class ManualRulesTest {
                 .flatMap(page -> page.lines().stream()
                         .filter(line -> line.matches(".*`(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,10}[`/].*"))
                         .map(line -> page.path() + " should name a release by its number: " + line)));
+    }
+
+    @Test
+    void onlyThePagesOnUpgradesAndFormatsNameEarlierReleases() {
+        none(Stream.concat(under("docs/"), under("README.md"))
+                .filter(page -> !ABOUT_RELEASES.contains(page.path()))
+                .flatMap(page -> page.lines().stream()
+                        .filter(line -> Documents.namesRelease(withoutLabelsOfFigures(page, line)))
+                        .map(line -> page.path() + " should leave this to docs/migrate/upgrading.md: " + line)));
+    }
+
+    /** A measured figure says which release it is from. */
+    private static String withoutLabelsOfFigures(TextFile page, String line) {
+        return MEASUREMENTS.contains(page.path()) ? line.replaceAll("\\b(from|on) 0\\.\\d(\\.\\d)?", "") : line;
     }
 
     @Test
