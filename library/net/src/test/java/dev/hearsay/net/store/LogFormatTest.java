@@ -16,9 +16,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The format of docs/internals/state-file-format.md. The fixture has each type of record, and never changes. */
+/** The format of docs/internals/state-file-format.md. The fixtures have each type of record, and never change. */
 class LogFormatTest {
     private static final Entry VALUE =
             Entry.of(new EntryId(StateKind.MAP, "größe", Bytes.of("a"), 0), 5, 7, 99, Bytes.of("on"));
@@ -50,6 +52,25 @@ class LogFormatTest {
     @Test
     void theWriterProducesTheFixture() throws IOException {
         assertArrayEquals(fixture(), written());
+    }
+
+    private static Entry lapsing(int key) {
+        EntryId id = new EntryId(StateKind.MAP, "sessions", Bytes.of("key" + key), 0);
+        return Entry.of(id, 5, 7, 60_000, Bytes.of("on")).hidingUntil(60_000);
+    }
+
+    @Test
+    void aFixtureWithLapsesThatWasKilledInACompactionIsRead() throws IOException {
+        byte[] content = StoreWorkload.fixture("compacting-0.8.db");
+        LogHeader header = LogHeader.read(new ForgetfulDisk(content));
+        assertTrue(header.round() > header.start());
+
+        Kept kept = ForgetfulDisk.recover(content);
+        assertEquals(0, kept.damaged());
+        assertEquals(
+                IntStream.range(0, 40).mapToObj(LogFormatTest::lapsing).collect(Collectors.toSet()),
+                Set.copyOf(kept.entries()));
+        kept.entries().forEach(entry -> assertEquals(60_000, entry.hidesUntil()));
     }
 
     @Test
