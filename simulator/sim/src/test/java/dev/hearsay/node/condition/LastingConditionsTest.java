@@ -11,7 +11,6 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.PoolReport;
-import dev.hearsay.api.State;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Service;
@@ -67,11 +66,12 @@ class LastingConditionsTest {
                 .start()) {
             Services services = pool.cluster(0).services();
             pool.await(services.register(Service.of("web", 80), Check.ttl(ofHours(1))), ofSeconds(1));
-            State state = pool.cluster(0).state();
-            int facts = 0;
-            for (int bytes : List.of(10_000, 1000, 10)) {
+            // Only other services can take the room of a service's status.
+            int count = 0;
+            for (int bytes : List.of(1000, 10)) {
+                Service filler = Service.of("filler", 80).withTags("x".repeat(bytes));
                 while (pool.await(
-                        state.fact("k" + facts++, new byte[bytes]).handle((done, full) -> full == null),
+                        services.register(filler.withId("f" + count++)).handle((done, full) -> full == null),
                         ofSeconds(1))) {
                     pool.run(ofSeconds(1));
                 }
@@ -79,7 +79,7 @@ class LastingConditionsTest {
             pool.await(services.report("service:web", HealthStatus.PASSING, "x".repeat(500)), ofSeconds(1));
             assertTrue(conditions(pool.run(ofMinutes(5)), 0).contains("services_stale"));
 
-            pool.await(state.removeFact("k0"), ofSeconds(1));
+            pool.await(services.deregister("f0"), ofSeconds(1));
             assertFalse(conditions(pool.run(ofMinutes(4)), 0).contains("services_stale"));
             assertEquals(1, services.instances("web").size());
         }

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.cluster;
+package dev.hearsay.node.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -12,6 +12,7 @@ import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.RefusedException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
