@@ -562,11 +562,12 @@ public interface Cluster extends AutoCloseable {
     /**
      * Stops the member. The recommended way is to start with {@code open()} and to stop with this method.
      * A member from {@code open()} or with {@code leaveOnClose} {@linkplain #leave leaves} first. Any
-     * other member hands its partitions over, finishes its own requests and publishes, and hands its
-     * unconfirmed writes over. The others then see it as failed, unless it has left or {@linkplain #announceRestart
+     * other member hands its partitions, publishes and unconfirmed writes over by the same
+     * {@linkplain GracefulLeave#timeout deadlines}, but does not drain, wait for its callbacks or send a leave message.
+     * The others then see it as failed, unless it has left or {@linkplain #announceRestart
      * announced a restart}, and may clear their caches. {@link #shutdown} avoids that.
-     * Returns when the member's ports and files are free, so that another member can use them. It waits at most 10
-     * seconds for that, besides the time for leaving or for moving partitions. On a thread that runs members, such as
+     * Returns when the member's ports and files are free, so that another member can use them. If they are not free
+     * 10 to 20 seconds after the shutdown's last step, it gives up. On a thread that runs members, such as
      * in a listener on a direct executor, it returns at once. An interrupt from the application does not end the wait,
      * and stays set. Repeating the call has no effect.
      */

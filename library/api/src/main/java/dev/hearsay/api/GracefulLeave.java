@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Controls how long a leave may take, and what it waits for. It applies to {@link Cluster#leave}, to
- * {@link Cluster#announceRestart}, and to a {@link Cluster#close} that leaves. Any thread may call any
+ * {@link Cluster#announceRestart}, and to {@link Cluster#close}. Any thread may call any
  * method; none blocks. The futures fail with {@link IllegalStateException} if the member is closed.
  *
  * <p>An application stops with {@link Cluster#close}. The methods here that begin a shutdown are for frameworks.

@@ -285,8 +285,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     }
 
     /**
-     * Waits until ports and files are free, so that another node can use them: at most {@value #CLOSE_SECONDS} s,
-     * besides the time for leaving or for moving partitions. On a thread that runs nodes it returns at once, because
+     * Waits until ports and files are free, so that another node can use them: as long as the shutdown runs,
+     * and at least {@value #CLOSE_SECONDS} s more. On a thread that runs nodes it returns at once, because
      * waiting could deadlock.
      */
     @Override
@@ -301,6 +301,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     private void awaitFree(long deadline) {
         boolean interrupted = Thread.interrupted();
         boolean waiting = true;
+        long polls = shutdownPolls();
         while (waiting) {
             waiting = false;
             try {
@@ -309,10 +310,17 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 interrupted = true;
                 waiting = !InterruptibleTask.isCurrentInterrupted();
             } catch (TimeoutException | ExecutionException e) {
-                log.warn(
-                        "member '{}' still has its ports and files {} s after it was closed",
-                        nodeName(),
-                        CLOSE_SECONDS);
+                if (polls != shutdownPolls()) {
+                    // The loop is not stuck, so the shutdown ends by its own deadlines.
+                    polls = shutdownPolls();
+                    deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
+                    waiting = true;
+                } else {
+                    log.warn(
+                            "member '{}' still has its ports and files {} s after it was closed",
+                            nodeName(),
+                            CLOSE_SECONDS);
+                }
             }
         }
         if (interrupted) {

@@ -338,9 +338,14 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         return shutdown;
     }
 
-    /** Returns how many nanoseconds {@link #close()} may take to hand over and say goodbye. */
+    /** Returns how many nanoseconds {@link #close()} may take to leave. */
     protected final long goodbyeNanos() {
         return shutdown.goodbyeNanos();
+    }
+
+    /** See {@link NodeShutdown#polls}. */
+    protected final long shutdownPolls() {
+        return shutdown.polls();
     }
 
     @Override

@@ -151,11 +151,11 @@ public final class RunningWork {
             return awaited.isEmpty();
         }
 
-        /** Stops waiting for the application's callbacks and jobs, and returns this snapshot. */
-        public Snapshot withoutCallbacks() {
-            awaited.removeIf(
-                    each -> Set.of(Kind.HANDLER, Kind.LISTENER, Kind.JOB).contains(each.task.kind));
-            return this;
+        /** Returns a snapshot of the work of these kinds. */
+        public Snapshot only(Kind... kinds) {
+            List<Awaited> part = new ArrayList<>(awaited);
+            part.removeIf(each -> !List.of(kinds).contains(each.task.kind));
+            return new Snapshot(part);
         }
 
         /** Returns whether a job is among what remains. */

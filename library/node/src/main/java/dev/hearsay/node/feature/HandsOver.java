@@ -67,13 +67,4 @@ public interface HandsOver extends Feature {
     default boolean holdsLock() {
         return false;
     }
-
-    /**
-     * Any thread: returns how many nanoseconds {@link #beginHandover} may still take.
-     *
-     * @param budgetNanos the time that the application has set for the shutdown, or 0
-     */
-    default long handoverNanos(long budgetNanos) {
-        return 0;
-    }
 }

@@ -163,10 +163,6 @@ final class HandoverDriver implements HandoverOutbox {
                 : application.serve(partition, request, () -> handler.handle(call, partition, request));
     }
 
-    static long longestLeaveNanos(HandoverSettings settings) {
-        return settings.leaveTimeout().toNanos() + LAST_RELEASES_NANOS;
-    }
-
     boolean hasExplicitTimeout() {
         return settings.explicitLeaveTimeout() != null;
     }

@@ -56,7 +56,6 @@ final class LivePartitions implements Partitions {
     private final @Nullable String service;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final @Nullable HandoverDriver handover;
-    private final long leaveNanos;
     private final KeyRequests requests;
 
     /** Completes on the loop when a closed map has handed over. */
@@ -93,7 +92,6 @@ final class LivePartitions implements Partitions {
         this.map = PartitionMap.of(members(), settings);
         this.nextRefresh = host.loop().nanoTime();
         this.handover = handover == null ? null : new HandoverDriver(host, handover, map, node.counters);
-        this.leaveNanos = handover == null ? 0 : HandoverDriver.longestLeaveNanos(handover);
         this.requests = new KeyRequests(host, name, this::map);
         this.closedFuture = host.loop().promise();
     }
@@ -156,11 +154,6 @@ final class LivePartitions implements Partitions {
     CompletableFuture<Void> leave(long budgetNanos) {
         leaving = true;
         return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(budgetNanos);
-    }
-
-    /** Returns the longest time for {@link #leave}, in nanoseconds. Any thread. */
-    long handoverNanos(long budgetNanos) {
-        return handover == null || ended.isDone() ? 0 : Math.max(leaveNanos, budgetNanos);
     }
 
     /** On the loop: the others cannot be told that this node hands over. */

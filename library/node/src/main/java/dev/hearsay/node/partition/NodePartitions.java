@@ -258,14 +258,6 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         return open.stream().map(LivePartitions::handover).filter(Objects::nonNull);
     }
 
-    @Override
-    public long handoverNanos(long budgetNanos) {
-        return open.stream()
-                .mapToLong(map -> map.handoverNanos(budgetNanos))
-                .max()
-                .orElse(0);
-    }
-
     private CompletableFuture<Void> all(Function<LivePartitions, CompletableFuture<Void>> step) {
         return CompletableFuture.allOf(open.stream().map(step).toArray(CompletableFuture<?>[]::new));
     }

@@ -33,7 +33,6 @@ final class Deadlines {
     private long closeBegan;
     private long closeTimeout;
     private long drainEnded;
-    private long moveEnded;
     private long postponed;
 
     /** Checks a setting, and cuts it to a day, so that sums cannot overflow. */
@@ -107,16 +106,6 @@ final class Deadlines {
         return hasWorkTimeout() ? began + workTimeout : Long.MAX_VALUE;
     }
 
-    /** Returns the deadline in a plain close of that length. Partitions that need more than their share postpone it. */
-    long ofClose(Stage stage, long time) {
-        return afterDrain(stage, time) + Math.max(0, moveEnded - afterDrain(Stage.MOVE_PARTITIONS, time));
-    }
-
-    /** Any thread: returns the longer of the timeout and the budget, or 0 if neither is set. */
-    long longestSetting() {
-        return Math.max(timeout, budget);
-    }
-
     private long afterDrain(Stage stage, long time) {
         return drainEnded + stage.deadline(time);
     }
@@ -149,9 +138,6 @@ final class Deadlines {
     }
 
     void onEnded(Stage stage, long now) {
-        if (stage == Stage.MOVE_PARTITIONS) {
-            moveEnded = now;
-        }
         if (stage == Stage.DRAIN) {
             drainEnded = now;
         } else {

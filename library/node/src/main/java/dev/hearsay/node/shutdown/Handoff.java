@@ -90,7 +90,7 @@ final class Handoff {
         this.onProgress = onProgress;
     }
 
-    /** A plain close hands off only if data is at risk, and does not wait for members to return. */
+    /** A plain close hands off only if data is at risk, and does not wait for stopped members to return. */
     void begin(boolean gracefully) {
         began = loop.nanoTime();
         graceful = gracefully;
@@ -110,10 +110,6 @@ final class Handoff {
         return needed
                 || context.feature(Losses.class).lostStates() > 0
                 || (hasData() && !silentMembers().isEmpty());
-    }
-
-    boolean isGraceful() {
-        return graceful;
     }
 
     /** Does what is due, and returns whether the handoff is over. The caller polls, and has the deadline. */
@@ -164,8 +160,7 @@ final class Handoff {
     }
 
     private boolean awaitsSilentMember() {
-        return graceful
-                && needed
+        return needed
                 && !context.feature(NodeSharedState.class).isStored()
                 && !silentMembers().isEmpty();
     }

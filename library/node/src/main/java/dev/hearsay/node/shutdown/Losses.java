@@ -107,11 +107,6 @@ public final class Losses implements Feature {
         if (outcome.lostData) {
             logLoss(outcome);
             logSilent(handoff.silentMembers());
-            if (!handoff.isGraceful() && lostState) {
-                log.warn(
-                        "member '{}' was closed without a graceful shutdown, so its shared state had only a few seconds to move, whatever the timeouts. Start the member with open(), or wait for shutdown()",
-                        context.name());
-            }
             shutdown.announce(Trailer.LOST_DATA);
         } else if (stored && writes > 0 && !last) {
             log.warn(

@@ -30,9 +30,6 @@ import java.util.stream.Stream;
  * run on any thread and the others on the loop, unless stated otherwise.
  */
 public final class NodeShutdown implements GracefulLeave, Feature {
-    /** The time of a close without a leave. The API promises 10 s, including the closing of files, besides the partitions' time. */
-    private static final long CLOSE_NANOS = 9_000_000_000L;
-
     private final FeatureContext context;
     private final NodeLoop loop;
     private final RunningWork work;
@@ -184,11 +181,10 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     /** With nothing to finish, the member stops within this call, ahead of the application's next call. */
     private void stopWithoutLeave() {
         leaveCancelled = true;
-        long nanos = Math.min(CLOSE_NANOS, Math.max(0, deadlines.hard(Stage.GONE) - sequence.elapsed()));
-        sequence.start(new Steps(context, this, sequence, deadlines, servers).close(nanos), Runnable::run);
+        sequence.start(new Steps(context, this, sequence, deadlines, servers).close(), Runnable::run);
         sequence.runThrough(
                 report().isPresent() ? Stage.DRAIN : Stage.REPORT,
-                () -> stopNode(OptionalLong.of(deadlines.ofClose(Stage.GONE, nanos))));
+                () -> stopNode(OptionalLong.of(deadlines.of(Stage.GONE))));
     }
 
     private void stopNode(OptionalLong callbacksDeadline) {
@@ -277,9 +273,12 @@ public final class NodeShutdown implements GracefulLeave, Feature {
 
     /** Returns how long a caller of {@link #close} should wait for the leave. The default deadlines can be postponed. */
     public long goodbyeNanos() {
-        long nanos = closesGracefully && leaveOnCloseNanos == 0 ? TimeUnit.DAYS.toNanos(1) : leaveOnCloseNanos;
-        long budget = deadlines.longestSetting();
-        return features().mapToLong(feature -> feature.handoverNanos(budget)).reduce(nanos, Math::max);
+        return closesGracefully && leaveOnCloseNanos == 0 ? TimeUnit.DAYS.toNanos(1) : leaveOnCloseNanos;
+    }
+
+    /** Returns a number that grows as long as the shutdown is running its steps. */
+    public long polls() {
+        return sequence.polls();
     }
 
     @Override

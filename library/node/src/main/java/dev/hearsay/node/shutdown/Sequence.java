@@ -4,6 +4,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -38,6 +39,7 @@ final class Sequence {
     private final NodeLoop loop;
     private final Deadlines deadlines;
     private final List<Waiter> waiters = new ArrayList<>();
+    private final AtomicLong polls = new AtomicLong();
     private List<Step> steps = List.of();
     private Executor pace = Runnable::run;
     private int index;
@@ -88,6 +90,11 @@ final class Sequence {
         return elapsed;
     }
 
+    /** Any thread. */
+    long polls() {
+        return polls.get();
+    }
+
     /** Looks at the step without waiting for the next poll. */
     void wake() {
         loop.command(this::advance);
@@ -98,6 +105,7 @@ final class Sequence {
         if (waiters.isEmpty() || loop.stopped()) {
             return;
         }
+        polls.incrementAndGet();
         stepEnded = stepEnded || tryEnd(steps.get(index));
         List<Waiter> due = waiters.stream().filter(each -> hasEnded(each.last)).toList();
         waiters.removeAll(due);

@@ -3,6 +3,7 @@ package dev.hearsay.node.shutdown;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Config;
 import dev.hearsay.node.callback.RunningWork;
+import dev.hearsay.node.callback.RunningWork.Kind;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.request.Requests;
@@ -23,6 +24,9 @@ final class Steps {
 
     /** How long work may take that perhaps waits for the leave, or for a thread that never comes. A guess. */
     private static final long STALLED_NANOS = 1_000_000_000;
+
+    /** How long a plain close waits for replies to the member's own requests, which may be long polls. */
+    private static final long REPLY_NANOS = 3_000_000_000L;
 
     private final FeatureContext context;
     private final NodeShutdown shutdown;
@@ -106,32 +110,34 @@ final class Steps {
                 }));
     }
 
-    /** Saves only what would be lost: the states of partitions, the member's own calls and its unconfirmed writes. */
-    List<Step> close(long nanos) {
+    /** Skips the drain, the wait for callbacks and the goodbye. Data has the same deadlines as in a leave. */
+    List<Step> close() {
         return List.of(
                 Step.of(Stage.DRAIN, context.links()::onStopping),
-                new Step(
-                        Stage.STOP_SERVERS,
-                        servers::stop,
-                        servers::isEmpty,
-                        () -> deadlines.ofClose(Stage.STOP_SERVERS, nanos)),
+                new Step(Stage.STOP_SERVERS, servers::stop, servers::isEmpty, () -> deadlines.of(Stage.STOP_SERVERS)),
                 Step.of(Stage.FINISH_WORK, work::close),
                 movePartitions(),
                 new Step(
                         Stage.FINISH_LISTENERS,
                         this::stopDelivery,
-                        () -> running.withoutCallbacks().isFinished(),
-                        () -> Math.min(
-                                snapshotAt + Stage.FINISH_WORK.deadline(nanos),
-                                deadlines.ofClose(Stage.FINISH_LISTENERS, nanos)),
+                        () -> hasFinishedOwnCalls() && moved.isDone(),
+                        () -> deadlines.of(Stage.FINISH_LISTENERS),
                         this::abandonWork),
                 Step.of(Stage.LAST_WRITES, () -> shutdown.features().forEach(HandsOver::lastWrites)),
                 new Step(
                         Stage.HAND_OFF,
                         () -> handoff.begin(false),
                         handoff::advance,
-                        () -> deadlines.ofClose(Stage.HAND_OFF, nanos)),
+                        () -> deadlines.of(Stage.HAND_OFF, handoff.isTransferring())),
                 Step.of(Stage.REPORT, () -> losses.conclude(handoff)));
+    }
+
+    private boolean hasFinishedOwnCalls() {
+        running = running.only(Kind.PUBLISHER, Kind.WRITE, Kind.REQUEST, Kind.SERVER);
+        if (!running.isFinished() && sequence.elapsed() - snapshotAt >= REPLY_NANOS) {
+            losses.abandon(running.only(Kind.REQUEST, Kind.SERVER), sequence.elapsed());
+        }
+        return running.isFinished();
     }
 
     private void drain(boolean hasCallers) {

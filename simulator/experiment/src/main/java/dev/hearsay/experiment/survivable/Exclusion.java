@@ -72,11 +72,6 @@ enum Exclusion {
             new Limit("docs/build/topics.md#slow-links"),
             script -> script.setup().megabits() > 0 && script.setup().megabits() < Exclusion.LEAST_MEGABITS),
 
-    /** A plain {@code close()} cannot sit out a long pause, and across a broken link it looks like a second fault. */
-    PLAIN_CLOSE_IN_OUTAGE(
-            new Limit("docs/reference/known-issues.md#lost-data"),
-            script -> script.setup().plainClose() && script.hasFault(Kind.PAUSE, Kind.ISOLATE, Kind.CUT_LINK)),
-
     /** A plain {@code close()} looks like a crash, so it may clear the caches in a run without a fault. */
     PLAIN_CLOSE_WITH_CACHE(
             new Limit("docs/internals/lifecycle-reference.md#java-methods"),
@@ -104,7 +99,7 @@ enum Exclusion {
     /** @param symptom a regular expression, to be found in the first line of the failure */
     record Issue(int number, String symptom) implements Ground {}
 
-    /** @param passage a page of the manual, and the anchor of a heading */
+    /** @param passage a page of the manual other than the known issues, and the anchor of a heading */
     record Limit(String passage) implements Ground {}
 
     enum Effect {

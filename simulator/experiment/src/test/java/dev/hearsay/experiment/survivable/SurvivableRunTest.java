@@ -90,7 +90,7 @@ class SurvivableRunTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"KILL", "DROP_CONNECTIONS", "PACKET_LOSS"})
+    @EnumSource(names = {"KILL", "DROP_CONNECTIONS", "PACKET_LOSS", "PAUSE", "ISOLATE", "CUT_LINK"})
     void replicasThatOnlyCloseKeepTheirPartitions(Fault.Kind kind) {
         passFirst(script -> script.hasFault(kind)
                 && script.setup().plainClose()

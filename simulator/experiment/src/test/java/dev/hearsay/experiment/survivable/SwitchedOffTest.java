@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.survivable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.fuzz.Fuzzer;
@@ -32,7 +33,9 @@ class SwitchedOffTest {
         if (excluded.ground instanceof Issue issue) {
             assertStillFails(excluded, issue);
         } else {
-            assertExists(((Limit) excluded.ground).passage());
+            String passage = ((Limit) excluded.ground).passage();
+            assertFalse(passage.contains("known-issues.md"), excluded + " is a fault, not a limit: make it an Issue");
+            assertExists(passage);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.partition.Shards;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -17,13 +18,14 @@ import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** A {@code close()} after {@code start()} sends no leave message, but hands the data over or reports the loss. */
 class PlainCloseTest {
     private static final Duration PROMISED = ofSeconds(10);
 
-    /** The limit if partitions need all their time. */
-    private static final Duration WITH_PARTITIONS = ofSeconds(25);
+    /** The limit if the data needs all its time. */
+    private static final Duration DEFAULT_TIMEOUT = ofSeconds(25);
 
     private static ShutdownReport close(Shards shards, int node, Duration within) {
         Cluster cluster = shards.clusters.cluster(node);
@@ -83,7 +85,7 @@ class PlainCloseTest {
         int held = shards.held.get(1).size();
         shards.clusters.pause(0);
 
-        ShutdownReport report = close(shards, 1, WITH_PARTITIONS);
+        ShutdownReport report = close(shards, 1, DEFAULT_TIMEOUT);
 
         assertTrue(report.lostData());
         assertEquals(held, report.lostPartitionStates());
@@ -107,21 +109,72 @@ class PlainCloseTest {
         Shards shards = new Shards(builder).begin(3);
         shards.clusters.cutLink(1, 2);
 
-        assertFalse(close(shards, 2, WITH_PARTITIONS).lostData());
+        assertFalse(close(shards, 2, DEFAULT_TIMEOUT).lostData());
 
         shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
+    @SimulatedTest(nodes = 2, seeds = 5)
+    void theWritesOutlastAPauseOfTheOnlySuccessor(SimulatedClustersBuilder builder) {
+        assertWriteOutlastsPause(builder.seeds(0, 1).start().run(ofSeconds(10)), ofSeconds(20));
+    }
+
     @SimulatedTest(nodes = 2, seeds = 3)
-    void aShutdownTimeoutDoesNotLengthenTheCloseOfAMemberWithoutPartitions(SimulatedClustersBuilder builder) {
+    void aLongerShutdownTimeoutGivesTheWritesMoreTime(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
+        clusters.cluster(1).gracefulLeave().timeout(ofSeconds(60));
+
+        assertWriteOutlastsPause(clusters, ofSeconds(50));
+    }
+
+    private static void assertWriteOutlastsPause(SimulatedClusters clusters, Duration pause) {
+        Cluster cluster = clusters.pause(0).cluster(1);
+        String value = "paid".repeat(5000);
+        var unused = cluster.state().map("orders", Codec.TEXT).put("last", value);
+
+        cluster.close();
+        clusters.run(pause).resume(0);
+
+        assertFalse(awaitReport(clusters, cluster, ofSeconds(5)).lostData());
+        assertEquals(
+                value, clusters.cluster(0).state().map("orders", Codec.TEXT).get("last"));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void aSuccessorThatStaysHungCostsTheWritesAndTheReportSaysSo(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
         Cluster cluster = clusters.pause(0).cluster(1);
-        cluster.gracefulLeave().timeout(ofSeconds(60));
         var unused = cluster.state().map("orders", Codec.TEXT).put("last", "paid");
 
         cluster.close();
 
-        assertTrue(awaitReport(clusters, cluster, PROMISED).lostData());
+        assertTrue(awaitReport(clusters, cluster, DEFAULT_TIMEOUT).lostData());
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void aPublishOutlastsAPauseOfItsSubscriber(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
+        clusters.cluster(0).topic("orders", Codec.TEXT).subscribe(message -> {});
+        Cluster cluster = clusters.run(ofSeconds(2)).pause(0).cluster(1);
+        CompletableFuture<Void> published = cluster.topic("orders", Codec.TEXT).publish("paid");
+
+        cluster.close();
+        clusters.run(ofSeconds(4)).resume(0);
+
+        clusters.await(published, ofSeconds(2));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void anUnansweredRequestDelaysTheCloseOnlyBriefly(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
+        RequestType<byte[], byte[]> poll = RequestType.of("poll").withTimeout(ofSeconds(60));
+        clusters.cluster(0).onRequestAsync(poll, request -> new CompletableFuture<>());
+        Cluster cluster = clusters.cluster(1);
+        var unused = cluster.request("n0", poll, new byte[0]);
+
+        cluster.close();
+
+        assertEquals(1, awaitReport(clusters, cluster, ofSeconds(4)).abandonedTasks());
     }
 
     @SimulatedTest(nodes = 3, seeds = 10)
@@ -131,7 +184,7 @@ class PlainCloseTest {
         var unused =
                 shards.clusters.cluster(2).state().map("orders", Codec.TEXT).put("last", "paid");
 
-        assertEquals(0, close(shards, 2, WITH_PARTITIONS).unconfirmedWrites());
+        assertEquals(0, close(shards, 2, DEFAULT_TIMEOUT).unconfirmedWrites());
 
         assertEquals(
                 "paid",
@@ -176,7 +229,7 @@ class PlainCloseTest {
         clusters.run(ofSeconds(clusters.seed() % 2 == 0 ? 0 : 30));
         side.get(1).close();
 
-        assertTrue(awaitReport(clusters, side.get(1), PROMISED).lostData());
+        assertTrue(awaitReport(clusters, side.get(1), DEFAULT_TIMEOUT).lostData());
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)

@@ -135,7 +135,7 @@ class ShutdownTest {
         write(1, 100);
         write(2, 50);
 
-        assertTrue(close(2).toSeconds() < 10);
+        assertTrue(close(2).toSeconds() < 25);
         ShutdownReport left = pool.await(pool.cluster(1).shutdown(), ofSeconds(25));
 
         assertTrue(left.lostData() && report(2).lostData());
