@@ -59,7 +59,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.hearsay.api</Automatic-Module-Name>
-              <Public-Packages>dev.hearsay.api,dev.hearsay.api.lease,dev.hearsay.api.message,dev.hearsay.api.metrics,dev.hearsay.api.partition,dev.hearsay.api.service,dev.hearsay.api.topic</Public-Packages>
+              <Public-Packages>dev.hearsay.api,dev.hearsay.api.entity,dev.hearsay.api.lease,dev.hearsay.api.message,dev.hearsay.api.metrics,dev.hearsay.api.partition,dev.hearsay.api.service,dev.hearsay.api.topic</Public-Packages>
             </manifestEntries>
           </archive>
         </configuration>

@@ -16,6 +16,7 @@ import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
+import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
@@ -116,6 +117,16 @@ final class AgentCluster implements Cluster {
     @Override
     public Partitions.Builder partitions() {
         return node.partitions();
+    }
+
+    @Override
+    public <E> Entities.Builder<E> entities(String name, Entities.Loader<E> loader) {
+        return node.entities(name, loader);
+    }
+
+    @Override
+    public Entities<?> entities(String name) {
+        return node.entities(name);
     }
 
     @Override

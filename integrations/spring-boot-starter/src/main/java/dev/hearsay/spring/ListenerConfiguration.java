@@ -1,6 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.RequestInterceptor;
 import dev.hearsay.api.partition.Partitions;
 import io.micrometer.observation.ObservationRegistry;
@@ -27,7 +28,8 @@ final class ListenerConfiguration {
     /** These beans work by existing, so nothing may ever ask for them. */
     @Bean
     static LazyInitializationExcludeFilter hearsayEagerBeans() {
-        return LazyInitializationExcludeFilter.forBeanTypes(Partitions.class, Cluster.Subscription.class);
+        return LazyInitializationExcludeFilter.forBeanTypes(
+                Partitions.class, Entities.class, Cluster.Subscription.class);
     }
 
     @Bean

@@ -2,6 +2,7 @@ package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestHandler;
@@ -399,6 +400,24 @@ public interface Cluster extends AutoCloseable {
     /** Begins to build a partition map, for sharding. A class that wraps a cluster forwards this call. */
     default Partitions.Builder partitions() {
         throw new UnsupportedOperationException("this cluster has no partitions: use PartitionMap.of");
+    }
+
+    /**
+     * Begins to build a type of entities, of which this member will own a share. A class that wraps a cluster forwards
+     * this call.
+     *
+     * @param name the same on all members: 1 to {@value Entities#MAX_NAME_BYTES} bytes of UTF-8
+     */
+    default <E> Entities.Builder<E> entities(String name, Entities.Loader<E> loader) {
+        throw new UnsupportedOperationException("this cluster has no entities");
+    }
+
+    /**
+     * Returns a type of entities for a member that only sends requests, and owns no keys. The result follows the members
+     * until it is closed, so keep it. A class that wraps a cluster forwards this call.
+     */
+    default Entities<?> entities(String name) {
+        throw new UnsupportedOperationException("this cluster has no entities");
     }
 
     /** Returns the operations that change the encryption keys of all members. */

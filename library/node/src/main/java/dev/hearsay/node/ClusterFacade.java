@@ -7,6 +7,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.State;
+import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
@@ -16,6 +17,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.entity.NodeEntities;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.presence.NodePresence;
@@ -83,6 +85,20 @@ public abstract class ClusterFacade implements Cluster {
     public Partitions.Builder partitions() {
         return onSerf(NodePartitions.class, "there are no partitions on bare memberlist: use PartitionMap.of")
                 .builder();
+    }
+
+    @Override
+    public <E> Entities.Builder<E> entities(String name, Entities.Loader<E> loader) {
+        return entities().builder(name, loader);
+    }
+
+    @Override
+    public Entities<?> entities(String name) {
+        return entities().sender(name);
+    }
+
+    private NodeEntities entities() {
+        return onSerf(NodeEntities.class, "there are no entities on bare memberlist");
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.hearsay.node;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.entity.NodeEntities;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
@@ -64,6 +65,7 @@ final class FeatureList {
         all.add(NodeTopics.class, context -> new NodeTopics(context)).receives(topics -> topics.receiver(), Kind.TOPIC);
         all.add(NodePartitions.class, context -> new NodePartitions(context))
                 .answers((context, requests) -> NodePartitions.assist(context, requests));
+        all.add(NodeEntities.class, context -> new NodeEntities(context));
         all.add(NodeLeases.class, context -> new NodeLeases(context)).receives(leases -> leases.receiver(), Kind.LEASE);
         all.add(NodeCooldowns.class, context -> new NodeCooldowns(context));
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);

@@ -36,7 +36,7 @@ class NodeRulesTest {
     private static final DescribedPredicate<JavaClass> OUTSIDE = resideInAnyPackage(NODE + ".callback", NODE + ".file");
 
     private static final String CLUSTER_METHODS = """
-            announceRestart beforeLeave changeTags close closed conditions cooldowns coordinate coordinates event
+            announceRestart beforeLeave changeTags close closed conditions cooldowns coordinate coordinates entities event
             feature forceLeave gracefulLeave join keys leases leave lifecycle listen member members onQuery onReach
             onRequest onRequestAsync onShutdown onUserEvent partitions phi pool query ready removeTag request
             roundTrip seeds self send services shutdown state stats suspicions tag tags topic wire""";

@@ -20,6 +20,8 @@ public final class FigureMeters {
             "claims_held",
             "conditions",
             "encrypted",
+            "entities_loaded",
+            "entity_requests_waiting",
             "event_queue",
             "event_time",
             "guards",

@@ -9,6 +9,7 @@ import dev.hearsay.api.partition.KeyHash;
 import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.QueuingHandler;
 import dev.hearsay.node.request.Interception;
 import java.time.Duration;
 import java.util.Map;
@@ -130,8 +131,9 @@ final class PartitionsBuilder implements Partitions.Builder {
         requireNonNull(type, "type is null");
         requireNonNull(handler, "handler is null");
         Interception interception = host.context().feature(Interception.class);
-        KeyHandler<Q, CompletionStage<R>> intercepted =
-                request -> interception.handle(type.name(), request, () -> handler.handle(request));
+        KeyHandler<Q, CompletionStage<R>> intercepted = handler instanceof QueuingHandler
+                ? handler
+                : request -> interception.handle(type.name(), request, () -> handler.handle(request));
         if (handlers.putIfAbsent(type.name(), new KeyCall.Handler<>(type, intercepted)) != null) {
             throw new IllegalArgumentException("'" + type.name() + "' already has a handler: each name must have one");
         }

@@ -1,0 +1,14 @@
+package dev.hearsay.node.callback;
+
+import dev.hearsay.api.partition.KeyHandler;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A feature's handler that only queues a request to a key. The feature calls the application's interceptor itself, on the
+ * thread that runs the application's code, because a trace is bound to its thread.
+ *
+ * @param <Q> the type of the payload
+ * @param <R> the type of the reply
+ */
+@FunctionalInterface
+public interface QueuingHandler<Q, R> extends KeyHandler<Q, CompletionStage<R>> {}

@@ -1,0 +1,46 @@
+package dev.hearsay.node.entity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.callback.EntityThread;
+import java.util.concurrent.CompletableFuture;
+
+/** What the application has of a type, whether or not its member owns keys. Thread-safe. */
+final class EntitySender<E> implements Entities<E> {
+    private final Partitions partitions;
+
+    EntitySender(Partitions partitions) {
+        this.partitions = partitions;
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<R> request(String key, RequestType<Q, R> type, Q payload) {
+        requireNonNull(key, "key is null");
+        requireNonNull(type, "type is null");
+        requireNonNull(payload, "payload is null");
+        checkSize("key", key.getBytes(UTF_8).length, MAX_KEY_BYTES);
+        byte[] bytes = requireNonNull(type.request().encode(payload), "the codec returned null");
+        checkSize("payload", bytes.length, MAX_PAYLOAD_BYTES);
+        return partitions.request(key, Envelope.carrier(type), Envelope.request(bytes, EntityThread.isCurrent()));
+    }
+
+    private static void checkSize(String what, int bytes, int most) {
+        if (bytes > most) {
+            throw new IllegalArgumentException(what + " has " + bytes + " bytes: must have at most " + most);
+        }
+    }
+
+    @Override
+    public String owner(String key) {
+        return partitions.owner(key);
+    }
+
+    @Override
+    public void close() {
+        partitions.close();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.hearsay.node.entity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.runtime.Counters;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** All entity types of one node. Any thread, except for {@link #stop}. */
+public final class NodeEntities implements Feature {
+    private static final String PARTITIONS_PREFIX = "entity.";
+
+    /** Part of the format: members with different counts cannot share a type. */
+    private static final int PARTITIONS = 1024;
+
+    private final FeatureContext context;
+    private final Counters<EntityReports.Figure> figures = new Counters<>("hearsay.", EntityReports.Figure.class);
+    private final List<EntityTable<?>> tables = new CopyOnWriteArrayList<>();
+
+    /** Starts nothing. */
+    public NodeEntities(FeatureContext context) {
+        this.context = context;
+    }
+
+    /** See {@link dev.hearsay.api.Cluster#entities(String, Entities.Loader)}. */
+    public <E> Entities.Builder<E> builder(String name, Entities.Loader<E> loader) {
+        Partitions.Builder partitions = partitions(name);
+        requireNonNull(loader, "loader is null");
+        return new EntitiesBuilder<>(context, this, partitions, new EntityReports(context, name, figures), loader);
+    }
+
+    /** See {@link dev.hearsay.api.Cluster#entities(String)}. */
+    public Entities<?> sender(String name) {
+        return new EntitySender<>(partitions(name).build());
+    }
+
+    private Partitions.Builder partitions(String name) {
+        int bytes = requireNonNull(name, "name is null").getBytes(UTF_8).length;
+        if (bytes == 0 || bytes > Entities.MAX_NAME_BYTES) {
+            throw new IllegalArgumentException(
+                    "name has " + bytes + " bytes: must have 1 to " + Entities.MAX_NAME_BYTES);
+        }
+        return context.feature(NodePartitions.class)
+                .builder()
+                .name(PARTITIONS_PREFIX + name)
+                .amongHolders()
+                .count(PARTITIONS);
+    }
+
+    /** Keeps the table until its partitions have ended. */
+    void add(EntityTable<?> table, Partitions partitions) {
+        tables.add(table);
+        var unused = partitions.closed().thenRun(() -> tables.remove(table));
+    }
+
+    @Override
+    public void addFigures(Map<String, Object> all) {
+        figures.addTo(all);
+    }
+
+    @Override
+    public CompletableFuture<Void> stop() {
+        tables.forEach(EntityTable::stop);
+        return Feature.super.stop();
+    }
+}
