@@ -42,7 +42,7 @@ jobs:
           java-version: |
             25
             17
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.9.0-0
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -50,7 +50,7 @@ jobs:
       - run: .ci/run
       - run: SECOND_JDK="$JAVA_HOME_25_X64" tests/gate
         if: github.event_name == 'workflow_dispatch'
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports

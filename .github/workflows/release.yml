@@ -65,7 +65,7 @@ jobs:
         env:
           REGISTRY: ${{ steps.names.outputs.registry }}
           PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: target/release
@@ -92,7 +92,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: release
           path: target/release
@@ -101,7 +101,7 @@ jobs:
           mkdir target/image
           cp "target/release/hearsay-$VERSION.tar.gz" target/image
           deploy/image/build target/image
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: image
           path: target/image/hearsay-image.tar
@@ -145,7 +145,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
     steps:
       # Each artifact gets a folder of its name.
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
       - name: Push the image
         run: |
           export REGISTRY_AUTH_FILE=$RUNNER_TEMP/registry.json
