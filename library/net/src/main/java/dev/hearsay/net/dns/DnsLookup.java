@@ -19,6 +19,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One look-up: {@code /etc/hosts} first, then the DNS servers. It reads the system's files anew, uses no cache, and
  * leaves nothing open. It blocks, so it must not run on an event loop. One thread at a time.
+ *
+ * <p>On macOS, those files do not say how names resolve: a VPN, for example, adds servers for its domains. So addresses
+ * come from the JVM's resolver there, which asks the system and has a cache.
  */
 public final class DnsLookup implements AutoCloseable {
     /** How long a server has to answer before the next one is asked. */
@@ -43,6 +47,7 @@ public final class DnsLookup implements AutoCloseable {
 
     private final EventLoop loop;
     private final Path resolvConf;
+    private final boolean asksJvm;
     private final FailedQuestions failed = new FailedQuestions();
     /** Made only if the hosts file has no answer, because it loads many classes. */
     private @Nullable DnsNameResolver resolver;
@@ -59,16 +64,20 @@ public final class DnsLookup implements AutoCloseable {
 
     /** Makes a look-up with the system's files. Its packets go through the loop. */
     public static DnsLookup ofSystem(EventLoop loop) {
-        return new DnsLookup(loop, Path.of("/etc/resolv.conf"));
+        boolean isMacOs = System.getProperty("os.name").startsWith("Mac");
+        return new DnsLookup(loop, Path.of("/etc/resolv.conf"), isMacOs);
     }
 
     /**
      * Uses another file in place of {@code /etc/resolv.conf}, or Netty's defaults for the platform if that does not
      * exist.
+     *
+     * @param asksJvm whether addresses come from the JVM's resolver. SRV records always come from DNS
      */
-    DnsLookup(EventLoop loop, Path resolvConf) {
+    DnsLookup(EventLoop loop, Path resolvConf, boolean asksJvm) {
         this.loop = loop;
         this.resolvConf = resolvConf;
+        this.asksJvm = asksJvm;
     }
 
     private DnsNameResolver dns() throws IOException {
@@ -105,6 +114,18 @@ public final class DnsLookup implements AutoCloseable {
 
     /** Finds all IPv4 and IPv6 addresses of a name. Fails if there are none. */
     public CompletableFuture<List<InetAddress>> addresses(String name) {
+        return asksJvm ? askJvm(name) : askHostsFileAndDns(name);
+    }
+
+    private static CompletableFuture<List<InetAddress>> askJvm(String name) {
+        try {
+            return CompletableFuture.completedFuture(List.of(InetAddress.getAllByName(name)));
+        } catch (UnknownHostException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private CompletableFuture<List<InetAddress>> askHostsFileAndDns(String name) {
         HostsFileEntriesProvider hosts = HostsFileEntriesProvider.parser().parseSilently();
         String key = name.toLowerCase(Locale.ROOT);
         List<InetAddress> known = new ArrayList<>(hosts.ipv4Entries().getOrDefault(key, List.of()));

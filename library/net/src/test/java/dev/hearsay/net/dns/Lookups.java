@@ -8,6 +8,6 @@ public final class Lookups {
     private Lookups() {}
 
     public static DnsLookup of(EventLoop loop, Path resolvConf) {
-        return new DnsLookup(loop, resolvConf);
+        return new DnsLookup(loop, resolvConf, false);
     }
 }
