@@ -12,14 +12,17 @@ import dev.hearsay.agent.config.Setting;
 import dev.hearsay.node.text.NearestWord;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
@@ -33,19 +36,20 @@ import picocli.CommandLine.Unmatched;
         description = {
             "",
             // One paragraph, one string: picocli breaks the lines.
-            "Runs an agent: one member of a cluster. It finds the others through any member given with -join, reports when they join, fail or leave, and serves the other commands. Ctrl-C shuts down gracefully and leaves the cluster. SIGTERM announces a restart and stops. SIGHUP or 'hearsay reload' reloads the log level, tags, services and event handlers from the configuration files.",
+            "Runs an agent: one member of a cluster. It finds the others through the seeds given with -retry-join, reports when they join, fail or leave, and serves the other commands. Ctrl-C shuts down gracefully and leaves the cluster. SIGTERM announces a restart and stops. SIGHUP or 'hearsay reload' reloads the log level, tags, services and event handlers from the configuration files.",
             ""
         },
         footer = {
             "",
             "Examples:",
             "  hearsay agent",
-            "  hearsay agent -node=web-1 -bind=10.0.0.5 -tag role=web -join=10.0.0.1",
+            "  hearsay agent -node=web-1 -bind=10.0.0.5 -tag role=web -encrypt=KEY -data-dir=data \\",
+            "    -bootstrap=majority -retry-join=10.0.0.1 -retry-join=10.0.0.2 -retry-join=10.0.0.3",
             "  hearsay agent -config-dir=/etc/hearsay -event-handler=member-failed=/usr/local/bin/page-me",
             "",
             "Two agents on one machine:",
             "  hearsay agent -node=a -bind=127.0.0.1",
-            "  hearsay agent -node=b -bind=127.0.0.1:7947 -join=127.0.0.1:7946 \\",
+            "  hearsay agent -node=b -bind=127.0.0.1:7947 -retry-join=127.0.0.1:7946 \\",
             "    -rpc-addr=127.0.0.1:7374 -http-addr=127.0.0.1:7475"
         })
 final class AgentCommand extends CliCommand {
@@ -132,6 +136,21 @@ final class AgentCommand extends CliCommand {
 
     /** Adds the flags of all settings to the command. */
     static final class Flags implements IModelTransformer {
+        /** What most operators need. The help begins with these. */
+        private static final List<Setting> COMMON = List.of(
+                Setting.NODE,
+                Setting.BIND,
+                Setting.ADVERTISE,
+                Setting.RETRY_JOIN,
+                Setting.BOOTSTRAP,
+                Setting.ENCRYPT,
+                Setting.DATA_DIR,
+                Setting.CONFIG,
+                Setting.TAGS,
+                Setting.VOTERS,
+                Setting.HTTP_ADDR,
+                Setting.LOG_LEVEL);
+
         @Override
         public CommandSpec transform(CommandSpec command) {
             for (Setting setting : Setting.values()) {
@@ -139,7 +158,26 @@ final class AgentCommand extends CliCommand {
                     command.addOption(option(setting));
                 }
             }
+            command.usageMessage().sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, Flags::list);
             return command;
+        }
+
+        private static String list(Help help) {
+            CommandSpec command = help.commandSpec();
+            List<OptionSpec> common = COMMON.stream()
+                    .map(setting -> command.findOption(setting.flag()))
+                    .toList();
+            List<OptionSpec> others = command.options().stream()
+                    .filter(option -> !option.hidden() && !common.contains(option))
+                    .sorted(Comparator.comparingInt(OptionSpec::order))
+                    .toList();
+            return section(help, "Common options:%n", common) + section(help, "%nOther options:%n", others);
+        }
+
+        private static String section(Help help, String heading, List<OptionSpec> options) {
+            return help.createHeading(heading)
+                    + help.optionListExcludingGroups(
+                            options, help.createDefaultLayout(), null, help.parameterLabelRenderer());
         }
 
         private static OptionSpec option(Setting setting) {

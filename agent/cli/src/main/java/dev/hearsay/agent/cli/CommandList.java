@@ -59,8 +59,8 @@ final class CommandList {
         return """
                 Usage: hearsay [--version] [--help] <command> [<args>]
 
-                Finds other processes by gossip, and tells which of them are alive. Commands and flags are Serf's, but for
-                those about requests, topics, services and what all members share.
+                Forms a cluster by gossip, with service discovery, shared state, locks and messaging, and without a server.
+                "hearsay agent" runs a member. Most other commands talk to the agent on this machine.
                 %s
                 "hearsay <command> --help" explains a command.
                 """.formatted(all().help);

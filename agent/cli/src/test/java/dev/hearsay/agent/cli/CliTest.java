@@ -8,6 +8,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.cli.args.FlagValues;
 import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Cluster;
@@ -29,6 +30,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,31 @@ class CliTest {
     @AfterEach
     void stop() {
         server.close();
+    }
+
+    @Test
+    void theAgentsHelpBeginsWithADozenFlagsAndListsEachFlagOnce() {
+        assertEquals(0, run("agent", "-h"));
+        String[] sections = out.toString(UTF).split("Common options:|Other options:|Examples:");
+        List<String> common = flagsIn(sections[1]);
+        List<String> others = flagsIn(sections[2]);
+
+        assertEquals(12, common.size(), common::toString);
+        assertTrue(common.containsAll(List.of("-retry-join", "-bootstrap", "-encrypt")), common::toString);
+        for (Setting setting : Setting.values()) {
+            if (!setting.flagText().isEmpty()) {
+                assertTrue(common.contains(setting.flag()) != others.contains(setting.flag()), setting.flag());
+            }
+        }
+    }
+
+    /** Of a flag with two names, returns the last. */
+    private static List<String> flagsIn(String help) {
+        return Pattern.compile("(?m)^ {6}(?:-[a-z-]+, )?(-[a-z0-9-]+)")
+                .matcher(help)
+                .results()
+                .map(flag -> flag.group(1))
+                .toList();
     }
 
     @Test

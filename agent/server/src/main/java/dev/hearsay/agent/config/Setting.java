@@ -301,15 +301,19 @@ public enum Setting {
             .flag(
                     "-snapshot",
                     "FILE",
-                    "Saves members and Lamport clocks in this file, to rejoin after a restart without repeating events.")
+                    "Saves the members and the last event seen in this file, to rejoin after a restart without repeating events.")
             .example("/var/lib/hearsay/snapshot")),
     REJOIN(onOff("rejoin_after_leave", false).flag("-rejoin", "Rejoins the snapshot's members even after a leave.")),
     BROADCAST_TIMEOUT(time("broadcast_timeout", "5s")
             .raisedToOneSecond("BroadcastTimeout")
             .flag("-broadcast-timeout", "TIME", "Longest wait for a leave to be broadcast; at least 1s.")),
-    PROTOCOL(number("protocol", "5", 2, 5)
-            .inWords("Protocol version must be in range: [2, 5]")
-            .flag("-protocol", "N", "Serf's protocol version to announce, 2 to 5.")),
+    PROTOCOL(
+            number("protocol", "5", 2, 5)
+                    .inWords("Protocol version must be in range: [2, 5]")
+                    .flag(
+                            "-protocol",
+                            "N",
+                            "The protocol version to announce, 2 to 5. Only a cluster with old agents of HashiCorp's Serf needs another.")),
     GUARDS(number("guards", "3", 0, Guards.MAX_WARDS)
             .zeroCounts()
             .flag(
@@ -440,7 +444,7 @@ public enum Setting {
             .example("/etc/hearsay/tls/password")),
     LABEL(text("label", "")
             .as(Setting::label)
-            .flag("-label", "NAME", "Talks only to members with the same label. Serf's own agents have none.")
+            .flag("-label", "NAME", "Talks only to members with the same label. Agents of HashiCorp's Serf have none.")
             .example("production")),
     SKIP_INBOUND_LABEL_CHECK(onOff("skip_inbound_label_check", false)
             .flag("-skip-inbound-label-check", "Accepts only unlabelled traffic, for networks that strip labels.")),
