@@ -80,7 +80,7 @@ jobs:
       matrix:
         os: [ubuntu-24.04, macos-15, windows-2025]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -91,6 +91,9 @@ jobs:
           java-version: 17
       - if: runner.os != 'Windows'
         run: ./hearsay version && tests/recipes java
+      # On Linux, the job "check" runs these tests.
+      - if: runner.os == 'macOS'
+        run: tests/run --keep-going
       # The launcher needs a Unix shell.
       - if: runner.os == 'Windows'
         run: mvn -B -ntp -DskipTests -pl :hearsay-agent -am package

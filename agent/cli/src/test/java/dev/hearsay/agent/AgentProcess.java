@@ -7,6 +7,7 @@ import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMember;
 import dev.hearsay.net.Await;
+import dev.hearsay.net.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** An agent in a process of its own, Hearsay's or Serf's, on a loopback address of its own. Ends with the test. */
+/** An agent in a process of its own, Hearsay's or Serf's, on a loopback address or on ports of its own. Ends with the test. */
 public final class AgentProcess implements AutoCloseable {
     private static final AtomicBoolean MISSED = new AtomicBoolean();
 
@@ -35,12 +36,14 @@ public final class AgentProcess implements AutoCloseable {
     private static final String STARTED = "Log data will now stream in";
 
     private final String host;
+    private final int rpcPort;
     private final String token;
     private final Path log;
     private final Process process;
 
-    private AgentProcess(String host, String token, List<String> command) throws IOException {
+    private AgentProcess(String host, int rpcPort, String token, List<String> command) throws IOException {
         this.host = host;
+        this.rpcPort = rpcPort;
         this.token = token;
         this.log = Files.createTempFile("agent-", ".log");
         this.process = new ProcessBuilder(command)
@@ -61,6 +64,12 @@ public final class AgentProcess implements AutoCloseable {
     public static AgentProcess startHearsay(String name, String host, String... more) throws IOException {
         List<String> command = hearsay("agent", "-stop-with-parent", "-http-addr=off");
         return start(command, name, host, "", more);
+    }
+
+    /** Starts ours on 127.0.0.1, which every system has, without HTTP. */
+    static AgentProcess startHearsayOnFreePorts(String name) throws IOException {
+        List<String> command = hearsay("agent", "-stop-with-parent", "-http-addr=off");
+        return start(command, name, "127.0.0.1", Ports.free(), Ports.free(), "");
     }
 
     /** Starts ours with only the flags of Serf's first steps. */
@@ -124,10 +133,16 @@ public final class AgentProcess implements AutoCloseable {
 
     private static AgentProcess start(List<String> command, String name, String host, String token, String... more)
             throws IOException {
-        command.addAll(List.of("-node=" + name, "-bind=" + host + ":7946", "-rpc-addr=" + host + ":7373"));
+        return start(command, name, host, 7946, 7373, token, more);
+    }
+
+    private static AgentProcess start(
+            List<String> command, String name, String host, int port, int rpcPort, String token, String... more)
+            throws IOException {
+        command.addAll(List.of("-node=" + name, "-bind=" + host + ":" + port, "-rpc-addr=" + host + ":" + rpcPort));
         command.addAll(List.of("-log-level=debug"));
         command.addAll(List.of(more));
-        AgentProcess agent = new AgentProcess(host, token, command);
+        AgentProcess agent = new AgentProcess(host, rpcPort, token, command);
         try {
             Await.until(
                     name + " has started",
@@ -143,7 +158,7 @@ public final class AgentProcess implements AutoCloseable {
 
     /** The same as a flag takes it. */
     public String rpc() {
-        return host + ":7373";
+        return host + ":" + rpcPort;
     }
 
     /** Runs a command against it. Returns the output, the error stream behind "stderr: ", and an exit code other than 0. */
@@ -193,7 +208,7 @@ public final class AgentProcess implements AutoCloseable {
 
     /** Where it listens for commands. */
     public InetSocketAddress rpcAddress() throws IOException {
-        return new InetSocketAddress(InetAddress.getAllByName(host)[0], 7373);
+        return new InetSocketAddress(InetAddress.getAllByName(host)[0], rpcPort);
     }
 
     /** What it believes of the member, as "alive {role=web}"; "unknown" if it does not know it. */

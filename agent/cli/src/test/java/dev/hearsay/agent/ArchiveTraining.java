@@ -10,7 +10,6 @@ import java.time.Duration;
 
 /** Loads the classes for {@link ChildJvm}'s archive: those of the launcher's archive, and the HTTP API's JSON, which that leaves out. */
 final class ArchiveTraining {
-    private static final String HOST = "127.91.254.1";
     private static final Duration BOUND = Duration.ofSeconds(60);
 
     private ArchiveTraining() {}
@@ -37,6 +36,6 @@ final class ArchiveTraining {
     }
 
     private static String freeAddress() {
-        return HOST + ":" + Ports.free();
+        return "127.0.0.1:" + Ports.free();
     }
 }

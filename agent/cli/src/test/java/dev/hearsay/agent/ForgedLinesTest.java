@@ -41,7 +41,7 @@ class ForgedLinesTest {
 
     @Test
     void theLogEscapesTheNamesOfMembersAndEvents() throws Exception {
-        try (AgentProcess agent = AgentProcess.startHearsay(NAME, "127.0.74.3");
+        try (AgentProcess agent = AgentProcess.startHearsayOnFreePorts(NAME);
                 RpcClient client = RpcClient.connect(agent.rpcAddress(), "")) {
             client.event(NAME, new byte[0], false);
             Await.until(

@@ -126,6 +126,7 @@ class AdmissionOverSocketsTest {
 
     @Test
     void a_newcomer_outside_of_the_allowed_networks_or_of_a_bad_name_hears_why() throws Exception {
+        Loopback.assumeAddress("127.0.1.1");
         Cluster strict = nodes.start(
                 Nodes.builder("strict").allow("127.0.0.0/24", "fd00::/8").validateNames(true));
         Cluster far = nodes.start(Nodes.builder("far").bind("127.0.1.1", 0));

@@ -101,6 +101,7 @@ class LinksOverSocketsTest {
 
     @Test
     void aLinkMustComeFromAnAllowedAddress() throws Exception {
+        Loopback.assumeAddress("127.0.1.1");
         server = nodes.start(Nodes.builder("server").config(Config.lan()).allow("127.0.0.0/24"));
         server.onRequest("echo", Request::payload);
         client = nodes.start(Nodes.builder("client").config(Config.lan()).bind("127.0.1.1", 0));

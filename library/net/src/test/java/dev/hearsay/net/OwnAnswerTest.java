@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node among its own seeds, at whatever address. */
 class OwnAnswerTest {
@@ -23,34 +25,37 @@ class OwnAnswerTest {
         nodes.close();
     }
 
-    @Test
-    void an_answer_from_oneself_is_neither_success_nor_failure() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "127.0.0.2", "0.0.0.0", "localhost"})
+    void an_answer_from_oneself_is_neither_success_nor_failure(String own) throws Exception {
+        Loopback.assumeAddress(own);
         Cluster node = nodes.start(Nodes.builder("alone").bind("0.0.0.0", 0).advertise("127.0.0.1"));
-        int port = Nodes.port(node);
 
-        for (String own : List.of("127.0.0.1", "127.0.0.2", "0.0.0.0", "localhost")) {
-            JoinResult result =
-                    node.join(own + ":" + port).get(20, TimeUnit.SECONDS).orThrow();
+        JoinResult result = node.join(own + ":" + Nodes.port(node))
+                .get(20, TimeUnit.SECONDS)
+                .orThrow();
 
-            assertEquals(0, result.contacted(), () -> "counted itself: " + result);
-            assertTrue(result.onlySelf(), () -> own + ": " + result);
-        }
+        assertEquals(0, result.contacted(), () -> "counted itself: " + result);
+        assertTrue(result.onlySelf(), result::toString);
     }
 
     @Test
     void a_node_in_company_recognises_itself_too() throws Exception {
         List<Cluster> pair = nodes.cluster("pair", 2);
-        Cluster node = nodes.start(Nodes.builder("third").bind("0.0.0.0", 0).advertise("127.0.0.1"));
+        Cluster node = nodes.start("third");
         Nodes.join(node, pair.get(0));
 
-        JoinResult result = node.join("127.0.0.3:" + Nodes.port(node), Nodes.address(pair.get(1)))
-                .get(20, TimeUnit.SECONDS);
+        try (PortMapping mapping = new PortMapping(nodes.loop())) {
+            mapping.to(Nodes.port(node));
+            JoinResult result = node.join("127.0.0.1:" + mapping.port(), Nodes.address(pair.get(1)))
+                    .get(20, TimeUnit.SECONDS);
 
-        assertEquals(
-                List.of(true, false),
-                result.seeds().stream().map(JoinResult.Seed::self).toList(),
-                result::toString);
-        assertEquals(1, result.contacted());
+            assertEquals(
+                    List.of(true, false),
+                    result.seeds().stream().map(JoinResult.Seed::self).toList(),
+                    result::toString);
+            assertEquals(1, result.contacted());
+        }
     }
 
     @Test

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class WorkClaimTest {
     private static final int SHARDS = 40;
-    private static final String NETWORK = "127.95.19.";
 
     private final Map<String, Cluster> clusters = new LinkedHashMap<>();
     private final Map<String, Worker> workers = new LinkedHashMap<>();
@@ -80,12 +79,13 @@ class WorkClaimTest {
         String name = "node-" + number;
         Cluster cluster = Hearsay.builder()
                 .name(name)
-                .bind(NETWORK + number, 7946)
+                .bind("127.0.0.1", 0)
                 .tag(Worker.ROLE, Worker.WORKER)
                 .start();
         clusters.put(name, cluster);
         if (number > 1) {
-            cluster.join(NETWORK + 1).get(20, TimeUnit.SECONDS).orThrow();
+            int port = clusters.get("node-1").self().address().getPort();
+            cluster.join("127.0.0.1:" + port).get(20, TimeUnit.SECONDS).orThrow();
         }
         Worker worker = new Worker(
                 cluster,
