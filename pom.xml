@@ -70,7 +70,7 @@
   <properties>
     <!-- The version of everything. Readers copy it from documents and from examples/spring-orders: ReleaseTest names those that have another. -->
     <revision>0.8.0-SNAPSHOT</revision>
-    <!-- The project's site and its Git repository. CONTRIBUTING.md says what the owner sets before the first release. -->
+    <!-- The project's site and its Git repository. deploy/set-owner sets them, and the group id. -->
     <home>https://hearsay.dev</home>
     <repository.url>${home}/hearsay</repository.url>
     <!-- What is published says false: the modules that library/bom/pom.xml lists, and that list. -->
@@ -80,8 +80,8 @@
     <internal.packages/>
 
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- With =false on the command line, one build lists the warnings of all files instead of stopping at the first. -->
-    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+    <!-- A newer JDK has new warnings, which must not fail a user's build. The profile "analysis" sets true. -->
+    <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
     <string.concat>inline</string.concat>
     <!-- Compiler flags of test JVMs. Most tests end before the optimizing compiler pays off. Modules that compute a lot choose one of the
          last two, which the profile "full" sets. -->
@@ -181,6 +181,7 @@
       -Xep:VoidUsed:OFF</errorprone.checks>
     <!-- Placeholders, which the profile "analysis" replaces. -->
     <compiler.checks>-g</compiler.checks>
+    <compiler.doclint>-Xdoclint:none</compiler.doclint>
     <test.compiler.checks>-g</test.compiler.checks>
   </properties>
 
@@ -447,7 +448,7 @@
             <compilerArgs>
               <!-- Off: "classfile" and "options" speak of the JDK in use, "processing" of annotations nobody claims. -->
               <arg>-Xlint:all,-classfile,-options,-processing${lint.of.newer.jdks}</arg>
-              <arg>-Xdoclint:all/protected,-missing</arg>
+              <arg>${compiler.doclint}</arg>
               <!-- Each class is analysed right after its attribution, as Error Prone needs it. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
@@ -559,7 +560,7 @@
             <bottom>Hearsay ${project.version}, Apache License 2.0</bottom>
             <!-- By class path, as the sources are compiled: net's module-info.java lies beside them. -->
             <legacyMode>true</legacyMode>
-            <failOnWarnings>true</failOnWarnings>
+            <failOnWarnings>${maven.compiler.failOnWarning}</failOnWarnings>
             <!-- The tool links to the JDK by itself; to look for other sites would make the result depend on them. -->
             <detectJavaApiLink>false</detectJavaApiLink>
           </configuration>
@@ -898,6 +899,8 @@
     <profile>
       <id>analysis</id>
       <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <compiler.doclint>-Xdoclint:all/protected,-missing</compiler.doclint>
         <compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.hearsay</compiler.checks>
         <test.compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</test.compiler.checks>
       </properties>
