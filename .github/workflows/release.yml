@@ -39,9 +39,9 @@ jobs:
             [[ $version != *-SNAPSHOT ]] || fail "The version $version is a snapshot. Set <revision> in pom.xml."
             [ "$GITHUB_REF_NAME" = "v$version" ] || fail "The tag is $GITHUB_REF_NAME, but pom.xml has the version $version."
             grep -qxF "version: $version" deploy/helm/hearsay/Chart.yaml || fail "Set the version $version in Chart.yaml."
+            if grep -qF "## $version (unreleased)" CHANGELOG.md; then fail "CHANGELOG.md calls $version unreleased."; fi
           fi
-          address=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
-          grep -qF "<repository.url>$address<" pom.xml || fail "Set <repository.url> in pom.xml to $address."
+          deploy/set-owner --check --repository="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
           echo "version=${version%-SNAPSHOT}" >>"$GITHUB_OUTPUT"
           echo "registry=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" >>"$GITHUB_OUTPUT"
       - uses: actions/setup-java@v5

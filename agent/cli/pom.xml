@@ -92,7 +92,7 @@
               <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
               <addOutputDirectoryAsResourceDir>false</addOutputDirectoryAsResourceDir>
               <excludedScopes>test,provided,system</excludedScopes>
-              <excludedGroups>dev\.hearsay</excludedGroups>
+              <excludedGroups>${project.groupId}</excludedGroups>
               <failOnMissing>true</failOnMissing>
             </configuration>
           </execution>

@@ -6,7 +6,7 @@ replicas: 3
 fullnameOverride: ""
 
 image:
-  # No image is published. Build one with deploy/image/build, and name your registry here.
+  # A release's chart names the release's image. In a checkout, name the image that you made with deploy/image/build.
   repository: registry.example.com/hearsay
   # Default: the chart's appVersion.
   tag: ""

@@ -12,11 +12,14 @@ import java.util.regex.Pattern;
 /**
  * An artifact of a release, as the build has left it.
  *
- * @param artifact its id; the group is {@code dev.hearsay}
+ * @param artifact its id; the group is {@link #GROUP}
  * @param version of all of them
  * @param target the build's folder of its module
  */
 public record Library(String artifact, String version, Path target) {
+    /** The group id, which {@code deploy/set-owner} may have changed. */
+    static final String GROUP = Repository.here().read("pom.xml").split("</?groupId>", 3)[1];
+
     private static final String BOM = "hearsay-bom";
     private static final Pattern LISTED =
             Pattern.compile("<artifactId>(hearsay[\\w-]*)</artifactId>\\s*<version>\\$\\{project.version}");
@@ -62,7 +65,7 @@ public record Library(String artifact, String version, Path target) {
     /** Puts it where Maven and Gradle look for it in a repository of that folder. */
     void stage(Path repository) throws IOException {
         Path folder = Files.createDirectories(
-                repository.resolve("dev/hearsay").resolve(artifact).resolve(version));
+                repository.resolve(GROUP.replace('.', '/')).resolve(artifact).resolve(version));
         Files.copy(pom(), folder.resolve(artifact + "-" + version + ".pom"));
         if (hasCode()) {
             Files.copy(jar(""), folder.resolve(jar("").getFileName()));

@@ -42,7 +42,8 @@ class ReleaseTest {
             List.of("name", "description", "url", "licenses", "developers", "scm", "groupId", "artifactId", "version");
 
     private static final Pattern HEARSAY_VERSION = Pattern.compile(
-            "<artifactId>hearsay(?!-example|-beside-|-bench-|-clients-)[\\w-]*</artifactId>\\s*<version>([^<]*)|dev\\.hearsay:hearsay[\\w-]*:([\\w.-]+)|<hearsay\\.version>([^<]*)");
+            "<artifactId>hearsay(?!-example|-beside-|-bench-|-clients-)[\\w-]*</artifactId>\\s*<version>([^<]*)|"
+                    + Pattern.quote(Library.GROUP) + ":hearsay[\\w-]*:([\\w.-]+)|<hearsay\\.version>([^<]*)");
 
     /** {@code ... (io.netty:netty-common:4.2.20.Final - https://netty.io)} */
     private static final Pattern THIRD_PARTY = Pattern.compile("\\(([\\w.-]+:[\\w.-]+:[\\w.-]+) - [^)]*\\)");
@@ -138,7 +139,7 @@ class ReleaseTest {
                     "offline=true".equals(System.getProperty("maven.mode")),
                     "the list for programs is only made with a network");
             Set<String> forPrograms = found(PURL, text(jar, "META-INF/sbom/hearsay.cdx.json"));
-            forPrograms.removeIf(library -> library.startsWith("dev.hearsay:"));
+            forPrograms.removeIf(library -> library.startsWith(Library.GROUP + ":"));
             assertEquals(forPeople, forPrograms);
         }
     }
@@ -176,6 +177,14 @@ class ReleaseTest {
                         .forEach(named ->
                                 problems.add(file.path() + " names " + named + ", the version is " + version)));
         assertEquals(List.of(), problems);
+    }
+
+    @Test
+    void the_spring_quick_start_uses_the_newer_boot() {
+        String version = repository.read("pom.xml").split("</?spring-boot.newer.version>", 3)[1];
+        assertTrue(
+                repository.read("docs/get-started/quickstart-spring.md").contains("<version>" + version + "<"),
+                "the quick start should use Spring Boot " + version);
     }
 
     private static String named(MatchResult found) {
