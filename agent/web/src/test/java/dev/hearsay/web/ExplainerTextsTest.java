@@ -86,6 +86,7 @@ class ExplainerTextsTest {
         Set<String> beginnings = new TreeSet<>();
         for (String source : sources()) {
             find(KEY, source).stream()
+                    .filter(key -> !key.endsWith(".html"))
                     .filter(key -> prefixes.contains(key.substring(0, key.indexOf('.'))))
                     .forEach(asked::add);
             beginnings.addAll(find(BEGINNING, source));
