@@ -93,6 +93,12 @@ final class CheckReader {
     }
 
     private Check check() {
+        int beforeWarning = fields.number("failures_before_warning", 0);
+        if (beforeWarning > 0 && beforeWarning < threshold("failures_before_critical")) {
+            throw fields.mistake(
+                    "failures_before_warning",
+                    "it is not supported, and the check would pass until it is critical: remove it, or lower failures_before_critical");
+        }
         fields.refuseOthers(KNOWN, HARMLESS, UNSUPPORTED);
         ServiceDefinitions.refuseTenancy(fields);
         String type = type();
@@ -113,12 +119,6 @@ final class CheckReader {
                 check,
                 "failures_before_critical",
                 (c, field) -> c.withThresholds(c.policy().successBeforePassing(), threshold(field)));
-        int beforeWarning = fields.number("failures_before_warning", 0);
-        if (beforeWarning > 0 && beforeWarning < check.policy().failuresBeforeCritical()) {
-            throw fields.mistake(
-                    "failures_before_warning",
-                    "it is not supported, and the check would pass until it is critical: remove it, or lower failures_before_critical");
-        }
         return fields.apply(
                 check, "deregister_critical_service_after", (c, field) -> c.withDeregisterAfter(fields.time(field)));
     }
