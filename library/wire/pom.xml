@@ -15,7 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.wire.compression,dev.hearsay.wire.message,dev.hearsay.wire.msgpack</internal.packages>
+    <internal.packages>dev.hearsay.wire.binary,dev.hearsay.wire.compression,dev.hearsay.wire.message,dev.hearsay.wire.msgpack</internal.packages>
     <!-- Allocates less for the message of each malformed part, of which a packet may have hundreds. -->
     <string.concat>indyWithConstants</string.concat>
     <test.jit>${test.jit.optimizing}</test.jit>

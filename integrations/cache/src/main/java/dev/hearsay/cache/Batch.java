@@ -1,8 +1,9 @@
 package dev.hearsay.cache;
 
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import static dev.hearsay.wire.binary.Width.I32;
+
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,25 +28,16 @@ record Batch(Position start, List<Invalidation> invalidations) {
     }
 
     byte[] encode() {
-        ByteBuffer out =
-                ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + Invalidation.BYTES * invalidations.size());
-        out.putLong(start.session()).putLong(start.sequence()).putInt(invalidations.size());
-        invalidations.forEach(each -> out.putInt(each.cache()).putLong(each.key()));
-        return out.array();
+        BinaryWriter out = new BinaryWriter().i64(start.session(), start.sequence());
+        return out.list(I32, invalidations, each -> each.write(out)).toArray();
     }
 
-    /** Returns null if the bytes are cut short. */
+    /** Returns null if the bytes are malformed. */
     static @Nullable Batch decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            Position start = new Position(in.getLong(), in.getLong());
-            List<Invalidation> invalidations = new ArrayList<>();
-            for (int left = in.getInt(); left > 0; left--) {
-                invalidations.add(new Invalidation(in.getInt(), in.getLong()));
-            }
-            return new Batch(start, invalidations);
-        } catch (BufferUnderflowException cutShort) {
-            return null;
-        }
+        return BinaryReader.readOrNull(bytes, Batch::read);
+    }
+
+    static Batch read(BinaryReader in) {
+        return new Batch(new Position(in.i64(), in.i64()), in.list(I32, () -> Invalidation.read(in)));
     }
 }

@@ -1,16 +1,16 @@
 package dev.hearsay.cache;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.internal.ProtocolHandler;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestType;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import dev.hearsay.wire.binary.MalformedException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,20 +97,13 @@ final class Confirmer {
      */
     record Delivery(long confirmed, Batch batch) {
         byte[] encode() {
-            byte[] keys = batch.encode();
-            return ByteBuffer.allocate(Long.BYTES + keys.length)
-                    .putLong(confirmed)
-                    .put(keys)
-                    .array();
+            return new BinaryWriter().i64(confirmed).raw(batch.encode()).toArray();
         }
 
-        /** Throws if the bytes are cut short, which fails the request. */
+        /** Throws {@link MalformedException}, which fails the request. */
         static Delivery decode(byte[] bytes) {
-            return new Delivery(
-                    ByteBuffer.wrap(bytes).getLong(),
-                    requireNonNull(
-                            Batch.decode(Arrays.copyOfRange(bytes, Long.BYTES, bytes.length)),
-                            "the batch is cut short"));
+            BinaryReader in = new BinaryReader("the delivery", bytes);
+            return new Delivery(in.i64(), Batch.read(in));
         }
     }
 }

@@ -1,12 +1,11 @@
 package dev.hearsay.cache;
 
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import static dev.hearsay.wire.binary.Width.U8;
+
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +59,6 @@ record Heartbeat(
     static final int MAX_FAILED = 16;
 
     private static final byte VERSION = 1;
-    private static final int FIXED_BYTES = 7 + Integer.BYTES + 6 * Long.BYTES;
-    private static final int ITEM_BYTES = Integer.BYTES + Long.BYTES;
 
     /** Returns the number of the last invalidation that is not listed in {@link #recent}. */
     long omitted() {
@@ -89,58 +86,34 @@ record Heartbeat(
     }
 
     byte[] encode() {
-        ByteBuffer out = ByteBuffer.allocate(
-                FIXED_BYTES + ITEM_BYTES * (truncated.size() + recent.size()) + Integer.BYTES * failed.size());
-        out.put(VERSION).putLong(session).putLong(sentNanos).put((byte) (retired ? 1 : 0));
-        out.putLong(sequence).putLong(forgotten).put((byte) truncated.size());
-        truncated.forEach((cache, last) -> out.putInt(cache).putLong(last));
-        out.put((byte) recent.size());
-        recent.forEach(each -> out.putInt(each.cache()).putLong(each.key()));
-        out.put((byte) failed.size());
-        failed.forEach(out::putInt);
-        out.put((byte) mode.ordinal()).putInt(sender.process()).put((byte) (sender.reopened() ? 1 : 0));
-        return out.putLong(expired).putLong(expiredAgeNanos).array();
+        BinaryWriter out = new BinaryWriter().u8(VERSION).i64(session, sentNanos);
+        out.flag(retired).i64(sequence, forgotten);
+        out.map(U8, truncated, (cache, last) -> out.i32(cache).i64(last));
+        out.list(U8, recent, each -> each.write(out)).list(U8, failed, out::i32);
+        out.ordinal(mode).i32(sender.process()).flag(sender.reopened());
+        return out.i64(expired, expiredAgeNanos).toArray();
     }
 
-    /** Returns null if the bytes are cut short or have another version. */
+    /** Returns null if the bytes are malformed or have another version. */
     static @Nullable Heartbeat decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            if (in.get() != VERSION) {
-                return null;
-            }
-            return new Heartbeat(
-                    in.getLong(),
-                    in.getLong(),
-                    in.get() != 0,
-                    in.getLong(),
-                    in.getLong(),
-                    readTruncated(in),
-                    readList(in, () -> new Invalidation(in.getInt(), in.getLong())),
-                    readList(in, in::getInt),
-                    in.hasRemaining() ? Mode.of(in.get()) : Mode.LEGACY,
-                    in.hasRemaining() ? new Sender(in.getInt(), in.get() != 0) : Sender.UNKNOWN,
-                    in.hasRemaining() ? in.getLong() : Long.MAX_VALUE,
-                    in.hasRemaining() ? in.getLong() : 0);
-        } catch (BufferUnderflowException cutShort) {
-            return null;
-        }
+        return BinaryReader.readOrNull(bytes, in -> in.u8() == VERSION ? read(in) : null);
     }
 
-    private static Map<Integer, Long> readTruncated(ByteBuffer in) {
-        Map<Integer, Long> truncated = new LinkedHashMap<>();
-        for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
-            truncated.put(in.getInt(), in.getLong());
-        }
-        return truncated;
-    }
-
-    static <T> List<T> readList(ByteBuffer in, Supplier<T> item) {
-        List<T> items = new ArrayList<>();
-        for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
-            items.add(item.get());
-        }
-        return items;
+    /** An unknown mode counts as the most demanding one. */
+    private static Heartbeat read(BinaryReader in) {
+        return new Heartbeat(
+                in.i64(),
+                in.i64(),
+                in.flag(),
+                in.i64(),
+                in.i64(),
+                in.map(U8, in::i32, in::i64),
+                in.list(U8, () -> Invalidation.read(in)),
+                in.list(U8, in::i32),
+                in.hasMore() ? in.ordinal(Mode.values(), Mode.LEGACY) : Mode.LEGACY,
+                in.hasMore() ? new Sender(in.i32(), in.flag()) : Sender.UNKNOWN,
+                in.hasMore() ? in.i64() : Long.MAX_VALUE,
+                in.hasMore() ? in.i64() : 0);
     }
 
     /** Returns whether this was sent before another heartbeat of the same session. */

@@ -18,9 +18,4 @@ enum Mode {
     boolean periodic() {
         return this != QUIET;
     }
-
-    /** An unknown mode counts as the most demanding one. */
-    static Mode of(int code) {
-        return code >= 0 && code < values().length ? values()[code] : LEGACY;
-    }
 }

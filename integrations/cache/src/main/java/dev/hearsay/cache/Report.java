@@ -1,7 +1,10 @@
 package dev.hearsay.cache;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import static dev.hearsay.wire.binary.Width.U8;
+
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import dev.hearsay.wire.binary.MalformedException;
 import java.util.List;
 
 /**
@@ -16,26 +19,23 @@ import java.util.List;
 record Report(
         long epoch, long version, long sentNanos, Position position, List<Integer> failed, List<Integer> suspected) {
     byte[] encode() {
-        ByteBuffer out = ByteBuffer.allocate(5 * Long.BYTES + 2 + Integer.BYTES * (failed.size() + suspected.size()));
-        out.putLong(epoch).putLong(version).putLong(sentNanos);
-        out.putLong(position.session()).putLong(position.sequence()).put((byte) failed.size());
-        failed.forEach(out::putInt);
+        BinaryWriter out = new BinaryWriter().i64(epoch, version, sentNanos, position.session(), position.sequence());
+        out.list(U8, failed, out::i32);
         if (!suspected.isEmpty()) {
-            out.put((byte) suspected.size());
-            suspected.forEach(out::putInt);
+            out.list(U8, suspected, out::i32);
         }
-        return Arrays.copyOf(out.array(), out.position());
+        return out.toArray();
     }
 
-    /** Throws if the bytes are cut short, which fails the request. */
+    /** Throws {@link MalformedException}, which fails the request. */
     static Report decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
+        BinaryReader in = new BinaryReader("the report", bytes);
         return new Report(
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                new Position(in.getLong(), in.getLong()),
-                Heartbeat.readList(in, in::getInt),
-                in.hasRemaining() ? Heartbeat.readList(in, in::getInt) : List.of());
+                in.i64(),
+                in.i64(),
+                in.i64(),
+                new Position(in.i64(), in.i64()),
+                in.list(U8, in::i32),
+                in.hasMore() ? in.list(U8, in::i32) : List.of());
     }
 }

@@ -1,10 +1,11 @@
 package dev.hearsay.cache;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.hearsay.wire.binary.Width.I32;
+import static dev.hearsay.wire.binary.Width.U8;
 
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import dev.hearsay.wire.binary.MalformedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,52 +33,28 @@ record Summary(
     record Row(String member, Position position, @Nullable Long lateNanos) {}
 
     byte[] encode() {
-        int most = rows.stream()
-                .mapToInt(row -> 3 + row.member.getBytes(UTF_8).length + 3 * Long.BYTES)
-                .sum();
-        ByteBuffer out = ByteBuffer.allocate(4 * Long.BYTES + (2 + failed.size()) * Integer.BYTES + 2 + most);
-        out.putLong(epoch).putLong(version).putLong(nowNanos).putLong(punctualNanos);
-        out.putInt(accusers).put((byte) (complete ? 1 : 0)).putInt(rows.size());
-        for (Row row : rows) {
-            byte[] name = row.member.getBytes(UTF_8);
-            out.putChar((char) name.length).put(name);
-            out.putLong(row.position.session()).putLong(row.position.sequence());
-            out.put((byte) (row.lateNanos == null ? 0 : 1));
-            if (row.lateNanos != null) {
-                out.putLong(row.lateNanos);
-            }
-        }
+        BinaryWriter out = new BinaryWriter().i64(epoch, version, nowNanos, punctualNanos);
+        out.i32(accusers).flag(complete).list(I32, rows, row -> {
+            out.text(row.member).i64(row.position.session(), row.position.sequence());
+            out.optional(row.lateNanos, late -> out.i64(late));
+        });
         if (!failed.isEmpty()) {
-            out.put((byte) failed.size());
-            failed.forEach(out::putInt);
+            out.list(U8, failed, out::i32);
         }
-        return Arrays.copyOf(out.array(), out.position());
+        return out.toArray();
     }
 
-    /** Throws if the bytes are cut short, which fails the request. */
+    /** Throws {@link MalformedException}, which fails the request. */
     static Summary decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
+        BinaryReader in = new BinaryReader("the summary", bytes);
         return new Summary(
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getInt(),
-                in.get() != 0,
-                readRows(in),
-                in.hasRemaining() ? Heartbeat.readList(in, in::getInt) : List.of());
-    }
-
-    private static List<Row> readRows(ByteBuffer in) {
-        List<Row> rows = new ArrayList<>();
-        for (int left = in.getInt(); left > 0; left--) {
-            byte[] name = new byte[in.getChar()];
-            in.get(name);
-            rows.add(new Row(
-                    new String(name, UTF_8),
-                    new Position(in.getLong(), in.getLong()),
-                    in.get() == 0 ? null : in.getLong()));
-        }
-        return rows;
+                in.i64(),
+                in.i64(),
+                in.i64(),
+                in.i64(),
+                in.i32(),
+                in.flag(),
+                in.list(I32, () -> new Row(in.text(), new Position(in.i64(), in.i64()), in.optional(in::i64))),
+                in.hasMore() ? in.list(U8, in::i32) : List.of());
     }
 }

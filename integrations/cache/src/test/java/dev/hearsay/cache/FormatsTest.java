@@ -2,7 +2,7 @@ package dev.hearsay.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.BufferUnderflowException;
+import dev.hearsay.wire.binary.MalformedException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -93,7 +93,7 @@ class FormatsTest {
     private static boolean accepts(Function<byte[], ?> decoder, byte[] bytes) {
         try {
             return decoder.apply(bytes) != null;
-        } catch (BufferUnderflowException | NullPointerException | IllegalArgumentException refused) {
+        } catch (MalformedException refused) {
             return false;
         }
     }

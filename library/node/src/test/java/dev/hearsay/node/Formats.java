@@ -2,7 +2,7 @@ package dev.hearsay.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.BufferUnderflowException;
+import dev.hearsay.wire.binary.MalformedException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class Formats {
     private static boolean accepts(Function<byte[], ?> decoder, byte[] bytes) {
         try {
             return decoder.apply(bytes) != null;
-        } catch (BufferUnderflowException | IllegalArgumentException refused) {
+        } catch (MalformedException refused) {
             return false;
         }
     }

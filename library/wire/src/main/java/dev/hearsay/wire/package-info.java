@@ -8,6 +8,8 @@
  * a {@link dev.hearsay.wire.WireException} with a {@link dev.hearsay.wire.DropReason}, and nothing else: no bytes make
  * this package throw anything unchecked, and no declared length makes it allocate.
  *
+ * <p>The messages of Hearsay's own capabilities are read and written with {@code dev.hearsay.wire.binary}.
+ *
  * <p>We send what every release of memberlist since 2018 accepts, and accept what every release sends.
  *
  * <p><b>Public API:</b> {@link dev.hearsay.wire.Capability}, {@link dev.hearsay.wire.GossipKey},

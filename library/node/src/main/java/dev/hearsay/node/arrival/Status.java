@@ -1,7 +1,9 @@
 package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.message.RequestType;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import dev.hearsay.wire.binary.MalformedException;
 import java.time.Duration;
 
 /**
@@ -40,19 +42,19 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes) {
     }
 
     byte[] encode() {
-        return ByteBuffer.allocate(1 + 2 * Integer.BYTES + Long.BYTES)
-                .put((byte) kind.ordinal())
-                .putInt(live)
-                .putInt(maxEntries)
-                .putLong(maxBytes)
-                .array();
+        return new BinaryWriter()
+                .ordinal(kind)
+                .i32(live)
+                .i32(maxEntries)
+                .i64(maxBytes)
+                .toArray();
     }
 
-    /** Throws {@link java.nio.BufferUnderflowException} if the bytes are too few. */
+    /** Throws {@link MalformedException}, which fails the request. */
     static Status decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        Kind kind = Kind.values()[Math.min(in.get() & 0xFF, Kind.UNKNOWN.ordinal())];
-        int live = in.getInt();
-        return in.hasRemaining() ? new Status(kind, live, in.getInt(), in.getLong()) : new Status(kind, live);
+        BinaryReader in = new BinaryReader("the status", bytes);
+        Kind kind = in.ordinal(Kind.values(), Kind.UNKNOWN);
+        int live = in.i32();
+        return in.hasMore() ? new Status(kind, live, in.i32(), in.i64()) : new Status(kind, live);
     }
 }

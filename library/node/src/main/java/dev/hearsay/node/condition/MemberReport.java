@@ -1,14 +1,13 @@
 package dev.hearsay.node.condition;
 
+import static dev.hearsay.wire.binary.Width.U8;
+
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.feature.Checkup;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import dev.hearsay.wire.binary.MalformedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,9 +21,6 @@ final class MemberReport implements Checkup {
     /** Asks a member for its report. The payload is empty. */
     static final RequestType<byte[], byte[]> REQUEST =
             RequestType.of("hearsay.doctor").withTimeout(Duration.ofSeconds(5));
-
-    /** Each list has a count of one byte. Further items are left out. */
-    private static final int MAX_ITEMS = 255;
 
     /** A longer text is cut, so that its length fits two bytes. */
     private static final int MAX_CHARS = 20_000;
@@ -69,59 +65,42 @@ final class MemberReport implements Checkup {
     }
 
     byte[] encode() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeUTF(version);
-            write(out, settings.entrySet(), each -> List.of(each.getKey(), each.getValue()));
-            write(out, problems, MemberReport::texts);
-            write(out, tolerant, List::of);
-            write(out, notes, MemberReport::texts);
-            write(out, notesIfUnanimous, MemberReport::texts);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        BinaryWriter out = new BinaryWriter().modifiedUtf8(version);
+        write(out, settings.entrySet(), each -> List.of(each.getKey(), each.getValue()));
+        write(out, problems, MemberReport::texts);
+        write(out, tolerant, List::of);
+        write(out, notes, MemberReport::texts);
+        write(out, notesIfUnanimous, MemberReport::texts);
+        return out.toArray();
     }
 
     private static List<String> texts(Condition condition) {
         return List.of(condition.name(), condition.detail(), condition.remedy());
     }
 
-    private static <T> void write(DataOutputStream out, Collection<T> items, Function<T, List<String>> texts)
-            throws IOException {
-        out.writeByte(Math.min(items.size(), MAX_ITEMS));
-        for (String text :
-                items.stream().limit(MAX_ITEMS).map(texts).flatMap(List::stream).toList()) {
-            out.writeUTF(text.substring(0, Math.min(text.length(), MAX_CHARS)));
-        }
+    /** Leaves out the items that a count of one byte cannot cover. */
+    private static <T> void write(BinaryWriter out, Collection<T> items, Function<T, List<String>> texts) {
+        out.list(U8, items.stream().limit(U8.max()).map(texts).toList(), item -> {
+            item.forEach(text -> out.modifiedUtf8(text.substring(0, Math.min(text.length(), MAX_CHARS))));
+        });
     }
 
-    /** Decodes a report and ignores what follows it, or throws {@link IllegalArgumentException}. */
+    /** Decodes a report and ignores what follows it, or throws {@link MalformedException}. */
     static MemberReport decode(byte[] bytes) {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-        try {
-            MemberReport report = new MemberReport(in.readUTF());
-            for (int left = in.readUnsignedByte(); left > 0; left--) {
-                report.setting(in.readUTF(), in.readUTF());
-            }
-            read(in, report.problems);
-            // The report of release 0.4 ends here.
-            if (in.available() > 0) {
-                for (int left = in.readUnsignedByte(); left > 0; left--) {
-                    report.tolerant.add(in.readUTF());
-                }
-                read(in, report.notes);
-                read(in, report.notesIfUnanimous);
-            }
-            return report;
-        } catch (IOException e) {
-            throw new IllegalArgumentException("its report is malformed", e);
+        BinaryReader in = new BinaryReader("its report", bytes);
+        MemberReport report = new MemberReport(in.modifiedUtf8());
+        in.map(U8, in::modifiedUtf8, in::modifiedUtf8).forEach(report::setting);
+        report.problems.addAll(conditions(in));
+        // The report of release 0.4 ends here.
+        if (in.hasMore()) {
+            report.tolerant.addAll(in.list(U8, in::modifiedUtf8));
+            report.notes.addAll(conditions(in));
+            report.notesIfUnanimous.addAll(conditions(in));
         }
+        return report;
     }
 
-    private static void read(DataInputStream in, List<Condition> into) throws IOException {
-        for (int left = in.readUnsignedByte(); left > 0; left--) {
-            into.add(new Condition(in.readUTF(), in.readUTF(), in.readUTF()));
-        }
+    private static List<Condition> conditions(BinaryReader in) {
+        return in.list(U8, () -> new Condition(in.modifiedUtf8(), in.modifiedUtf8(), in.modifiedUtf8()));
     }
 }

@@ -1,10 +1,10 @@
 package dev.hearsay.node.lease;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.hearsay.wire.binary.Width.I32;
+import static dev.hearsay.wire.binary.Width.U16;
 
 import dev.hearsay.api.lease.Holder;
 import dev.hearsay.core.Bytes;
-import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.exchange.MissingEntries;
@@ -24,15 +24,8 @@ import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Sync;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
-import dev.hearsay.wire.WireException;
-import dev.hearsay.wire.message.StateCodec;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,222 +35,144 @@ import org.jspecify.annotations.Nullable;
 final class LeaseCodec {
     private static final Verdict[] VERDICTS = Verdict.values();
 
-    private ByteBuffer out = ByteBuffer.allocate(64);
-
     private LeaseCodec() {}
 
     static byte[] encode(LeaseMessage message) {
-        LeaseCodec codec = new LeaseCodec();
-        codec.write(message);
-        return Arrays.copyOf(codec.out.array(), codec.out.position());
+        BinaryWriter out = new BinaryWriter();
+        write(message, out);
+        return out.toArray();
     }
 
-    private void write(LeaseMessage message) {
+    private static void write(LeaseMessage message, BinaryWriter out) {
         if (message instanceof Propose m) {
             boolean usual = m.term() == Voter.TERM;
             // A type of its own, because release 0.3 would ignore a further field and vote for 5 s.
-            octet(usual ? 0 : 11).octet(m.renews() ? 1 : 0).integer(m.voters()).text(m.name());
-            longs(m.attempt(), m.token(), m.sent());
+            out.u8(usual ? 0 : 11).flag(m.renews()).i32(m.voters()).text(m.name());
+            out.i64(m.attempt(), m.token(), m.sent());
             if (!usual) {
-                longs(m.term());
+                out.i64(m.term());
             }
         } else if (message instanceof Vote m) {
-            octet(1).longs(m.attempt(), m.sent()).octet(m.verdict().ordinal());
-            longs(m.waitNanos(), m.tokens().floor(), m.tokens().ceiling());
+            out.u8(1).i64(m.attempt(), m.sent()).ordinal(m.verdict());
+            out.i64(m.waitNanos(), m.tokens().floor(), m.tokens().ceiling());
         } else if (message instanceof Release m) {
-            octet(2).text(m.name()).longs(m.attempt());
+            out.u8(2).text(m.name()).i64(m.attempt());
         } else if (message instanceof Freed m) {
-            octet(3).text(m.name());
+            out.u8(3).text(m.name());
         } else if (message instanceof Survey m) {
-            octet(4).longs(m.id()).integer(m.voters()).text(m.name());
+            out.u8(4).i64(m.id()).i32(m.voters()).text(m.name());
         } else if (message instanceof Report m) {
-            octet(5).longs(m.id()).octet(m.verdict().ordinal());
-            longs(m.tokens().floor(), m.tokens().ceiling());
-            list(m.leases(), lease -> text(lease.name()).text(lease.member()).longs(lease.token()));
+            out.u8(5).i64(m.id()).ordinal(m.verdict());
+            out.i64(m.tokens().floor(), m.tokens().ceiling());
+            out.list(U16, m.leases(), lease -> writeLease(lease, out));
         } else if (message instanceof Ask m) {
-            octet(6).longs(m.attempt(), m.token()).list(m.names(), this::text);
+            out.u8(6).i64(m.attempt(), m.token()).list(U16, m.names(), out::text);
         } else if (message instanceof Answer m) {
-            octet(7).longs(m.attempt()).octet(m.verdict().ordinal()).longs(m.token());
+            out.u8(7).i64(m.attempt()).ordinal(m.verdict()).i64(m.token());
         } else if (message instanceof Held m) {
-            octet(8).held(m);
+            writeHeld(m, out.u8(8));
         } else if (message instanceof Drop m) {
-            octet(9).longs(m.attempt());
+            out.u8(9).i64(m.attempt());
         } else if (message instanceof Sync m) {
-            octet(10).octet(m.wantsReply() ? 1 : 0).list(m.claims(), this::held);
+            out.u8(10).flag(m.wantsReply()).list(U16, m.claims(), claim -> writeHeld(claim, out));
         } else if (message instanceof Settled m) {
-            octet(12).longs(m.attempt());
+            out.u8(12).i64(m.attempt());
         } else if (message instanceof Fetch m) {
-            octet(13)
-                    .longs(m.id())
-                    .integer(m.process())
-                    .octet(m.orAll() ? 1 : 0)
-                    .entryId(m.after());
-            list(m.cells(), cell -> longs(cell.sum()).integer(cell.check()).integer(cell.count()));
+            out.u8(13).i64(m.id()).i32(m.process()).flag(m.orAll());
+            out.optional(m.after(), id -> writeId(id, out)).list(U16, m.cells(), cell -> writeCell(cell, out));
         } else if (message instanceof Fetched m) {
-            octet(14).longs(m.id()).integer(m.process()).page(m.page());
+            out.u8(14).i64(m.id()).i32(m.process()).optional(m.page(), page -> writePage(page, out));
         } else if (message instanceof Marked m) {
-            write(m.unmarked());
-            integer(m.mark().process()).longs(m.mark().sum());
+            write(m.unmarked(), out);
+            out.i32(m.mark().process()).i64(m.mark().sum());
         }
     }
 
     /** Returns null for a malformed message, or one of a later version. */
     static @Nullable LeaseMessage decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            byte type = in.get();
-            LeaseMessage message = switch (type) {
-                case 0, 11 ->
-                    new Propose(
-                            in.get() != 0,
-                            in.getInt(),
-                            text(in),
-                            in.getLong(),
-                            in.getLong(),
-                            in.getLong(),
-                            type == 0 ? Voter.TERM : in.getLong());
-                case 1 -> new Vote(in.getLong(), in.getLong(), verdict(in), in.getLong(), tokens(in));
-                case 2 -> new Release(text(in), in.getLong());
-                case 3 -> new Freed(text(in));
-                case 4 -> new Survey(in.getLong(), in.getInt(), text(in));
-                case 5 -> new Report(in.getLong(), verdict(in), tokens(in), list(in, LeaseCodec::lease));
-                case 6 -> new Ask(in.getLong(), in.getLong(), list(in, LeaseCodec::text));
-                case 7 -> new Answer(in.getLong(), verdict(in), in.getLong());
-                case 8 -> held(in);
-                case 9 -> new Drop(in.getLong());
-                case 10 -> new Sync(in.get() != 0, list(in, LeaseCodec::held));
-                case 12 -> new Settled(in.getLong());
-                case 13 -> new Fetch(in.getLong(), in.getInt(), in.get() != 0, entryId(in), list(in, LeaseCodec::cell));
-                case 14 -> new Fetched(in.getLong(), in.getInt(), page(in));
-                default -> null;
-            };
-            return message == null || in.remaining() < Integer.BYTES + Long.BYTES
+        return BinaryReader.readOrNull(bytes, in -> {
+            LeaseMessage message = read(in);
+            return in.remaining() < Integer.BYTES + Long.BYTES
                     ? message
-                    : Marked.of(message, new Mark(in.getInt(), in.getLong()));
-        } catch (BufferUnderflowException | WireException e) {
-            return null;
-        }
+                    : Marked.of(message, new Mark(in.i32(), in.i64()));
+        });
     }
 
-    private void page(MissingEntries.@Nullable Page page) {
-        octet(page == null ? 0 : 1);
-        if (page != null) {
-            list(page.entries(), entry -> blob(StateCodec.encode(entry)));
-            entryId(page.last());
-        }
+    private static LeaseMessage read(BinaryReader in) {
+        int type = in.u8();
+        return switch (type) {
+            case 0, 11 ->
+                new Propose(
+                        in.flag(),
+                        in.i32(),
+                        in.text(),
+                        in.i64(),
+                        in.i64(),
+                        in.i64(),
+                        type == 0 ? Voter.TERM : in.i64());
+            case 1 -> new Vote(in.i64(), in.i64(), verdict(in), in.i64(), tokens(in));
+            case 2 -> new Release(in.text(), in.i64());
+            case 3 -> new Freed(in.text());
+            case 4 -> new Survey(in.i64(), in.i32(), in.text());
+            case 5 -> new Report(in.i64(), verdict(in), tokens(in), in.list(U16, () -> lease(in)));
+            case 6 -> new Ask(in.i64(), in.i64(), in.list(U16, in::text));
+            case 7 -> new Answer(in.i64(), verdict(in), in.i64());
+            case 8 -> held(in);
+            case 9 -> new Drop(in.i64());
+            case 10 -> new Sync(in.flag(), in.list(U16, () -> held(in)));
+            case 12 -> new Settled(in.i64());
+            case 13 -> new Fetch(in.i64(), in.i32(), in.flag(), entryId(in), in.list(U16, () -> cell(in)));
+            case 14 -> new Fetched(in.i64(), in.i32(), in.optional(() -> page(in)));
+            default -> throw in.malformed("its type " + type + " is unknown");
+        };
     }
 
-    private static MissingEntries.@Nullable Page page(ByteBuffer in) throws WireException {
-        if (in.get() == 0) {
-            return null;
-        }
-        List<Entry> entries = new ArrayList<>();
-        for (byte[] entry : list(in, LeaseCodec::blob)) {
-            entries.add(StateCodec.decode(entry, 0));
-        }
-        return new MissingEntries.Page(entries, entryId(in));
+    private static void writePage(MissingEntries.Page page, BinaryWriter out) {
+        out.list(U16, page.entries(), out::entry).optional(page.last(), id -> writeId(id, out));
     }
 
-    private void entryId(@Nullable EntryId id) {
-        octet(id == null ? 0 : 1);
-        if (id != null) {
-            octet(id.kind()).text(id.collection()).blob(id.key().toArray()).longs(id.owner());
-        }
+    private static MissingEntries.Page page(BinaryReader in) {
+        return new MissingEntries.Page(in.list(U16, in::entry), entryId(in));
     }
 
-    private static @Nullable EntryId entryId(ByteBuffer in) {
-        return in.get() == 0
-                ? null
-                : new EntryId(Byte.toUnsignedInt(in.get()), text(in), Bytes.adopt(blob(in)), in.getLong());
+    private static void writeId(EntryId id, BinaryWriter out) {
+        out.u8(id.kind()).text(id.collection()).bytes(I32, id.key().toArray()).i64(id.owner());
     }
 
-    private static StateFrame.Cell cell(ByteBuffer in) {
-        return new StateFrame.Cell(in.getLong(), in.getInt(), in.getInt());
+    private static @Nullable EntryId entryId(BinaryReader in) {
+        return in.optional(() -> new EntryId(in.u8(), in.text(), Bytes.adopt(in.bytes(I32)), in.i64()));
     }
 
-    private LeaseCodec blob(byte[] bytes) {
-        integer(bytes.length).room(bytes.length).put(bytes);
-        return this;
+    private static void writeCell(StateFrame.Cell cell, BinaryWriter out) {
+        out.i64(cell.sum()).i32(cell.check()).i32(cell.count());
     }
 
-    private static byte[] blob(ByteBuffer in) {
-        int length = in.getInt();
-        if (length < 0 || length > in.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return bytes;
+    private static StateFrame.Cell cell(BinaryReader in) {
+        return new StateFrame.Cell(in.i64(), in.i32(), in.i32());
     }
 
-    private void held(Held claim) {
-        longs(claim.attempt(), claim.token()).integer(claim.agreed()).list(claim.names(), this::text);
+    private static void writeHeld(Held claim, BinaryWriter out) {
+        out.i64(claim.attempt(), claim.token()).i32(claim.agreed()).list(U16, claim.names(), out::text);
     }
 
-    private static Held held(ByteBuffer in) {
-        return new Held(in.getLong(), in.getLong(), in.getInt(), list(in, LeaseCodec::text));
+    private static Held held(BinaryReader in) {
+        return new Held(in.i64(), in.i64(), in.i32(), in.list(U16, in::text));
     }
 
-    private static Holder lease(ByteBuffer in) {
-        return new Holder(text(in), text(in), in.getLong(), 1);
+    private static void writeLease(Holder lease, BinaryWriter out) {
+        out.text(lease.name()).text(lease.member()).i64(lease.token());
     }
 
-    private static Tokens tokens(ByteBuffer in) {
-        return new Tokens(in.getLong(), in.getLong());
+    private static Holder lease(BinaryReader in) {
+        return new Holder(in.text(), in.text(), in.i64(), 1);
+    }
+
+    private static Tokens tokens(BinaryReader in) {
+        return new Tokens(in.i64(), in.i64());
     }
 
     /** A verdict of a later version is a refusal that may end at any moment. */
-    private static Verdict verdict(ByteBuffer in) {
-        int ordinal = Byte.toUnsignedInt(in.get());
-        return ordinal < VERDICTS.length ? VERDICTS[ordinal] : Verdict.CONTENDED;
-    }
-
-    private LeaseCodec text(String text) {
-        byte[] bytes = text.getBytes(UTF_8);
-        room(Short.BYTES + bytes.length).putShort((short) bytes.length).put(bytes);
-        return this;
-    }
-
-    private static String text(ByteBuffer in) {
-        byte[] bytes = new byte[Short.toUnsignedInt(in.getShort())];
-        in.get(bytes);
-        return new String(bytes, UTF_8);
-    }
-
-    private <T> void list(List<T> items, Consumer<T> item) {
-        room(Short.BYTES).putShort((short) items.size());
-        items.forEach(item);
-    }
-
-    private static <T> List<T> list(ByteBuffer in, Function<ByteBuffer, T> item) {
-        List<T> items = new ArrayList<>();
-        for (int left = Short.toUnsignedInt(in.getShort()); left > 0; left--) {
-            items.add(item.apply(in));
-        }
-        return List.copyOf(items);
-    }
-
-    private LeaseCodec octet(int value) {
-        room(1).put((byte) value);
-        return this;
-    }
-
-    private LeaseCodec integer(int value) {
-        room(Integer.BYTES).putInt(value);
-        return this;
-    }
-
-    private LeaseCodec longs(long... values) {
-        for (long value : values) {
-            room(Long.BYTES).putLong(value);
-        }
-        return this;
-    }
-
-    private ByteBuffer room(int bytes) {
-        if (out.remaining() < bytes) {
-            out = ByteBuffer.allocate(2 * out.capacity() + bytes).put(out.flip());
-        }
-        return out;
+    private static Verdict verdict(BinaryReader in) {
+        return in.ordinal(VERDICTS, Verdict.CONTENDED);
     }
 }

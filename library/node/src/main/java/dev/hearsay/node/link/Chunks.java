@@ -2,10 +2,10 @@ package dev.hearsay.node.link;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryWriter;
 
-/** The types of a link's chunks, each in its first byte, and the fields that they share. */
-public final class Chunks {
+/** The types of a link's chunks, each in its first byte. */
+final class Chunks {
     static final byte HELLO = 1;
     static final byte WELCOME = 2;
     static final byte REFUSE = 3;
@@ -18,29 +18,6 @@ public final class Chunks {
     private Chunks() {}
 
     static byte[] hello(String from, String to) {
-        byte[] opener = from.getBytes(UTF_8);
-        byte[] acceptor = to.getBytes(UTF_8);
-        return ByteBuffer.allocate(2 + opener.length + acceptor.length)
-                .putShort((short) opener.length)
-                .put(opener)
-                .put(acceptor)
-                .array();
-    }
-
-    /** Reads a length of two bytes, and so many bytes. */
-    public static byte[] field(ByteBuffer chunk) {
-        byte[] bytes = new byte[Short.toUnsignedInt(chunk.getShort())];
-        chunk.get(bytes);
-        return bytes;
-    }
-
-    /** Reads the rest as text. */
-    public static String text(ByteBuffer chunk) {
-        if (!chunk.hasRemaining()) {
-            return "";
-        }
-        byte[] bytes = new byte[chunk.remaining()];
-        chunk.get(bytes);
-        return new String(bytes, UTF_8);
+        return new BinaryWriter().text(from).raw(to.getBytes(UTF_8)).toArray();
     }
 }

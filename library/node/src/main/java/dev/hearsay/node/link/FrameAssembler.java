@@ -1,7 +1,9 @@
 package dev.hearsay.node.link;
 
+import static dev.hearsay.wire.binary.Width.U16;
+
 import dev.hearsay.api.message.Request;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
 import org.jspecify.annotations.Nullable;
 
 /** Joins the chunks of one kind on one link into frames. */
@@ -21,18 +23,16 @@ final class FrameAssembler {
         this.kind = kind;
     }
 
-    void onFirst(ByteBuffer chunk) {
-        int length = chunk.getInt();
-        byte[] head = Chunks.field(chunk);
+    void onFirst(BinaryReader chunk) {
+        int length = chunk.i32();
+        byte[] head = chunk.bytes(U16);
         if (missing > 0
                 || length < chunk.remaining()
                 || length > Request.MAX_BYTES
                 || head.length > Frame.MAX_HEAD_BYTES) {
             link.fail("it sent a frame with a wrong length");
         } else if (length == chunk.remaining()) {
-            byte[] body = new byte[length];
-            chunk.get(body);
-            links.receiver(kind).onFrame(link, new Frame(kind, head, body));
+            links.receiver(kind).onFrame(link, new Frame(kind, head, chunk.rest()));
         } else if (links.counters.get(LinkCount.LINK_BYTES_PARTIAL) + length > links.config.maxBufferedBytes()) {
             missing = length - chunk.remaining();
             links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
@@ -45,7 +45,7 @@ final class FrameAssembler {
         }
     }
 
-    void onMore(ByteBuffer chunk) {
+    void onMore(BinaryReader chunk) {
         int length = chunk.remaining();
         if (length == 0 || length > missing) {
             link.fail("it sent a piece that belongs to no frame");
@@ -54,7 +54,7 @@ final class FrameAssembler {
         missing -= length;
         Frame frame = partial;
         if (frame != null) {
-            chunk.get(frame.body(), frame.body().length - missing - length, length);
+            chunk.restInto(frame.body(), frame.body().length - missing - length);
             if (missing == 0) {
                 clear();
                 links.receiver(kind).onFrame(link, frame);

@@ -1,6 +1,8 @@
 package dev.hearsay.node.link;
 
-import java.nio.ByteBuffer;
+import static dev.hearsay.wire.binary.Width.U16;
+
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -55,13 +57,12 @@ final class FrameQueue {
         byte[] body = frame.body();
         byte[] prefix = offset > 0
                 ? new byte[] {Chunks.MORE, kind}
-                : ByteBuffer.allocate(8 + frame.head().length)
-                        .put(Chunks.FIRST)
-                        .put(kind)
-                        .putInt(body.length)
-                        .putShort((short) frame.head().length)
-                        .put(frame.head())
-                        .array();
+                : new BinaryWriter()
+                        .u8(Chunks.FIRST)
+                        .u8(kind)
+                        .i32(body.length)
+                        .bytes(U16, frame.head())
+                        .toArray();
         int length = Math.min(pieceBytes, body.length - offset);
         connection.write(prefix, body, offset, length);
         links.counters.add(LinkCount.LINK_BYTES_OUT, prefix.length + length);

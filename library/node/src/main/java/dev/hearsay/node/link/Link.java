@@ -9,7 +9,9 @@ import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.wire.Trailer;
-import java.nio.BufferUnderflowException;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import dev.hearsay.wire.binary.MalformedException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -31,8 +33,7 @@ public final class Link {
     private static final Frame.Kind[] KINDS = Frame.Kind.values();
     private static final Logger log = LoggerFactory.getLogger(Link.class);
 
-    private static final byte[] PING =
-            ByteBuffer.allocate(Long.BYTES).putLong(-1).array();
+    private static final byte[] PING = new BinaryWriter().i64(-1).toArray();
 
     /** A member that was only paused answers on its old link about as soon as on a new one. A guess. */
     static final long PREDECESSOR_NANOS = 200_000_000;
@@ -311,7 +312,7 @@ public final class Link {
 
     /** Proposes to close. */
     void retire() {
-        control(Chunks.IDLE, ByteBuffer.allocate(Long.BYTES).putLong(chunksIn).array());
+        control(Chunks.IDLE, new BinaryWriter().i64(chunksIn).toArray());
         enter(Phase.RETIRING);
     }
 
@@ -427,8 +428,8 @@ public final class Link {
         goDown(reason);
     }
 
-    private void read(ByteBuffer chunk) {
-        byte type = chunk.get();
+    private void read(BinaryReader chunk) {
+        int type = chunk.u8();
         boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
         liveness.onHeard(true);
         doubted = false;
@@ -445,16 +446,16 @@ public final class Link {
         if (open && (type == Chunks.FIRST || type == Chunks.MORE)) {
             onPiece(type, chunk);
         } else if (open && type == Chunks.IDLE) {
-            onIdle(chunk.getLong());
+            onIdle(chunk.i64());
         } else if (phase == Phase.AWAITING_HELLO && type == Chunks.HELLO) {
-            onHello(new String(Chunks.field(chunk), UTF_8), Chunks.text(chunk));
+            onHello(chunk.text(), chunk.restAsText());
         } else if ((phase == Phase.AWAITING_WELCOME && type == Chunks.WELCOME)
                 || (phase == Phase.RETIRING && type == Chunks.STAY)) {
             onOpened();
         } else if (phase == Phase.RETIRING && type == Chunks.BYE) {
             onRetired();
         } else if (type == Chunks.REFUSE) {
-            fail("it refused the link: " + Chunks.text(chunk));
+            fail("it refused the link: " + chunk.restAsText());
         } else {
             fail("it sent an unexpected chunk of type " + type);
         }
@@ -501,11 +502,11 @@ public final class Link {
         }
     }
 
-    private void onPiece(byte type, ByteBuffer chunk) {
+    private void onPiece(int type, BinaryReader chunk) {
         chunksIn++;
         lastUse = links.nextUse();
         links.counters.add(LinkCount.LINK_BYTES_IN, chunk.remaining() + 1L);
-        int kind = Byte.toUnsignedInt(chunk.get());
+        int kind = chunk.u8();
         if (kind == Frame.Kind.MESSAGE.ordinal() && !admitInOrder(Frame.Kind.MESSAGE)) {
             return;
         }
@@ -555,9 +556,9 @@ public final class Link {
         @Override
         public void onChunk(ByteBuffer chunk) {
             try {
-                read(chunk);
-            } catch (BufferUnderflowException e) {
-                fail("it sent a truncated chunk");
+                read(new BinaryReader("a chunk", chunk));
+            } catch (MalformedException e) {
+                fail("it sent a malformed chunk");
             }
         }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Links {
     /** Takes the frames of some kinds. It hears of links once one of its frames has arrived, or it has {@linkplain #listen asked}. */
     public interface Receiver {
-        /** A frame has arrived, and belongs to the receiver. A {@link java.nio.BufferUnderflowException} fails the link. */
+        /** A frame has arrived, and belongs to the receiver. A {@link dev.hearsay.wire.binary.MalformedException} fails the link. */
         void onFrame(Link link, Frame frame);
 
         /** A link has failed, and frames may be lost in both directions. An idle link closes without this notice. */

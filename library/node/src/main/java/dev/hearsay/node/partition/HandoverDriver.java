@@ -9,7 +9,8 @@ import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.runtime.Counters;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -283,9 +284,8 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     private static int announcedSize(byte[] reply) {
-        return reply[0] == SIZE_ONLY && reply.length > Integer.BYTES
-                ? ByteBuffer.wrap(reply).getInt(1)
-                : 0;
+        BinaryReader in = new BinaryReader("the reply", reply);
+        return in.u8() == SIZE_ONLY && in.remaining() >= Integer.BYTES ? in.i32() : 0;
     }
 
     @Override
@@ -321,13 +321,11 @@ final class HandoverDriver implements HandoverOutbox {
 
     private static byte[] grant(byte[] state, int allowance) {
         if (allowance == 0) {
-            return Texts.tagged(STATE, state);
+            return BinaryWriter.tagged(STATE, state);
         }
         return state.length <= allowance
-                ? Texts.tagged(STATE_WITHIN_ALLOWANCE, state)
-                : Texts.tagged(
-                        SIZE_ONLY,
-                        ByteBuffer.allocate(Integer.BYTES).putInt(state.length).array());
+                ? BinaryWriter.tagged(STATE_WITHIN_ALLOWANCE, state)
+                : new BinaryWriter().u8(SIZE_ONLY).i32(state.length).toArray();
     }
 
     @Override

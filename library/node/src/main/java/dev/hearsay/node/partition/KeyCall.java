@@ -9,8 +9,8 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.KeyHandler;
 import dev.hearsay.api.partition.KeyRequest;
 import dev.hearsay.node.callback.Promises;
-import java.nio.ByteBuffer;
-import java.util.List;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,17 +30,17 @@ record KeyCall(String key, String name, byte[] payload) {
         FAILED;
 
         byte[] reply(String text) {
-            return Texts.tagged(ordinal(), text.getBytes(UTF_8));
+            return BinaryWriter.tagged(ordinal(), text.getBytes(UTF_8));
         }
     }
 
     static KeyCall decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        return new KeyCall(Texts.read(in), Texts.read(in), Texts.rest(in));
+        BinaryReader in = new BinaryReader("the request to a key", bytes);
+        return new KeyCall(in.text(), in.text(), in.rest());
     }
 
     byte[] encode() {
-        return Texts.encode(List.of(key, name), payload);
+        return new BinaryWriter().text(key).text(name).raw(payload).toArray();
     }
 
     /** The application's handler of one name. */
@@ -67,7 +67,7 @@ record KeyCall(String key, String name, byte[] payload) {
             } catch (Exception | Error e) {
                 result.completeExceptionally(e);
             }
-            return result.thenApply(value -> Texts.tagged(
+            return result.thenApply(value -> BinaryWriter.tagged(
                             Outcome.REPLY.ordinal(),
                             value == null ? new byte[0] : type.reply().encode(value)))
                     .exceptionally(failure -> replyTo(Promises.cause(failure)));

@@ -1,5 +1,6 @@
 package dev.hearsay.node.partition;
 
+import static dev.hearsay.wire.binary.Width.U16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -53,7 +54,7 @@ final class KeyRequests {
     /** See {@link Partitions#request}. Any thread. */
     <Q, R> CompletableFuture<R> start(String key, RequestType<Q, R> type, Q payload) {
         byte[] bytes = requireNonNull(type.request().encode(payload), "the codec returned null");
-        checkSize("key", key.getBytes(UTF_8).length, Texts.MAX_BYTES);
+        checkSize("key", key.getBytes(UTF_8).length, U16.max());
         checkSize("payload", bytes.length, Partitions.MAX_STATE_BYTES);
         byte[] body = new KeyCall(key, type.name(), bytes).encode();
         return host.context().feature(Interception.class).send(type.name(), headers -> {

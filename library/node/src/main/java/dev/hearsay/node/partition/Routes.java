@@ -11,7 +11,8 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.wire.Capability;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -57,18 +58,18 @@ final class Routes {
 
     /** Forwards another member's request. An empty reply says that the target has no handler. */
     static CompletableFuture<byte[]> relay(FeatureContext context, byte[] payload) {
-        ByteBuffer in = ByteBuffer.wrap(payload);
-        String target = Texts.read(in);
-        String name = Texts.read(in);
+        BinaryReader in = new BinaryReader("the relayed request", payload);
+        String target = in.text();
+        String name = in.text();
         if (!name.startsWith(INVENTORY) && !name.startsWith(TAKE)) {
             throw new IllegalArgumentException("only the requests of a handover are forwarded");
         }
-        return Promises.outcome(context.request(target, timed(RequestType.of(name), name), Texts.rest(in)))
+        return Promises.outcome(context.request(target, timed(RequestType.of(name), name), in.rest()))
                 .handle((reply, failure) -> {
                     if (failure != null && !absent(failure)) {
                         throw new CompletionException(failure);
                     }
-                    return failure == null ? Texts.tagged(1, reply) : new byte[0];
+                    return failure == null ? BinaryWriter.tagged(1, reply) : new byte[0];
                 });
     }
 
@@ -142,7 +143,7 @@ final class Routes {
     }
 
     private CompletableFuture<byte[]> through(String relay, String member, String name, byte[] payload) {
-        byte[] wrapped = Texts.encode(List.of(member, name), payload);
+        byte[] wrapped = new BinaryWriter().text(member).text(name).raw(payload).toArray();
         return host.onLoop(host.context().request(relay, timed(RELAY, name), wrapped))
                 .handle((reply, failure) -> {
                     if (failure != null) {

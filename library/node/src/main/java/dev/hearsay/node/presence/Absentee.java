@@ -1,13 +1,11 @@
 package dev.hearsay.node.presence;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.hearsay.wire.binary.Width.U8;
 
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
-import java.io.ByteArrayOutputStream;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
 
 /**
@@ -23,46 +21,18 @@ record Absentee(String name, Address address, int size, int seconds) {
     static final int MAX_COUNT = 255;
 
     static byte[] encode(List<Absentee> absentees) {
-        List<Absentee> sent = absentees.stream().limit(MAX_COUNT).toList();
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.write(sent.size());
-        sent.forEach(each -> out.writeBytes(each.toBytes()));
-        return out.toByteArray();
+        BinaryWriter out = new BinaryWriter();
+        return out.list(U8, absentees.stream().limit(MAX_COUNT).toList(), each -> each.write(out))
+                .toArray();
     }
 
-    private byte[] toBytes() {
-        byte[] text = name.getBytes(UTF_8);
-        byte[] ip = address.ip();
-        return ByteBuffer.allocate(text.length + ip.length + 2 * Character.BYTES + 1 + 2 * Integer.BYTES)
-                .putChar((char) text.length)
-                .put(text)
-                .put((byte) ip.length)
-                .put(ip)
-                .putChar((char) address.port())
-                .putInt(size)
-                .putInt(seconds)
-                .array();
+    private void write(BinaryWriter out) {
+        out.text(name).bytes(U8, address.ip()).u16(address.port()).i32(size).i32(seconds);
     }
 
     /** Decodes a list and ignores what follows it, or throws {@link IllegalArgumentException}. */
     static List<Absentee> decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        List<Absentee> absentees = new ArrayList<>();
-        try {
-            for (int left = in.get() & 0xFF; left > 0; left--) {
-                String name = new String(read(in, in.getChar()), UTF_8);
-                Address address = Address.of(read(in, in.get() & 0xFF), in.getChar());
-                absentees.add(new Absentee(name, address, in.getInt(), in.getInt()));
-            }
-        } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("the list of absentees is truncated", e);
-        }
-        return absentees;
-    }
-
-    private static byte[] read(ByteBuffer in, int length) {
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return bytes;
+        BinaryReader in = new BinaryReader("the list of absentees", bytes);
+        return in.list(U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), in.i32(), in.i32()));
     }
 }

@@ -1,10 +1,12 @@
 package dev.hearsay.node.request;
 
+import static dev.hearsay.wire.binary.Width.U16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hearsay.node.link.Chunks;
 import dev.hearsay.node.link.Frame;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import dev.hearsay.wire.binary.MalformedException;
 import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,29 +41,27 @@ record CallHead(Type type, long id, String text, Map<String, String> headers) {
         this(type, id, text, Collections.emptyMap());
     }
 
-    /** Returns null for a type of a later version. */
+    /** Returns null for a type of a later version. Throws {@link MalformedException}, which fails the link. */
     static @Nullable CallHead decode(byte[] head) {
-        ByteBuffer bytes = ByteBuffer.wrap(head);
-        int first = Byte.toUnsignedInt(bytes.get());
+        BinaryReader in = new BinaryReader("the head of a call", head);
+        int first = in.u8();
         int type = first & ~HAS_HEADERS;
         if (type >= TYPES.length) {
             return null;
         }
-        long id = bytes.getLong();
-        Map<String, String> headers = first == type ? Collections.emptyMap() : Headers.decode(bytes);
-        return new CallHead(TYPES[type], id, Chunks.text(bytes), headers);
+        long id = in.i64();
+        Map<String, String> headers = first == type ? Collections.emptyMap() : Headers.read(in);
+        return new CallHead(TYPES[type], id, in.restAsText(), headers);
     }
 
     byte[] encode() {
-        byte[] bytes =
-                text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS)).getBytes(UTF_8);
-        byte[] block = headers.isEmpty() ? Frame.EMPTY : Headers.encode(headers);
-        return ByteBuffer.allocate(9 + block.length + bytes.length)
-                .put((byte) (type.ordinal() | (headers.isEmpty() ? 0 : HAS_HEADERS)))
-                .putLong(id)
-                .put(block)
-                .put(bytes)
-                .array();
+        BinaryWriter out = new BinaryWriter();
+        out.u8(type.ordinal() | (headers.isEmpty() ? 0 : HAS_HEADERS)).i64(id);
+        if (!headers.isEmpty()) {
+            out.map(U16, headers, (name, value) -> out.text(name).text(value));
+        }
+        String cut = text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS));
+        return out.raw(cut.getBytes(UTF_8)).toArray();
     }
 
     Frame frame(byte[] body) {

@@ -1,10 +1,10 @@
 package dev.hearsay.node.request;
 
+import static dev.hearsay.wire.binary.Width.U16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.api.message.RequestInterceptor;
-import dev.hearsay.node.link.Chunks;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,29 +32,9 @@ final class Headers {
         return kept;
     }
 
-    static byte[] encode(Map<String, String> headers) {
-        ByteBuffer out = ByteBuffer.allocate(Short.BYTES
-                + headers.entrySet().stream().mapToInt(Headers::size).sum());
-        out.putShort((short) headers.size());
-        headers.forEach((name, value) -> {
-            write(out, name);
-            write(out, value);
-        });
-        return out.array();
-    }
-
-    static Map<String, String> decode(ByteBuffer in) {
-        Map<String, String> headers = new LinkedHashMap<>();
-        for (int left = Short.toUnsignedInt(in.getShort()); left > 0; left--) {
-            headers.put(new String(Chunks.field(in), UTF_8), new String(Chunks.field(in), UTF_8));
-        }
-        // A call keeps them while it waits, and only its body counts against the node's limits.
-        return Collections.unmodifiableMap(limit(headers));
-    }
-
-    private static void write(ByteBuffer out, String text) {
-        byte[] bytes = text.getBytes(UTF_8);
-        out.putShort((short) bytes.length).put(bytes);
+    /** A call keeps its headers while it waits, and only its body counts against the node's limits. */
+    static Map<String, String> read(BinaryReader in) {
+        return Collections.unmodifiableMap(limit(in.map(U16, in::text, in::text)));
     }
 
     private static int size(Map.Entry<String, String> header) {

@@ -1,18 +1,16 @@
 package dev.hearsay.node.service;
 
+import static dev.hearsay.wire.binary.Width.U16;
+
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.feature.ReservedFacts;
-import java.io.ByteArrayOutputStream;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,79 +36,45 @@ public record ServiceFact(@Nullable Service service, List<CheckState> checks) {
     }
 
     Bytes encode() {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.write(VERSION);
+        BinaryWriter out = new BinaryWriter().u8(VERSION);
         if (service != null) {
-            write(out, service.name(), service.address());
-            write(out, service.port());
-            write(out, service.tags().size());
-            service.tags().forEach(tag -> write(out, tag));
-            write(out, service.meta().size());
-            service.meta().forEach((key, value) -> write(out, key, value));
-            write(out, service.weights().passing());
-            write(out, service.weights().warning());
+            out.text(service.name()).text(service.address()).u16(service.port());
+            out.list(U16, service.tags(), out::text);
+            out.map(U16, service.meta(), (key, value) -> out.text(key).text(value));
+            out.u16(service.weights().passing()).u16(service.weights().warning());
         }
-        write(out, checks.size());
-        for (CheckState check : checks) {
-            write(out, check.id(), check.name(), check.type(), check.status().text(), check.notes(), check.output());
-        }
-        return Bytes.adopt(out.toByteArray());
-    }
-
-    private static void write(ByteArrayOutputStream out, int number) {
-        out.write(number >>> 8);
-        out.write(number);
-    }
-
-    private static void write(ByteArrayOutputStream out, String... texts) {
-        for (String text : texts) {
-            Bytes utf8 = Bytes.of(text);
-            write(out, utf8.length());
-            out.writeBytes(utf8.toArray());
-        }
+        out.list(U16, checks, check -> {
+            out.text(check.id()).text(check.name()).text(check.type());
+            out.text(check.status().text()).text(check.notes()).text(check.output());
+        });
+        return Bytes.adopt(out.toArray());
     }
 
     /** Returns null if the value is malformed or has another version. Bytes after the end belong to a later release. */
     static @Nullable ServiceFact decode(String serviceId, Bytes value) {
-        ByteBuffer in = ByteBuffer.wrap(value.toArray());
-        try {
-            if (in.get() != VERSION) {
-                return null;
-            }
-            Service service = serviceId.isEmpty() ? null : service(serviceId, in);
-            List<CheckState> checks = new ArrayList<>();
-            int count = in.getChar();
-            if (count > Registration.MAX_CHECKS + 1) { // one is maintenance
-                return null;
-            }
-            for (int i = 0; i < count; i++) {
-                checks.add(new CheckState(
-                        text(in), text(in), serviceId, text(in), HealthStatus.of(text(in)), text(in), text(in)));
-            }
-            return new ServiceFact(service, List.copyOf(checks));
-        } catch (BufferUnderflowException | IllegalArgumentException malformed) {
-            return null;
-        }
+        return BinaryReader.readOrNull(value.toArray(), in -> in.u8() == VERSION ? read(serviceId, in) : null);
     }
 
-    private static Service service(String id, ByteBuffer in) {
-        String name = text(in);
-        String address = text(in);
-        int port = in.getChar();
-        List<String> tags = new ArrayList<>();
-        for (int left = in.getChar(); left > 0; left--) {
-            tags.add(text(in));
-        }
-        Map<String, String> meta = new TreeMap<>();
-        for (int left = in.getChar(); left > 0; left--) {
-            meta.put(text(in), text(in));
-        }
-        return new Service(id, name, address, port, tags, meta, new Service.Weights(in.getChar(), in.getChar()));
+    private static ServiceFact read(String serviceId, BinaryReader in) {
+        Service service = serviceId.isEmpty() ? null : service(serviceId, in);
+        // The further check is maintenance.
+        List<CheckState> checks = in.list(U16, Registration.MAX_CHECKS + 1, () -> check(serviceId, in));
+        return new ServiceFact(service, List.copyOf(checks));
     }
 
-    private static String text(ByteBuffer in) {
-        byte[] utf8 = new byte[in.getChar()];
-        in.get(utf8);
-        return utf8.length == 0 ? "" : Bytes.adopt(utf8).text();
+    private static Service service(String id, BinaryReader in) {
+        return new Service(
+                id,
+                in.text(),
+                in.text(),
+                in.u16(),
+                in.list(U16, in::text),
+                in.map(U16, in::text, in::text),
+                new Service.Weights(in.u16(), in.u16()));
+    }
+
+    private static CheckState check(String serviceId, BinaryReader in) {
+        return new CheckState(
+                in.text(), in.text(), serviceId, in.text(), HealthStatus.of(in.text()), in.text(), in.text());
     }
 }

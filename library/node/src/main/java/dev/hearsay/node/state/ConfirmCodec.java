@@ -1,15 +1,12 @@
 package dev.hearsay.node.state;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.hearsay.wire.binary.Width.I32;
 
 import dev.hearsay.core.Bytes;
-import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
-import dev.hearsay.wire.WireException;
-import dev.hearsay.wire.message.StateCodec;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,99 +18,45 @@ final class ConfirmCodec {
     private ConfirmCodec() {}
 
     static byte[] encode(ConfirmRequest request) {
-        List<byte[]> names = new ArrayList<>();
-        names.add(request.member().getBytes(UTF_8));
+        List<Bytes> names = new ArrayList<>(List.of(Bytes.of(request.member())));
         EntryId wanted = request.wanted();
         if (wanted != null) {
-            names.add(wanted.collection().getBytes(UTF_8));
-            names.add(wanted.key().toArray());
+            names.add(Bytes.of(wanted.collection()));
+            names.add(wanted.key());
         }
-        return encode(request.confirmers(), names, request.entries());
+        BinaryWriter out = new BinaryWriter().i64(request.confirmers());
+        out.list(I32, names, name -> out.bytes(I32, name.toArray()));
+        return out.list(I32, request.entries(), out::entry).toArray();
     }
 
     static byte[] encode(ConfirmReply reply) {
-        List<byte[]> names = new ArrayList<>();
-        reply.members().forEach(name -> names.add(name.getBytes(UTF_8)));
-        return encode(reply.standing().ordinal(), names, reply.entries());
-    }
-
-    private static byte[] encode(long number, List<byte[]> names, List<Entry> entries) {
-        List<byte[]> versions = new ArrayList<>(entries.size());
-        entries.forEach(entry -> versions.add(StateCodec.encode(entry)));
-        ByteBuffer out = ByteBuffer.allocate(Long.BYTES + size(names) + size(versions));
-        out.putLong(number);
-        writeList(names, out);
-        writeList(versions, out);
-        return out.array();
-    }
-
-    private static int size(List<byte[]> items) {
-        int size = Integer.BYTES;
-        for (byte[] item : items) {
-            size += Integer.BYTES + item.length;
-        }
-        return size;
-    }
-
-    private static void writeList(List<byte[]> items, ByteBuffer out) {
-        out.putInt(items.size());
-        items.forEach(item -> out.putInt(item.length).put(item));
+        BinaryWriter out = new BinaryWriter().i64(reply.standing().ordinal());
+        out.list(I32, reply.members(), name -> out.text(I32, name));
+        return out.list(I32, reply.entries(), out::entry).toArray();
     }
 
     /** Returns null if the request is malformed. */
     static @Nullable ConfirmRequest decodeRequest(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            long confirmers = in.getLong();
-            List<byte[]> names = readList(in);
+        return BinaryReader.readOrNull(bytes, in -> {
+            long confirmers = in.i64();
+            List<Bytes> names = in.list(I32, () -> Bytes.adopt(in.bytes(I32)));
             EntryId wanted = names.size() < 3
                     ? null
-                    : EntryId.first(StateKind.MAP, new String(names.get(1), UTF_8), Bytes.adopt(names.get(2)));
+                    : EntryId.first(StateKind.MAP, names.get(1).text(), names.get(2));
             return names.isEmpty()
                     ? null
-                    : new ConfirmRequest(new String(names.get(0), UTF_8), confirmers, wanted, readEntries(in));
-        } catch (BufferUnderflowException | WireException e) {
-            return null;
-        }
+                    : new ConfirmRequest(names.get(0).text(), confirmers, wanted, in.list(I32, in::entry));
+        });
     }
 
     /** A malformed reply or an unknown status is a refusal. */
     static ConfirmReply decodeReply(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            long status = in.getLong();
-            List<String> members = new ArrayList<>();
-            readList(in).forEach(name -> members.add(new String(name, UTF_8)));
+        ConfirmReply reply = BinaryReader.readOrNull(bytes, in -> {
+            long status = in.i64();
             boolean known = status >= 0 && status <= Standing.UNREACHABLE.ordinal();
-            return new ConfirmReply(known ? STANDINGS[(int) status] : Standing.REFUSED, members, readEntries(in));
-        } catch (BufferUnderflowException | WireException e) {
-            return ConfirmReply.of(Standing.REFUSED);
-        }
-    }
-
-    private static List<Entry> readEntries(ByteBuffer in) throws WireException {
-        List<Entry> entries = new ArrayList<>();
-        for (byte[] item : readList(in)) {
-            entries.add(StateCodec.decode(item, 0));
-        }
-        return entries;
-    }
-
-    private static List<byte[]> readList(ByteBuffer in) {
-        List<byte[]> items = new ArrayList<>();
-        for (int left = readLength(in); left > 0; left--) {
-            byte[] item = new byte[readLength(in)];
-            in.get(item);
-            items.add(item);
-        }
-        return items;
-    }
-
-    private static int readLength(ByteBuffer in) {
-        int length = in.getInt();
-        if (length < 0 || length > in.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        return length;
+            Standing standing = known ? STANDINGS[(int) status] : Standing.REFUSED;
+            return new ConfirmReply(standing, in.list(I32, () -> in.text(I32)), in.list(I32, in::entry));
+        });
+        return reply == null ? ConfirmReply.of(Standing.REFUSED) : reply;
     }
 }

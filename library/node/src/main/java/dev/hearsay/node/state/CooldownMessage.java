@@ -1,16 +1,15 @@
 package dev.hearsay.node.state;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.hearsay.wire.binary.Width.U16;
 
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
-import dev.hearsay.wire.WireException;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import dev.hearsay.wire.message.StateCodec;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,39 +32,19 @@ record CooldownMessage(Status status, EntryId id, @Nullable Entry version) {
     }
 
     byte[] encode() {
-        byte[] map = id.collection().getBytes(UTF_8);
-        byte[] key = id.key().toArray();
-        byte[] entry = version == null ? new byte[0] : StateCodec.encode(version);
-        return ByteBuffer.allocate(2 + 2 * Short.BYTES + map.length + key.length + entry.length)
-                .put((byte) status.ordinal())
-                .putShort((short) map.length)
-                .put(map)
-                .putShort((short) key.length)
-                .put(key)
-                .put((byte) (version == null ? 0 : 1))
-                .put(entry)
-                .array();
+        BinaryWriter out = new BinaryWriter().ordinal(status).text(id.collection());
+        out.bytes(U16, id.key().toArray()).optional(version, entry -> out.raw(StateCodec.encode(entry)));
+        return out.toArray();
     }
 
     /** Returns null if the message is malformed, or about other data than a cooldown. An unknown status is a refusal. */
     static @Nullable CooldownMessage decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            Status status = Status.values()[Math.min(Byte.toUnsignedInt(in.get()), Status.REFUSED.ordinal())];
-            EntryId id = EntryId.first(StateKind.MAP, field(in).text(), field(in));
-            Entry version = in.get() == 0 ? null : StateCodec.decode(bytes, in.position());
-            return id.collection().startsWith(Cooldowns.MAP)
-                            && (version == null || version.id().equals(id))
-                    ? new CooldownMessage(status, id, version)
-                    : null;
-        } catch (BufferUnderflowException | WireException e) {
-            return null;
-        }
-    }
-
-    private static Bytes field(ByteBuffer in) {
-        byte[] bytes = new byte[Short.toUnsignedInt(in.getShort())];
-        in.get(bytes);
-        return Bytes.adopt(bytes);
+        return BinaryReader.readOrNull(bytes, in -> {
+            Status status = in.ordinal(Status.values(), Status.REFUSED);
+            EntryId id = EntryId.first(StateKind.MAP, in.text(), Bytes.adopt(in.bytes(U16)));
+            Entry version = in.optional(in::restAsEntry);
+            boolean fits = version == null || version.id().equals(id);
+            return fits && id.collection().startsWith(Cooldowns.MAP) ? new CooldownMessage(status, id, version) : null;
+        });
     }
 }

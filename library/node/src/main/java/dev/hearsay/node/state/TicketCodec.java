@@ -1,25 +1,25 @@
 package dev.hearsay.node.state;
 
+import static dev.hearsay.wire.binary.Width.I32;
+
 import dev.hearsay.core.state.merge.OwnShares;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import java.util.List;
 
 /** Encodes a ticket of {@link OwnShares}, as docs/internals/wire.md describes. Readers ignore further bytes. */
 final class TicketCodec {
     private TicketCodec() {}
 
     static byte[] encode(long[] ticket) {
-        ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + ticket.length * Long.BYTES);
-        out.putInt(ticket.length).asLongBuffer().put(ticket);
-        return out.array();
+        return new BinaryWriter().i32(ticket.length).i64(ticket).toArray();
     }
 
     /** Returns an empty ticket for malformed bytes. */
     static long[] decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        int count = bytes.length < Integer.BYTES ? 0 : in.getInt();
-        boolean fits = count >= 0 && count <= Math.min(OwnShares.MAX_TICKET_SHARES, in.remaining() / Long.BYTES);
-        long[] ticket = new long[fits ? count : 0];
-        in.asLongBuffer().get(ticket);
-        return ticket;
+        List<Long> shares = BinaryReader.readOrNull(bytes, in -> in.list(I32, OwnShares.MAX_TICKET_SHARES, in::i64));
+        return shares == null
+                ? new long[0]
+                : shares.stream().mapToLong(Long::longValue).toArray();
     }
 }

@@ -1,10 +1,9 @@
 package dev.hearsay.node.topic;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.hearsay.wire.binary.Width.U8;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,62 +18,44 @@ record SessionEnd(StreamId stream, long next, long subscribedBy, long incarnatio
     /** Packs the ends into values of at most that size. A value has at least one end. */
     static List<byte[]> encode(List<SessionEnd> ends, int maxBytes) {
         List<byte[]> values = new ArrayList<>();
-        ByteArrayOutputStream value = new ByteArrayOutputStream();
+        BinaryWriter value = new BinaryWriter();
         for (SessionEnd end : ends) {
             byte[] bytes = end.encode();
             if (value.size() > 0 && value.size() + bytes.length > maxBytes) {
-                values.add(value.toByteArray());
-                value.reset();
+                values.add(value.toArray());
+                value = new BinaryWriter();
             }
-            value.writeBytes(bytes);
+            value.raw(bytes);
         }
         if (value.size() > 0) {
-            values.add(value.toByteArray());
+            values.add(value.toArray());
         }
         return values;
     }
 
     private byte[] encode() {
-        byte[] topic = stream.topic().getBytes(UTF_8);
-        byte[] publisher = stream.publisher().getBytes(UTF_8);
-        return ByteBuffer.allocate(2 + topic.length + publisher.length + 3 * Long.BYTES + Integer.BYTES)
-                .put((byte) topic.length)
-                .put(topic)
-                .put((byte) publisher.length)
-                .put(publisher)
-                .putLong(stream.session())
-                .putLong(next)
-                .putLong(subscribedBy)
-                .putInt((int) incarnation)
-                .array();
+        BinaryWriter out = new BinaryWriter().text(U8, stream.topic()).text(U8, stream.publisher());
+        return out.i64(stream.session(), next, subscribedBy)
+                .i32((int) incarnation)
+                .toArray();
     }
 
     /** Returns the ends in a value, or none if the value is malformed. */
     static List<SessionEnd> decode(byte[] value) {
-        List<SessionEnd> ends = new ArrayList<>();
-        ByteBuffer in = ByteBuffer.wrap(value);
-        try {
-            while (in.hasRemaining()) {
-                int start = in.position();
-                StreamId stream = new StreamId(text(in), text(in), in.getLong());
-                SessionEnd end =
-                        new SessionEnd(stream, in.getLong(), in.getLong(), Integer.toUnsignedLong(in.getInt()));
-                // Decoding changes names that are not UTF-8.
-                boolean unchanged = in.slice(start, in.position() - start).equals(ByteBuffer.wrap(end.encode()));
-                if (!unchanged || end.next < 2 || end.next >= TopicHead.MAX_SEQUENCE) {
-                    return List.of();
-                }
-                ends.add(end);
-            }
-            return ends;
-        } catch (BufferUnderflowException truncated) {
-            return List.of();
-        }
+        List<SessionEnd> ends = BinaryReader.readOrNull(value, SessionEnd::readAll);
+        return ends == null ? List.of() : ends;
     }
 
-    private static String text(ByteBuffer in) {
-        byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
-        in.get(bytes);
-        return new String(bytes, UTF_8);
+    private static List<SessionEnd> readAll(BinaryReader in) {
+        List<SessionEnd> ends = new ArrayList<>();
+        while (in.hasMore()) {
+            StreamId stream = new StreamId(in.text(U8), in.text(U8), in.i64());
+            long next = in.i64();
+            if (next < 2 || next >= TopicHead.MAX_SEQUENCE) {
+                throw in.malformed("a session ends at " + next);
+            }
+            ends.add(new SessionEnd(stream, next, in.i64(), Integer.toUnsignedLong(in.i32())));
+        }
+        return ends;
     }
 }

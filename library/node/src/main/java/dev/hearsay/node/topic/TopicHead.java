@@ -1,10 +1,7 @@
 package dev.hearsay.node.topic;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 record TopicHead(Type type, StreamId stream, long first, long next, long sequence, long detail, long incarnation) {
     private static final Type[] TYPES = Type.values();
-    private static final int REPLACEMENT = 0xFFFD;
     static final long MAX_SEQUENCE = 1L << 62;
 
     /** The ordinal is on the wire. */
@@ -38,53 +34,27 @@ record TopicHead(Type type, StreamId stream, long first, long next, long sequenc
     }
 
     byte[] encode() {
-        byte[] topic = stream.topic().getBytes(UTF_8);
-        byte[] publisher = stream.publisher().getBytes(UTF_8);
-        return ByteBuffer.allocate(
-                        1 + 2 * Short.BYTES + topic.length + publisher.length + 5 * Long.BYTES + Integer.BYTES)
-                .put((byte) type.ordinal())
-                .putShort((short) topic.length)
-                .put(topic)
-                .putShort((short) publisher.length)
-                .put(publisher)
-                .putLong(stream.session())
-                .putLong(first)
-                .putLong(next)
-                .putLong(sequence)
-                .putLong(detail)
-                .putInt((int) incarnation)
-                .array();
+        BinaryWriter out = new BinaryWriter().ordinal(type).text(stream.topic()).text(stream.publisher());
+        out.i64(stream.session(), first, next, sequence, detail);
+        return out.i32((int) incarnation).toArray();
     }
 
     /** Returns null if the head is malformed or of an unknown type. Later releases may append fields. */
     static @Nullable TopicHead decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            int type = Byte.toUnsignedInt(in.get());
+        return BinaryReader.readOrNull(bytes, in -> {
+            int type = in.u8();
             if (type >= TYPES.length) {
                 return null;
             }
-            StreamId stream = new StreamId(text(in), text(in), in.getLong());
-            TopicHead head = new TopicHead(
-                    TYPES[type], stream, in.getLong(), in.getLong(), in.getLong(), in.getLong(), incarnation(in));
-            return head.consistent() && head.hasNamesOf(bytes, in.position()) ? head : null;
-        } catch (BufferUnderflowException truncated) {
-            return null;
-        }
+            StreamId stream = new StreamId(in.text(), in.text(), in.i64());
+            TopicHead head =
+                    new TopicHead(TYPES[type], stream, in.i64(), in.i64(), in.i64(), in.i64(), incarnation(in));
+            return head.consistent() ? head : null;
+        });
     }
 
-    /** Decoding changes names that are not UTF-8, and they could outgrow a head when they are passed on. */
-    private boolean hasNamesOf(byte[] bytes, int length) {
-        if (stream.topic().indexOf(REPLACEMENT) < 0 && stream.publisher().indexOf(REPLACEMENT) < 0) {
-            return true;
-        }
-        byte[] again = encode();
-        return again.length - Integer.BYTES == length && Arrays.equals(again, 0, length, bytes, 0, length);
-    }
-
-    /** Leaves the position after the fields that every release sends. */
-    private static long incarnation(ByteBuffer in) {
-        return in.remaining() < Integer.BYTES ? 0 : Integer.toUnsignedLong(in.getInt(in.position()));
+    private static long incarnation(BinaryReader in) {
+        return in.remaining() < Integer.BYTES ? 0 : Integer.toUnsignedLong(in.i32());
     }
 
     private boolean consistent() {
@@ -97,15 +67,5 @@ record TopicHead(Type type, StreamId stream, long first, long next, long sequenc
                     case PUSHING -> sequence > 0 && sequence < MAX_SEQUENCE && detail >= 0 && detail <= next;
                     case GOSSIP, BATCH -> sequence > 0 && sequence < next && detail >= 0;
                 };
-    }
-
-    private static String text(ByteBuffer in) {
-        int length = Short.toUnsignedInt(in.getShort());
-        if (length > in.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return new String(bytes, UTF_8);
     }
 }

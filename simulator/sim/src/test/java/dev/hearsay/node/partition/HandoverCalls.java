@@ -2,7 +2,7 @@ package dev.hearsay.node.partition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.ByteBuffer;
+import dev.hearsay.wire.binary.BinaryReader;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -26,8 +26,7 @@ public final class HandoverCalls {
                             : "gives \"" + new String(reply, 1, reply.length - 1, UTF_8) + "\"");
         }
         if (name.equals(Routes.RELAY.name())) {
-            ByteBuffer in = ByteBuffer.wrap(payload);
-            return new Described("relay to " + Texts.read(in), reply -> "relayed");
+            return new Described("relay to " + new BinaryReader("the relay", payload).text(), reply -> "relayed");
         }
         return null;
     }
