@@ -155,7 +155,7 @@ public interface State {
 
     /**
      * Gives the listener the {@link #liveFacts}, at first and after each change, on the application's executor. A slow
-     * listener skips to the latest list.
+     * listener skips to the latest list. After a list of more than 1,000 facts, the next waits 50 ms for each thousand.
      */
     default Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
         throw new UnsupportedOperationException("this state does not know which members are live");

@@ -153,12 +153,12 @@ public class AdmissionTest {
     @Test
     void a_member_has_a_bounded_number_of_facts() {
         SharedState state = state(StateConfig.DEFAULTS);
-        for (int i = 0; i < 1024; i++) {
+        for (int i = 0; i < 32_768; i++) {
             state.write(new Write.Fact(Replica.bytes("k" + i), VALUE), 0, new Silent());
         }
         IllegalArgumentException refused = assertThrows(
                 IllegalArgumentException.class, () -> state.write(new Write.Fact(KEY, VALUE), 0, new Silent()));
-        assertEquals("this member has 1024 facts: there may be no more", refused.getMessage());
+        assertEquals("this member has 32768 facts: there may be no more", refused.getMessage());
         assertEquals(
                 1,
                 state.write(new Write.Fact(Replica.bytes("k0"), KEY), 0, new Silent())

@@ -1,11 +1,14 @@
 package dev.hearsay.node.state;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -20,11 +23,40 @@ import java.util.NavigableMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Joins the facts in shared state with the member list. Any thread, unless said otherwise. */
 final class LiveFacts {
+    /** A list is built anew for each change, so a watcher pauses after a list above this size. */
+    private static final int LONG_LIST = 1000;
+
+    /** The pause for each fact of that list. A guess: 50 times what the fact costs to read. */
+    private static final long PAUSE_NANOS_PER_FACT = 50_000;
+
+    /** Selects the keys that begin with a text, or only that key. */
+    record Keys(String prefix, boolean exact) {
+        static Keys startingWith(String prefix) {
+            return new Keys(requireNonNull(prefix, "prefix is null"), false);
+        }
+
+        static Keys only(String key) {
+            return new Keys(key, true);
+        }
+
+        boolean test(String key) {
+            return exact ? key.equals(prefix) : key.startsWith(prefix);
+        }
+
+        /** Returns bytes with which all selected keys begin. They end before a surrogate, which may be half a character. */
+        Bytes start() {
+            int end = 0;
+            while (end < prefix.length() && !Character.isSurrogate(prefix.charAt(end))) {
+                end++;
+            }
+            return Bytes.of(prefix.substring(0, end));
+        }
+    }
+
     private final FeatureContext context;
     private final NodeSharedState state;
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
@@ -37,13 +69,14 @@ final class LiveFacts {
         this.state = state;
     }
 
-    List<MemberFact> read(Predicate<String> keys) {
+    List<MemberFact> read(Keys keys) {
         NavigableMap<EntryId, Entry> entries = state.published();
         long now = state.factMillis();
+        Bytes start = keys.start();
         List<MemberFact> found = new ArrayList<>();
         for (ClusterMember member : context.members().all()) {
             if (member.status().live() && !member.restarting() && hasWrittenItsFacts(member, entries)) {
-                Views.facts(entries, member.name(), now).forEach((key, value) -> {
+                Views.facts(entries, member.name(), start, now).forEach((key, value) -> {
                     String text = KeyText.text(key);
                     if (keys.test(text) && !ReservedFacts.contains(key)) {
                         found.add(new MemberFact(member.name(), text, value));
@@ -61,7 +94,7 @@ final class LiveFacts {
         return boot != null && (process == 0 || process == ProcessId.ofReplica(boot.writer()));
     }
 
-    Subscription watch(Predicate<String> keys, Consumer<List<MemberFact>> listener) {
+    Subscription watch(Keys keys, Consumer<List<MemberFact>> listener) {
         Watcher watcher = new Watcher(keys, listener);
         Subscription facts = state.watchers()
                 .add(change -> change.type() == StateType.FACT && keys.test(KeyText.text(change.key())), watcher);
@@ -84,12 +117,16 @@ final class LiveFacts {
 
     /** Reads the list on the application's executor. At most one wake-up waits. */
     private final class Watcher implements StateListener {
-        private final Predicate<String> keys;
+        private final Keys keys;
         private final Consumer<List<MemberFact>> listener;
         private final ListenerQueue<String> queue;
         private @Nullable List<MemberFact> delivered;
+        private volatile boolean paused;
 
-        Watcher(Predicate<String> keys, Consumer<List<MemberFact>> listener) {
+        /** Whether the list may have changed since it was last read. */
+        private volatile boolean stale;
+
+        Watcher(Keys keys, Consumer<List<MemberFact>> listener) {
             this.keys = keys;
             this.listener = listener;
             this.queue = new ListenerQueue<>(
@@ -97,11 +134,30 @@ final class LiveFacts {
         }
 
         void wake() {
-            queue.offer("live facts");
+            stale = true;
+            if (!paused) {
+                queue.offer("live facts");
+            }
+        }
+
+        private void resume() {
+            paused = false;
+            if (stale) {
+                wake();
+            }
         }
 
         private void deliver() {
+            if (paused) {
+                return;
+            }
+            stale = false;
             List<MemberFact> facts = read(keys);
+            if (facts.size() > LONG_LIST) {
+                paused = true;
+                context.loop()
+                        .execute(() -> context.loop().schedule(this::resume, PAUSE_NANOS_PER_FACT * facts.size()));
+            }
             if (!facts.equals(delivered)) {
                 delivered = facts;
                 listener.accept(facts);

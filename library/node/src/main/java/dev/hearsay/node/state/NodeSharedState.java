@@ -46,7 +46,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -608,22 +607,17 @@ public final class NodeSharedState implements State, Feature {
 
     @Override
     public List<MemberFact> liveFacts(String prefix) {
-        return liveFacts(startingWith(prefix));
+        return liveFacts(LiveFacts.Keys.startingWith(prefix));
     }
 
-    List<MemberFact> liveFacts(Predicate<String> keys) {
+    List<MemberFact> liveFacts(LiveFacts.Keys keys) {
         context.lifecycle().beforeRead();
         return liveFacts.read(keys);
     }
 
     @Override
     public Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
-        return liveFacts.watch(startingWith(prefix), requireNonNull(listener, "listener is null"));
-    }
-
-    private static Predicate<String> startingWith(String prefix) {
-        requireNonNull(prefix, "prefix is null");
-        return key -> key.startsWith(prefix);
+        return liveFacts.watch(LiveFacts.Keys.startingWith(prefix), requireNonNull(listener, "listener is null"));
     }
 
     @Override

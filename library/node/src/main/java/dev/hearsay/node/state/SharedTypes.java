@@ -361,13 +361,13 @@ final class SharedTypes {
 
         @Override
         public SortedMap<String, V> all() {
-            return decode(state.liveFacts(key::equals));
+            return decode(state.liveFacts(LiveFacts.Keys.only(key)));
         }
 
         @Override
         public Subscription watch(Consumer<SortedMap<String, V>> listener) {
             requireNonNull(listener, "listener is null");
-            return state.facts().watch(key::equals, facts -> listener.accept(decode(facts)));
+            return state.facts().watch(LiveFacts.Keys.only(key), facts -> listener.accept(decode(facts)));
         }
 
         private SortedMap<String, V> decode(List<MemberFact> facts) {

@@ -21,7 +21,7 @@ class FactLimitsTest {
     void memberWithTheMostFactsStillRegistersServices(SimulatedClustersBuilder builder) {
         start(builder);
         assertTrue(succeeds(member.services().register(Service.of("auctions", 8080))));
-        assertEquals(1024, fillWithFacts());
+        assertEquals(32_768, fillWithFacts());
         assertTrue(succeeds(member.services().register(Service.of("rooms", 8080))));
     }
 

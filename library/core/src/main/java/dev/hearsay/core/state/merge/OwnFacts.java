@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class OwnFacts {
     /** A member's facts are counted in groups, so that none takes the room of another. */
     enum Group {
-        APPLICATION(1024, "facts"),
+        /** Enough for a fact about each connected user. A renewal writes all of them in one turn. */
+        APPLICATION(32_768, "facts"),
         /** Those of services, caches and Hearsay's other capabilities. */
         HEARSAY(1024, "services and other facts whose keys begin with 'hearsay.'"),
         /** Their callers have no future that a refusal could fail. */
