@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Measures both sides of the failover delay, for the table in docs/build/partitions.md. */
+/** Measures both sides of the failover delay, for the table in docs/reference/partitions.md. */
 class FailoverCostTest {
     private static final int SEEDS = 10;
 
@@ -30,7 +30,7 @@ class FailoverCostTest {
                 takeovers(delay, 30),
                 outage(delay, clusters -> clusters.crash(4)),
                 outage(delay, clusters -> clusters.powerOff(4)));
-        assertTrue(Files.readAllLines(Path.of("../../docs/build/partitions.md")).contains(row), "measured " + row);
+        assertTrue(Files.readAllLines(Path.of("../../docs/reference/partitions.md")).contains(row), "measured " + row);
     }
 
     /** Returns in how many runs another member began to work on a partition of the paused one. */
