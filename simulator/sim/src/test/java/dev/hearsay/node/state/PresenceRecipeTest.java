@@ -1,4 +1,4 @@
-package dev.hearsay.sim.cluster;
+package dev.hearsay.node.state;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -11,6 +11,7 @@ import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
