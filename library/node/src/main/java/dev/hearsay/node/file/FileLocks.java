@@ -7,7 +7,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileLocks {
     /** By the identity of their files. */
-    private static final Map<Object, FileChannel> OPEN = new HashMap<>();
+    private static final Map<Object, FileChannel> OPEN = new LinkedHashMap<>();
 
     private FileLocks() {}
 

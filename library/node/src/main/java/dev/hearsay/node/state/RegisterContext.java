@@ -3,7 +3,7 @@ package dev.hearsay.node.state;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
@@ -37,7 +37,7 @@ public final class RegisterContext {
                     "the context is damaged: must be the unchanged text that a read of the register has returned");
         }
         ByteBuffer in = ByteBuffer.wrap(Base64.getUrlDecoder().decode(context.substring(FORMAT.length())));
-        Set<Long> ids = new HashSet<>();
+        Set<Long> ids = new LinkedHashSet<>();
         while (in.hasRemaining()) {
             ids.add(in.getLong());
         }
