@@ -8,6 +8,7 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
@@ -37,6 +38,7 @@ final class HandoverDriver implements HandoverOutbox {
 
     private final Host host;
     private final HandoverSettings settings;
+    private final NodePresence presence;
     private final Routes routes;
     private final HandoverLog log;
     private final Application application;
@@ -54,6 +56,9 @@ final class HandoverDriver implements HandoverOutbox {
         this.log = new HandoverLog(host, settings, counters);
         this.application = new Application(host, settings, log, this::onLoadEnded);
         this.machine = new PartitionHandover(host.name(), settings, host.messages(), map, now(), this);
+        this.presence = host.context().feature(NodePresence.class);
+        var unused = ended.thenRun(presence.onRefusal(
+                member -> host.loop().execute(() -> input(() -> machine.onGone(member)))));
     }
 
     private PartitionHandover.Time now() {
@@ -290,7 +295,7 @@ final class HandoverDriver implements HandoverOutbox {
 
     @Override
     public void checkGone(String member) {
-        host.context().links().checkGone(member, () -> host.loop().execute(() -> input(() -> machine.onGone(member))));
+        presence.dial(member, 0);
     }
 
     @Override

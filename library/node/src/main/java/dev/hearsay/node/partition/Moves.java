@@ -34,9 +34,9 @@ final class Moves {
     }
 
     /** Returns how much longer to wait for an offer; 0 if none is expected. */
-    long waitNanos(int partition, Roster roster, long now) {
+    long waitNanos(int partition, HandoverPeers peers, long now) {
         Expected offer = expected.get(partition);
-        return offer == null || !roster.isRunning(offer.member) || roster.is(offer.member, Roster.State.ABSENT)
+        return offer == null || !peers.isRunning(offer.member) || peers.is(offer.member, HandoverPeers.State.ABSENT)
                 ? 0
                 : Math.max(0, offer.until - now);
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine that makes a node hold exactly the partitions that it owns. {@link Slot} lists the states of a
- * partition, and {@link Roster} those of a peer. The driver calls {@link #beforeInput} and {@link #afterInput} around
+ * partition, and {@link HandoverPeers} those of a peer. The driver calls {@link #beforeInput} and {@link #afterInput} around
  * each other input.
  *
  * <pre>
@@ -93,7 +93,7 @@ final class PartitionHandover {
     private final int salt;
     private final HandoverSettings settings;
     private final HandoverOutbox out;
-    private final Roster roster;
+    private final HandoverPeers peers;
     private final Questions questions = new Questions();
     private final Transfers transfers;
     private final Moves moves = new Moves();
@@ -141,7 +141,7 @@ final class PartitionHandover {
         this.now = now;
         this.out = out;
         this.disputes = new Disputes(now.nanos);
-        this.roster = new Roster(self, settings, map, now.nanos);
+        this.peers = new HandoverPeers(self, settings, map, now.nanos);
         this.transfers = new Transfers(limits);
     }
 
@@ -158,7 +158,7 @@ final class PartitionHandover {
 
     /** Takes the steps that the input has made possible. */
     void afterInput() {
-        if (survey != null && survey.advance(roster, questions, now.nanos)) {
+        if (survey != null && survey.advance(peers, questions, now.nanos)) {
             conclude(survey);
         }
         if (phase == Phase.LEAVING && (slots.isEmpty() || lacksHeir())) {
@@ -166,9 +166,9 @@ final class PartitionHandover {
         }
 
         questions.begin(question -> out.ask(
-                question, new Inventory(map, self, question.items()).withHolders(roster.unresponsive(now.nanos))));
+                question, new Inventory(map, self, question.items()).withHolders(peers.unresponsive(now.nanos))));
         transfers.begin(
-                member -> loading.size() > settings.loadConcurrency() && roster.inMap(member),
+                member -> loading.size() > settings.loadConcurrency() && peers.inMap(member),
                 now.nanos,
                 transfer -> out.take(
                         transfer,
@@ -179,12 +179,14 @@ final class PartitionHandover {
     }
 
     private boolean lacksHeir() {
-        return map.members().isEmpty() && arrival != Arrival.Stage.SEEKING_HEIR && !roster.mayGetHeir(now.nanos);
+        return map.members().isEmpty() && arrival != Arrival.Stage.SEEKING_HEIR && !peers.mayGetHeir(now.nanos);
     }
 
     /** The failover delay limits the wait for a holder, but only the leave's own time limits the wait for a successor. */
     private List<String> awaitedPeers() {
-        return phase == Phase.LEAVING && map.members().isEmpty() ? roster.mayBeHung() : roster.in(Roster.State.SILENT);
+        return phase == Phase.LEAVING && map.members().isEmpty()
+                ? peers.mayBeHung()
+                : peers.in(HandoverPeers.State.SILENT);
     }
 
     /**
@@ -196,17 +198,17 @@ final class PartitionHandover {
         if (phase == Phase.STOPPED) {
             return;
         }
-        List<String> silent = roster.in(Roster.State.SILENT);
+        List<String> silent = peers.in(HandoverPeers.State.SILENT);
         boolean changed = stage != arrival || next.version() != map.version() || timers.isEmpty();
-        roster.follow(next, members, now.nanos);
+        peers.follow(next, members, now.nanos);
         moves.follow(self, map, next, now.nanos);
-        boolean entersEmptyMap = roster.inMap(self)
+        boolean entersEmptyMap = peers.inMap(self)
                 && (map.members().isEmpty()
                         || (stage != arrival && map.members().equals(List.of(self))));
         if ((settings.amongService() && stage != arrival) || (retagged && entersEmptyMap)) {
             // The map may lack a holder. The catalog and new tags lag, and a member that has deregistered may still
             // work.
-            members.forEach(member -> roster.add(member.name()));
+            members.forEach(member -> peers.add(member.name()));
         }
         boolean returns = cutOff && !map.members().containsAll(next.members());
         map = next;
@@ -215,7 +217,7 @@ final class PartitionHandover {
             cutOff = false;
             reacquire();
         }
-        List<String> stillSilent = roster.in(Roster.State.SILENT);
+        List<String> stillSilent = peers.in(HandoverPeers.State.SILENT);
         stillSilent.stream().filter(member -> !silent.contains(member)).forEach(out::checkGone);
         if (changed || !stillSilent.equals(silent)) {
             restart();
@@ -248,29 +250,30 @@ final class PartitionHandover {
     }
 
     private void check() {
-        for (String member : roster.inSince(
-                Roster.State.SILENT, now.nanos - settings.failoverDelay().toNanos())) {
-            cutOff |= roster.in(Roster.State.SILENT).size() > roster.running().size();
+        for (String member : peers.inSince(
+                HandoverPeers.State.SILENT, now.nanos - settings.failoverDelay().toNanos())) {
+            cutOff |= peers.in(HandoverPeers.State.SILENT).size()
+                    > peers.running().size();
             out.failedOver(member);
-            roster.endSilence(member, Roster.State.EXPIRED);
+            peers.endSilence(member, HandoverPeers.State.EXPIRED);
             restart();
         }
         // A paused process may be killed later, so its machine is asked again.
         List<String> silent = awaitedPeers();
         silent.forEach(out::checkGone);
         boolean awaitsMember = !silent.isEmpty()
-                || !roster.unseenHolders(now.nanos).isEmpty()
-                || roster.mayHaveMissedSuccessor(now.nanos);
+                || !peers.unseenHolders(now.nanos).isEmpty()
+                || peers.mayHaveMissedSuccessor(now.nanos);
         if (awaitsMember) {
             recheckVerdicts();
-            roster.unseenAddresses(now.nanos).stream().limit(MAX_CONTACTS).forEach(out::contact);
+            peers.unseenAddresses(now.nanos).stream().limit(MAX_CONTACTS).forEach(out::contact);
         }
         boolean greeted = greet();
         reportAbsentOwners();
         if (!transfers.sources().isEmpty()) {
             report("states from " + transfers.sources() + " are still on their way, or in onRelease");
         }
-        wake(Timer.Kind.CHECK, roster.nextExpiry(now.nanos + (greeted || awaitsMember ? CHECK_NANOS : PATIENCE_NANOS)));
+        wake(Timer.Kind.CHECK, peers.nextExpiry(now.nanos + (greeted || awaitsMember ? CHECK_NANOS : PATIENCE_NANOS)));
     }
 
     /**
@@ -279,7 +282,7 @@ final class PartitionHandover {
      * the failover.
      */
     private void recheckVerdicts() {
-        List<String> relays = roster.possibleRelays();
+        List<String> relays = peers.possibleRelays();
         if (!relays.isEmpty()) {
             out.compareMembers(relays.get(Math.floorMod(salt + comparisons++, relays.size())));
         }
@@ -290,8 +293,8 @@ final class PartitionHandover {
      * waits for a paused member would not ask them again. Returns whether there are any.
      */
     private boolean greet() {
-        List<String> unknown = roster.running().stream()
-                .filter(member -> !roster.is(member, Roster.State.PRESENT) || disputes.isNew(member, now.nanos))
+        List<String> unknown = peers.running().stream()
+                .filter(member -> !peers.is(member, HandoverPeers.State.PRESENT) || disputes.isNew(member, now.nanos))
                 .toList();
         unknown.forEach(member -> questions.add(Purpose.GREETING, member, List.of()));
         return !unknown.isEmpty();
@@ -299,23 +302,23 @@ final class PartitionHandover {
 
     private void reportAbsentOwners() {
         out.absentOwners(
-                roster.inSince(Roster.State.ABSENT, now.nanos - PATIENCE_NANOS).stream()
-                        .filter(roster::inMap)
+                peers.inSince(HandoverPeers.State.ABSENT, now.nanos - PATIENCE_NANOS).stream()
+                        .filter(peers::inMap)
                         .toList(),
                 map);
     }
 
     void onGone(String member) {
         if (phase != Phase.STOPPED && awaitedPeers().contains(member)) {
-            roster.onGone(member, now.nanos);
+            peers.onGone(member, now.nanos);
             restart();
         }
     }
 
     /** This process has just resumed after a pause. */
     void onPause(long nanos) {
-        roster.onPause(nanos, now.nanos);
-        if (nanos - Outages.SHORTEST_NANOS >= settings.failoverDelay().toNanos() && roster.hasPeers()) {
+        peers.onPause(nanos, now.nanos);
+        if (nanos - Outages.SHORTEST_NANOS >= settings.failoverDelay().toNanos() && peers.hasPeers()) {
             reacquire();
         }
     }
@@ -341,8 +344,7 @@ final class PartitionHandover {
         transfers.cancel();
         timers.remove(Timer.Kind.RETRY);
         for (Slot slot : slots.values()) {
-            if (phase != Phase.STOPPED
-                    && slot.source().filter(roster::isRunning).isPresent()) {
+            if (phase != Phase.STOPPED && slot.source().filter(peers::isRunning).isPresent()) {
                 continue;
             }
             slot.cancel();
@@ -358,7 +360,7 @@ final class PartitionHandover {
         cancel();
         progressedAt = now.nanos;
         retryNanos = FIRST_RETRY_NANOS;
-        wake(Timer.Kind.CHECK, roster.nextExpiry(now.nanos + CHECK_NANOS));
+        wake(Timer.Kind.CHECK, peers.nextExpiry(now.nanos + CHECK_NANOS));
         attempt();
     }
 
@@ -379,7 +381,7 @@ final class PartitionHandover {
             List<Slot> wanted = new ArrayList<>();
             for (int partition : map.ownedBy(self)) {
                 Slot slot = slots.computeIfAbsent(partition, Slot::new);
-                long wait = slot.is(State.NONE) ? moves.waitNanos(partition, roster, now.nanos) : 0;
+                long wait = slot.is(State.NONE) ? moves.waitNanos(partition, peers, now.nanos) : 0;
                 if (wait > 0) {
                     wake(Timer.Kind.RETRY, now.nanos + wait);
                 } else if (slot.is(State.NONE) || slot.is(State.RELEASED)) {
@@ -418,47 +420,47 @@ final class PartitionHandover {
 
     void onAnswer(Question question, Inventory theirs) {
         String member = question.member();
-        roster.onAnswer(member);
-        roster.retractReports(member);
+        peers.onAnswer(member);
+        peers.retractReports(member);
         onReport(member, theirs);
         Optional<String> unknown =
-                theirs.peers().stream().filter(roster::awaitsNewsOf).findFirst();
+                theirs.peers().stream().filter(peers::awaitsNewsOf).findFirst();
         compareMaps(member, theirs);
         if (theirs.keyspace() != Inventory.keyspace(map)) {
             onUnanswered(question, member + " has another count or keyHash: all members must have the same settings");
         } else if (unknown.isPresent() && question.purpose() == Purpose.SURVEY) {
             onUnanswered(question, member + " sees " + unknown.get() + " running, and this member does not");
         } else {
-            theirs.peers().forEach(roster::add);
-            theirs.silent().forEach(roster::add);
+            theirs.peers().forEach(peers::add);
+            theirs.silent().forEach(peers::add);
             answered(question, theirs);
         }
     }
 
     private void onReport(String member, Inventory theirs) {
-        roster.onReport(member, theirs, now.nanos);
-        if (!roster.unseenHolders(now.nanos).isEmpty()) {
+        peers.onReport(member, theirs, now.nanos);
+        if (!peers.unseenHolders(now.nanos).isEmpty()) {
             wake(Timer.Kind.CHECK, now.nanos + CHECK_NANOS);
         }
     }
 
     private void compareMaps(String member, Inventory theirs) {
         boolean disagrees =
-                theirs.version() != map.version() || theirs.peers().stream().anyMatch(roster::awaitsNewsOf);
+                theirs.version() != map.version() || theirs.peers().stream().anyMatch(peers::awaitsNewsOf);
         if (disputes.onInventory(member, disagrees, now.nanos)) {
             out.compareMembers(member);
         }
     }
 
     void onNoHandler(Question question) {
-        roster.onNoHandler(question.member(), now.nanos);
+        peers.onNoHandler(question.member(), now.nanos);
         answered(question, new Inventory(map, question.member(), List.of()));
     }
 
     private void answered(Question question, Inventory theirs) {
         boolean current = questions.end(question);
         if (current && question.purpose() == Purpose.SURVEY) {
-            requireNonNull(survey).outOfReach.addAll(roster.outOfReach(theirs));
+            requireNonNull(survey).outOfReach.addAll(peers.outOfReach(theirs));
             survey.onAnswer(question.member(), theirs, now.nanos);
         } else if (current && question.purpose() == Purpose.OFFER) {
             dropReplaced(theirs);
@@ -512,9 +514,9 @@ final class PartitionHandover {
     private void conclude(Survey over) {
         survey = null;
         boolean knowsAll = arrival == Arrival.Stage.ARRIVED
-                && roster.in(Roster.State.SILENT).isEmpty();
-        over.outOfReach.addAll(roster.unseenHolders(now.nanos));
-        if (roster.mayHaveMissedSuccessor(now.nanos)) {
+                && peers.in(HandoverPeers.State.SILENT).isEmpty();
+        over.outOfReach.addAll(peers.unseenHolders(now.nanos));
+        if (peers.mayHaveMissedSuccessor(now.nanos)) {
             over.outOfReach.add("members that joined during this member's outage");
         }
         Map<String, List<Item>> yields = new TreeMap<>();
@@ -631,7 +633,7 @@ final class PartitionHandover {
                             .filter(holder -> holder.until() - now.nanos > 0)
                             .toList());
         }
-        if (asked.keyspace() != Inventory.keyspace(map) || roster.awaitsNewsOf(from)) {
+        if (asked.keyspace() != Inventory.keyspace(map) || peers.awaitsNewsOf(from)) {
             // This node could not tell later askers about an unknown one, so that one has to wait.
             return new Inventory(
                     map,
@@ -640,19 +642,19 @@ final class PartitionHandover {
                             .map(item -> Item.none(item.partition()).reserve())
                             .toList());
         }
-        List<String> silent = roster.in(Roster.State.SILENT);
-        roster.onAsked(from, now.nanos);
+        List<String> silent = peers.in(HandoverPeers.State.SILENT);
+        peers.onAsked(from, now.nanos);
         onReport(from, asked);
         compareMaps(from, asked);
         reportAbsentOwners();
-        if (phase != Phase.STOPPED && !roster.in(Roster.State.SILENT).equals(silent)) {
+        if (phase != Phase.STOPPED && !peers.in(HandoverPeers.State.SILENT).equals(silent)) {
             restart();
         }
         List<Item> items = new ArrayList<>();
         for (Item theirs : asked.items()) {
             int partition = theirs.partition();
             Slot slot = slots.get(partition);
-            if (slot != null && roster.isRunning(from)) {
+            if (slot != null && peers.isRunning(from)) {
                 if (wants(partition)) {
                     slot.notice(theirs.history());
                 }
@@ -664,7 +666,7 @@ final class PartitionHandover {
                 } else {
                     compare(slot, theirs);
                 }
-                if (theirs.given() && !roster.inMap(from)) {
+                if (theirs.given() && !peers.inMap(from)) {
                     // A leaving member keeps its outdated copy until the owner has the latest one.
                     slot.transfers.forEach(transfers::hurry);
                 }
@@ -674,26 +676,26 @@ final class PartitionHandover {
             if (owns(partition)
                     || (slot != null && slot.is(State.TAKING))
                     || moves.mayMislead(asked, theirs, now.nanos)
-                    || (asked.sender().isEmpty() && !silent.contains(from) && roster.silentMemberOwned(partition))) {
+                    || (asked.sender().isEmpty() && !silent.contains(from) && peers.silentMemberOwned(partition))) {
                 items.add(ours.reserve());
             } else if (slot != null) {
                 items.add(ours);
             }
         }
-        List<String> peers = roster.running().stream()
-                .filter(peer -> asked.version() != map.version() || !roster.inMap(peer))
+        List<String> others = peers.running().stream()
+                .filter(peer -> asked.version() != map.version() || !peers.inMap(peer))
                 .toList();
         return new Inventory(
                 asked.keyspace(),
                 map.version(),
                 items,
-                peers,
+                others,
                 self,
                 silent,
                 true,
                 unmoved,
                 0,
-                roster.unresponsive(now.nanos));
+                peers.unresponsive(now.nanos));
     }
 
     private void accept(Slot slot, Slot.Copy offer) {
@@ -747,7 +749,7 @@ final class PartitionHandover {
         Slot slot = slots.get(partition);
         if (slot != null) {
             slot.transfers.stream()
-                    .filter(transfer -> !transfer.served || !roster.inMap(transfer.copy.member()))
+                    .filter(transfer -> !transfer.served || !peers.inMap(transfer.copy.member()))
                     .forEach(transfers::hurry);
         }
     }
@@ -794,7 +796,7 @@ final class PartitionHandover {
         if (phase != Phase.STOPPED) {
             phase = Phase.STOPPED;
             stoppedFor = why;
-            successors = roster.successors(now.nanos);
+            successors = peers.successors(now.nanos);
             cancel();
             timers.clear();
         }

@@ -10,6 +10,7 @@ import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.LinkCount;
+import dev.hearsay.node.presence.Presence;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
@@ -126,7 +127,11 @@ final class Routes {
 
     /** Spreads the choice over the list, because neighbors in it often share a zone. */
     private List<String> chooseRelays(String member) {
-        if (host.members().find(member).filter(Roster::isRunning).isEmpty()) {
+        if (host.members()
+                .find(member)
+                .map(Presence::of)
+                .filter(Presence::answers)
+                .isEmpty()) {
             return List.of();
         }
         List<String> others = host.members().all().stream()

@@ -59,12 +59,12 @@ final class Survey {
     }
 
     /** Asks all peers, and then those that the answers have added. Returns whether the survey is over. */
-    boolean advance(Roster roster, Questions questions, long now) {
+    boolean advance(HandoverPeers peers, Questions questions, long now) {
         if (unanswered > 0 || failure != null) {
             return unanswered == 0;
         }
-        List<String> peers = roster.running();
-        if (asked.containsAll(peers)
+        List<String> running = peers.running();
+        if (asked.containsAll(running)
                 && !repeated
                 && now - began >= SLOW_NANOS
                 && !slots.values().stream().allMatch(Slot::foundHolder)) {
@@ -75,7 +75,7 @@ final class Survey {
             slots.values().forEach(slot -> slot.answers.clear());
         }
         List<Item> items = slots.values().stream().map(Slot::item).toList();
-        for (String peer : peers) {
+        for (String peer : running) {
             if (asked.add(peer)) {
                 unanswered++;
                 questions.add(Purpose.SURVEY, peer, items);

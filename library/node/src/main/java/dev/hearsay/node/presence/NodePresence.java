@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** Gives each member its {@link Presence}, and dials members to find out more. On the loop, unless stated otherwise. */
@@ -33,7 +34,7 @@ public final class NodePresence implements Feature {
     private final Absences absences;
     private final Briefings briefings;
     private final Map<String, Dials> dials = new TreeMap<>();
-    private final List<Consumer<String>> subscribers = new ArrayList<>();
+    private final List<Consumer<String>> subscribers = new CopyOnWriteArrayList<>();
     private volatile long missingCount;
 
     /** Starts nothing. Any thread. */
@@ -109,10 +110,14 @@ public final class NodePresence implements Feature {
         if (member != null && member.claimed() == MemberState.ALIVE) {
             loop.turn((node, now, out) -> node.probe(name, now, out));
         }
-        List.copyOf(subscribers).forEach(subscriber -> subscriber.accept(name));
+        subscribers.forEach(subscriber -> subscriber.accept(name));
     }
 
-    /** Tells the subscriber the name after each refused dial, whoever has asked for it. The result unsubscribes. */
+    /**
+     * Tells the subscriber the name after each refused dial, whoever has asked for that dial. Any thread may subscribe.
+     *
+     * @return ends the subscription
+     */
     public Runnable onRefusal(Consumer<String> subscriber) {
         subscribers.add(subscriber);
         return () -> subscribers.remove(subscriber);

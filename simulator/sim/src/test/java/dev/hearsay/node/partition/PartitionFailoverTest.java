@@ -59,6 +59,18 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(Duration.ZERO);
     }
 
+    /** The network returns link by link, so n1 finds n0 gone before it meets n2. */
+    @SimulatedTest(nodes = 4, seeds = 3)
+    void returningHolderLooksForTheSuccessorOfAPeerThatHasExited(SimulatedClustersBuilder builder) {
+        Shards shards = twoHoldersAndASeed(builder);
+        SimulatedClusters clusters = shards.clusters.isolate(1);
+        clusters.after(ofSeconds(12), () -> clusters.heal().cutLink(1, 2).cutLink(1, 3));
+        clusters.after(ofSeconds(15), clusters::heal);
+        replaceFirstHolderAfterVerdict(shards);
+        clusters.run(ofSeconds(1)).exit(0).run(ofSeconds(30));
+        shards.assertSettlesWithoutFaults(Duration.ZERO);
+    }
+
     @SimulatedTest(nodes = 4, seeds = 3)
     void newMemberWaitsOnlyForTheRestOfADeadMachinesDelay(SimulatedClustersBuilder builder) {
         Shards shards = twoHoldersAndASeed(builder);

@@ -7,6 +7,7 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.partition.Inventory.Holder;
+import dev.hearsay.node.presence.Presence;
 import dev.hearsay.node.runtime.Endpoints;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other members that may hold partitions, each in one state.
+ * The other members that may hold partitions. A peer's state adds to its {@link Presence} whether the peer runs this
+ * handover, and how long this member still waits for the peer.
  *
  * <pre>
  *   from                     to            when
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * A verdict takes a member out of the map at once. The handover alone waits: a collection of 5 s must not cost the state.
  */
-final class Roster {
+final class HandoverPeers {
     enum State {
         UNCONFIRMED,
         PRESENT,
@@ -65,25 +67,24 @@ final class Roster {
     private final Outages outages;
     private PartitionMap map;
 
-    Roster(String self, HandoverSettings settings, PartitionMap map, long now) {
+    HandoverPeers(String self, HandoverSettings settings, PartitionMap map, long now) {
         this.self = self;
         this.outages = new Outages(settings.failoverDelay().toNanos(), now);
         this.settings = settings;
         this.map = map;
     }
 
-    /** Returns whether a member can be asked. A damped one answers, although its status is failed. */
-    static boolean isRunning(ClusterMember member) {
-        return (member.status().live() || member.damped()) && !member.restarting();
-    }
-
     boolean isRunning(String name) {
-        return members.containsKey(name) && isRunning(members.get(name));
+        return presence(name).answers();
     }
 
     private boolean isFailed(String name) {
+        return members.containsKey(name) && presence(name) == Presence.SILENT;
+    }
+
+    private Presence presence(String name) {
         ClusterMember member = members.get(name);
-        return member != null && member.status() == ClusterMember.Status.FAILED && !member.damped();
+        return member == null ? Presence.SILENT : Presence.of(member);
     }
 
     /** Returns whether a member that another node sees running is unknown or gone here. Gossip settles that soon. */
@@ -127,7 +128,7 @@ final class Roster {
     /** Returns the other members that are listed as alive, whether or not they are peers. */
     List<String> possibleRelays() {
         return members.values().stream()
-                .filter(member -> member.status() == ClusterMember.Status.ALIVE && !member.restarting())
+                .filter(member -> member.status() == ClusterMember.Status.ALIVE)
                 .map(ClusterMember::name)
                 .filter(name -> !name.equals(self))
                 .toList();
