@@ -43,6 +43,7 @@ final class HandoverDriver implements HandoverOutbox {
     private final HandoverLog log;
     private final Application application;
     private final PartitionHandover machine;
+    private final EarlierHandovers earlierReleases;
     private final Map<Long, Take> takes = new HashMap<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private long lastTake;
@@ -56,6 +57,7 @@ final class HandoverDriver implements HandoverOutbox {
         this.log = new HandoverLog(host, settings, counters);
         this.application = new Application(host, settings, log, this::onLoadEnded);
         this.machine = new PartitionHandover(host.name(), settings, host.messages(), map, now(), this);
+        this.earlierReleases = new EarlierHandovers(machine);
         this.presence = host.context().feature(NodePresence.class);
         var unused = ended.thenRun(presence.onRefusal(
                 member -> host.loop().execute(() -> input(() -> machine.onGone(member)))));
@@ -128,7 +130,9 @@ final class HandoverDriver implements HandoverOutbox {
             stop();
         }
         boolean retagged = host.members().isRetagged();
+        PartitionMap before = machine.map();
         input(() -> machine.follow(map, host.members().all(), stage, retagged));
+        earlierReleases.onMapChanged(before);
     }
 
     CompletableFuture<byte[]> onInventory(Request<byte[]> request) {
@@ -136,12 +140,12 @@ final class HandoverDriver implements HandoverOutbox {
         String sender = asked.senderOr(request.from());
         routes.onAsked(sender, request.from());
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
-        input(() -> reply.complete(codec().encode(machine.onInventory(sender, asked))));
+        input(() -> reply.complete(codec().encode(earlierReleases.onInventory(sender, asked))));
         return reply;
     }
 
     CompletableFuture<byte[]> onTake(Request<byte[]> request) {
-        Inventory wanted = codec().decode(request.payload());
+        Inventory wanted = EarlierHandovers.readTake(codec().decode(request.payload()));
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         long number = ++lastTake;
         takes.put(number, new Take(wanted.allowance(), reply));
@@ -260,7 +264,7 @@ final class HandoverDriver implements HandoverOutbox {
         inputAfter(
                 routes.request(question.member(), Routes.INVENTORY + settings.name(), () -> codec().encode(inventory))
                         .thenApply(reply -> codec().decode(reply)),
-                answer -> machine.onAnswer(question, answer),
+                answer -> machine.onAnswer(question, EarlierHandovers.readAnswer(question, answer)),
                 failure -> {
                     if (Routes.absent(failure)) {
                         machine.onNoHandler(question);
@@ -278,7 +282,9 @@ final class HandoverDriver implements HandoverOutbox {
                     if (reply.length == 0) {
                         machine.onNotTaken(transfer, null);
                     } else if (reply[0] == STATE || reply[0] == STATE_WITHIN_ALLOWANCE) {
-                        machine.onTaken(transfer, Arrays.copyOfRange(reply, 1, reply.length), reply[0] != STATE);
+                        byte[] state = Arrays.copyOfRange(reply, 1, reply.length);
+                        machine.onTaken(
+                                transfer, state, reply[0] == STATE ? EarlierHandovers.STATE_BYTES : state.length);
                     } else if (announcedSize(reply) > transfer.allowance()) {
                         machine.onTooLarge(transfer, announcedSize(reply));
                     } else {

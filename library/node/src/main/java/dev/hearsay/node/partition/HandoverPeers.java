@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The other members that may hold partitions. A peer's state adds to its {@link Presence} whether the peer runs this
@@ -52,10 +51,9 @@ final class HandoverPeers {
         }
     }
 
-    /** @param lastMap of a silent peer, the map before its verdict */
-    private record Peer(State state, long since, @Nullable PartitionMap lastMap) {
+    private record Peer(State state, long since) {
         Peer(State state) {
-            this(state, 0, null);
+            this(state, 0);
         }
     }
 
@@ -150,7 +148,7 @@ final class HandoverPeers {
             if (peer.state.isRunning() == isRunning(name)) {
                 return peer;
             }
-            return isRunning(name) ? new Peer(State.UNCONFIRMED) : silent(peer, now);
+            return isRunning(name) ? new Peer(State.UNCONFIRMED) : silent(now);
         });
         map = next;
         map.members().forEach(this::add);
@@ -159,10 +157,8 @@ final class HandoverPeers {
         unseen.inherit(this::inMap);
     }
 
-    private Peer silent(@Nullable Peer before, long now) {
-        return settings.failoverDelay().isZero()
-                ? new Peer(State.GONE)
-                : new Peer(State.SILENT, now, before == null || before.lastMap == null ? map : before.lastMap);
+    private Peer silent(long now) {
+        return settings.failoverDelay().isZero() ? new Peer(State.GONE) : new Peer(State.SILENT, now);
     }
 
     void add(String name) {
@@ -173,7 +169,7 @@ final class HandoverPeers {
 
     /** A member has asked this node, and may acquire partitions next. */
     void onAsked(String name, long now) {
-        peers.put(name, isFailed(name) ? silent(peers.get(name), now) : new Peer(State.PRESENT));
+        peers.put(name, isFailed(name) ? silent(now) : new Peer(State.PRESENT));
     }
 
     void onAnswer(String name) {
@@ -187,7 +183,7 @@ final class HandoverPeers {
         if (!inMap(name) && (is(name, State.UNCONFIRMED) || is(name, State.ABSENT))) {
             peers.remove(name);
         } else if (inMap(name) && isRunning(name) && !is(name, State.ABSENT)) {
-            peers.put(name, new Peer(State.ABSENT, now, null));
+            peers.put(name, new Peer(State.ABSENT, now));
         }
     }
 
@@ -284,13 +280,6 @@ final class HandoverPeers {
                         .filter(peer -> peer.state == State.SILENT)
                         .mapToLong(peer -> peer.since + settings.failoverDelay().toNanos() - latest)
                         .reduce(0, Math::min);
-    }
-
-    /** Returns whether a silent member was the partition's owner when it failed. */
-    boolean silentMemberOwned(int partition) {
-        return peers.entrySet().stream()
-                .anyMatch(each -> each.getValue().lastMap != null
-                        && each.getValue().lastMap.owns(each.getKey(), partition));
     }
 
     /** Returns the members that a peer sees running, and that this member cannot ask. */

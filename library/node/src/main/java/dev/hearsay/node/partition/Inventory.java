@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param peers in a reply, members that may hold partitions and may be missing from the asker's map
  * @param sender who wrote it, as it may come through a third member. Empty from releases without a failover delay
  * @param silent in a reply, failed members that may still hold partitions
- * @param settlesConflicts false from releases before 0.4, which go by {@link Lineage#beats} alone
+ * @param settlesConflicts false from releases before 0.4. See {@link EarlierHandovers}
  * @param unmovedNanos in a reply, for how long the sender has given none of the asked partitions away. {@link #UNTOLD}
  *     from releases before 0.5
  * @param allowance in a take, the most bytes of state that the reply may have; 0 for no limit
@@ -69,6 +69,19 @@ record Inventory(
             return new Item(partition, history, active, given, reserved, value);
         }
 
+        Item withHistory(History other) {
+            return new Item(partition, other, active, given, reserved, loading);
+        }
+
+        Item asGiven() {
+            return new Item(partition, history, active, true, reserved, loading);
+        }
+
+        /** Returns whether this is a copy from which no other member can have gone on. */
+        boolean isSoleCopy() {
+            return active || (history.exists() && !given);
+        }
+
         boolean isServed() {
             return active && !loading;
         }
@@ -76,6 +89,16 @@ record Inventory(
 
     Inventory(PartitionMap map, String sender, List<Item> items) {
         this(keyspace(map), map.version(), items, List.of(), sender, List.of(), true, Long.MAX_VALUE, 0, List.of());
+    }
+
+    Inventory withItems(List<Item> others) {
+        return new Inventory(
+                keyspace, version, others, peers, sender, silent, settlesConflicts, unmovedNanos, allowance, holders);
+    }
+
+    Inventory withUnmoved(long nanos) {
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, settlesConflicts, nanos, allowance, holders);
     }
 
     Inventory withAllowance(int bytes) {
@@ -90,16 +113,6 @@ record Inventory(
 
     boolean takesOffers() {
         return unmovedNanos != UNTOLD;
-    }
-
-    /** Returns whether the sender of a take counts on being the only member that gets the copy. */
-    boolean sawSoleCopy(Item item) {
-        return item.active || (settlesConflicts && !item.given);
-    }
-
-    /** Returns whether the sender has this copy, and no other member can have gone on from it. */
-    boolean hasSoleCopy(Item item) {
-        return item.active || (takesOffers() && item.history.exists() && !item.given);
     }
 
     String senderOr(String carrier) {

@@ -11,7 +11,7 @@ record Lineage(long origin, long handovers) {
     /** Stands for no state, and loses against any. */
     static final Lineage NONE = new Lineage(Long.MAX_VALUE, 0);
 
-    /** Releases before 0.4 keep the copy that beats the other. A copy beats all that it has replaced, so they drop those. */
+    /** Orders copies by age of origin, and then by handovers. A copy beats all that it has replaced. */
     boolean beats(Lineage other) {
         return origin != other.origin ? origin < other.origin : handovers > other.handovers;
     }

@@ -12,9 +12,6 @@ final class Moves {
     /** How long an owner waits for an offer before it asks everybody: news, a handshake and a request across an ocean. */
     private static final long OFFER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Releases before 0.5 do not look for moves during a survey, but repeat one that takes half as long as this. */
-    private static final long EARLIER_SURVEY_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private record Expected(String member, long until) {}
 
     private final Map<Integer, Expected> expected = new LinkedHashMap<>();
@@ -51,11 +48,6 @@ final class Moves {
                 .map(item -> givenAt.get(item.partition()))
                 .mapToLong(at -> at == null ? Long.MAX_VALUE : now - at)
                 .reduce(Long.MAX_VALUE, Math::min);
-    }
-
-    /** Returns whether an earlier release asks, and may have missed the member that has just taken the partition. */
-    boolean mayMislead(Inventory asked, Item item, long now) {
-        return !asked.takesOffers() && unmovedNanos(List.of(item), now) < EARLIER_SURVEY_NANOS;
     }
 
     void inherit(Moves earlier) {

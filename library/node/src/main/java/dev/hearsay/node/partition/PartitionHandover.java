@@ -494,9 +494,7 @@ final class PartitionHandover {
                 continue;
             }
             Item ours = slot.item();
-            if (owners.settlesConflicts()
-                    ? theirs.history().replaces(ours.history())
-                    : !ours.lineage().beats(theirs.lineage())) {
+            if (theirs.history().replaces(ours.history())) {
                 releaseOrDrop(slot, ours.given() ? null : Discard.CONFLICT);
             }
         }
@@ -567,8 +565,8 @@ final class PartitionHandover {
         transfers.onTooLarge(transfer, size);
     }
 
-    void onTaken(Transfer transfer, byte[] state, boolean withinAllowance) {
-        transfers.onArrived(transfer, state, withinAllowance, now.nanos);
+    void onTaken(Transfer transfer, byte[] state, int expectedBytes) {
+        transfers.onArrived(transfer, state, expectedBytes, now.nanos);
         progressedAt = now.nanos;
         end(transfer).ifPresent(slot -> {
             if (wants(slot.partition)) {
@@ -658,10 +656,7 @@ final class PartitionHandover {
                 if (wants(partition)) {
                     slot.notice(theirs.history());
                 }
-                if (wants(partition)
-                        && arrival != Arrival.Stage.HELD
-                        && asked.hasSoleCopy(theirs)
-                        && slot.accepts(theirs)) {
+                if (wants(partition) && arrival != Arrival.Stage.HELD && theirs.isSoleCopy() && slot.accepts(theirs)) {
                     accept(slot, new Slot.Copy(from, theirs));
                 } else {
                     compare(slot, theirs);
@@ -672,11 +667,7 @@ final class PartitionHandover {
                 }
             }
             Item ours = slot == null ? Item.none(partition) : show(slot);
-            // A release without a failover delay does not wait by itself, but it respects a reservation.
-            if (owns(partition)
-                    || (slot != null && slot.is(State.TAKING))
-                    || moves.mayMislead(asked, theirs, now.nanos)
-                    || (asked.sender().isEmpty() && !silent.contains(from) && peers.silentMemberOwned(partition))) {
+            if (owns(partition) || (slot != null && slot.is(State.TAKING))) {
                 items.add(ours.reserve());
             } else if (slot != null) {
                 items.add(ours);
@@ -729,7 +720,7 @@ final class PartitionHandover {
             return false;
         }
         boolean first = !slot.item().given();
-        boolean granted = slot.give(request, from, wanted, out);
+        boolean granted = slot.give(request, from, wanted.items().get(0), out);
         if (granted && first) {
             moves.onGiven(slot.partition, now.nanos);
         }
@@ -738,6 +729,14 @@ final class PartitionHandover {
 
     PartitionMap map() {
         return map;
+    }
+
+    List<String> silentPeers() {
+        return phase == Phase.STOPPED ? List.of() : peers.in(HandoverPeers.State.SILENT);
+    }
+
+    long unmovedNanos(Item item) {
+        return moves.unmovedNanos(List.of(item), now.nanos);
     }
 
     boolean holds(int partition) {

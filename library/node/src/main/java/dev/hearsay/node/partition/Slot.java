@@ -298,10 +298,9 @@ final class Slot {
     }
 
     /** Answers a take as soon as the work has ended. Returns false to refuse it. */
-    boolean give(long request, String member, Inventory take, HandoverOutbox out) {
-        Item wanted = take.items().get(0);
+    boolean give(long request, String member, Item wanted, HandoverOutbox out) {
         // Whoever saw the sole copy must look again if another member has taken it since. An offer is good only once.
-        boolean overtaken = taker != null && (wanted.reserved() || (take.sawSoleCopy(wanted) && !taker.equals(member)));
+        boolean overtaken = taker != null && (wanted.reserved() || (wanted.isSoleCopy() && !taker.equals(member)));
         if (overtaken || is(State.TAKING) || !hasCopy() || !history.lineage().equals(wanted.lineage())) {
             return false;
         }

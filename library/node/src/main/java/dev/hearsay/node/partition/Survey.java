@@ -44,7 +44,7 @@ final class Survey {
     void onAnswer(String member, Inventory answer, long now) {
         unanswered--;
         // The margin is for clocks that run at different rates.
-        overtaken |= answer.takesOffers() && answer.unmovedNanos() / 2 <= now - began;
+        overtaken |= answer.unmovedNanos() / 2 <= now - began;
         for (Item item : answer.items()) {
             Slot slot = slots.get(item.partition());
             if (slot != null) {
@@ -68,7 +68,7 @@ final class Survey {
                 && !repeated
                 && now - began >= SLOW_NANOS
                 && !slots.values().stream().allMatch(Slot::foundHolder)) {
-            // This node may have counted as failed meanwhile, and releases before 0.5 do not tell of their moves.
+            // This node may have counted as failed meanwhile, so that a peer has acquired partitions since its answer.
             repeated = true;
             asked.clear();
             outOfReach.clear();

@@ -174,15 +174,13 @@ final class Transfers {
         return reserved == 0 || reserved + bytes <= limit;
     }
 
-    /** @param withinAllowance false from releases before 0.6, which send a state of any size */
-    void onArrived(Transfer transfer, byte[] state, boolean withinAllowance, long now) {
+    /** @param expectedBytes the size to expect of the source's next states */
+    void onArrived(Transfer transfer, byte[] state, int expectedBytes, long now) {
         transfer.bytes = state;
         Source source = sourceOf(transfer);
         source.arrivals.add(now);
-        if (withinAllowance) {
-            long wanted = Math.max((long) HEADROOM * state.length, Math.max(MIN_ALLOWANCE, source.allowance / 2));
-            source.allowance = (int) Math.min(wanted, Partitions.MAX_STATE_BYTES);
-        }
+        long wanted = Math.max((long) HEADROOM * expectedBytes, Math.max(MIN_ALLOWANCE, source.allowance / 2));
+        source.allowance = (int) Math.min(wanted, Partitions.MAX_STATE_BYTES);
     }
 
     /** Asks again for a state that exceeds its allowance. */
