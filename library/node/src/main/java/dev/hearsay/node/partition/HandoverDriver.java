@@ -63,8 +63,8 @@ final class HandoverDriver implements HandoverOutbox {
                 member -> host.loop().execute(() -> input(() -> machine.onGone(member)))));
     }
 
-    private PartitionHandover.Time now() {
-        return new PartitionHandover.Time(host.loop().nanoTime(), host.context().poolMillis());
+    private HandoverClock.Time now() {
+        return new HandoverClock.Time(host.loop().nanoTime(), host.context().poolMillis());
     }
 
     private InventoryCodec codec() {
@@ -300,7 +300,7 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     @Override
-    public void checkGone(String member) {
+    public void dial(String member) {
         presence.dial(member, 0);
     }
 

@@ -57,7 +57,7 @@ interface HandoverOutbox {
     void take(Transfers.Transfer transfer, Inventory wanted);
 
     /** Leads to {@link PartitionHandover#onGone} if the member's machine refuses a connection. */
-    void checkGone(String member);
+    void dial(String member);
 
     /** Has membership compare its list with the member's, or across a cut link with the relay's. */
     void compareMembers(String member);

@@ -91,6 +91,12 @@ record Inventory(
         this(keyspace(map), map.version(), items, List.of(), sender, List.of(), true, Long.MAX_VALUE, 0, List.of());
     }
 
+    /** Returns the reply of a member that has nothing, and so agrees with any map. */
+    Inventory emptyReply(String from) {
+        return new Inventory(
+                keyspace, version, List.of(), List.of(), from, List.of(), true, Long.MAX_VALUE, 0, List.of());
+    }
+
     Inventory withItems(List<Item> others) {
         return new Inventory(
                 keyspace, version, others, peers, sender, silent, settlesConflicts, unmovedNanos, allowance, holders);

@@ -4,6 +4,7 @@ import dev.hearsay.node.partition.HandoverOutbox.Discard;
 import dev.hearsay.node.partition.Inventory.Item;
 import dev.hearsay.node.partition.Transfers.Transfer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +130,8 @@ final class Slot {
         ask();
         answers.add(offer);
         transfers.clear();
-        Transfer transfer = take().get(0);
+        take();
+        Transfer transfer = transfers.get(0);
         transfer.offered = true;
         return transfer;
     }
@@ -141,6 +143,14 @@ final class Slot {
                 .filter(each -> each.offered || each.copy.item.active())
                 .map(each -> each.copy.member)
                 .findFirst();
+    }
+
+    /** Returns the member that has shown a copy, preferably an active one. */
+    Optional<String> likelyHolder() {
+        return answers.stream()
+                .filter(copy -> copy.item.history().exists())
+                .max(Comparator.comparing(copy -> copy.item.active()))
+                .map(Copy::member);
     }
 
     /** Ends an attempt to acquire the partition, if there is one. */
@@ -172,8 +182,8 @@ final class Slot {
                 .findFirst();
     }
 
-    /** Chooses the copies that count, and returns the transfers that bring them. */
-    List<Transfer> take() {
+    /** Chooses the copies that count, and puts the transfers that bring them into {@link #transfers}. */
+    void take() {
         move(State.TAKING, State.ASKING);
         List<Copy> all = new ArrayList<>(answers);
         all.add(new Copy("", item()));
@@ -199,7 +209,6 @@ final class Slot {
             each.offered = false;
             each.served = rivals.size() == 1 && rivals.get(0).item.isServed();
         }
-        return needed;
     }
 
     /** Returns, for each holder of a younger state, the item that makes it stop. */
@@ -222,7 +231,7 @@ final class Slot {
      *
      * @param salt above 0 and peculiar to this node, so that two members do not choose the same origin
      */
-    boolean acquireIfComplete(PartitionHandover.Time now, int salt, HandoverOutbox out) {
+    boolean acquireIfComplete(HandoverClock.Time now, int salt, HandoverOutbox out) {
         if (!is(State.TAKING) || !transfers.stream().allMatch(Transfer::hasArrived)) {
             return false;
         }

@@ -2,6 +2,7 @@ package dev.hearsay.node.partition;
 
 import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
 import dev.hearsay.node.partition.Inventory.Item;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An owner's question to all peers about the partitions that nobody has offered to it. */
@@ -23,10 +25,10 @@ final class Survey {
     final Set<String> outOfReach = new TreeSet<>();
 
     /** Why the answers are incomplete; null if they are not. */
-    @Nullable String failure;
+    private @Nullable String failure;
 
     /** Whether a partition may have gone from a peer that had yet to answer to one that already had. */
-    boolean overtaken;
+    private boolean overtaken;
 
     private final Set<String> asked = new HashSet<>();
     private final long began;
@@ -56,6 +58,56 @@ final class Survey {
     void onUnanswered(String why) {
         unanswered--;
         failure = why;
+    }
+
+    /**
+     * Passes each partition that may be taken to the consumer, as TAKING, and ends the attempt for the others.
+     *
+     * @param arrived whether this member has met its whole cluster
+     */
+    void conclude(boolean arrived, HandoverPeers peers, Questions questions, HandoverClock clock, Consumer<Slot> take) {
+        boolean knowsAll = arrived && peers.in(HandoverPeers.State.SILENT).isEmpty();
+        outOfReach.addAll(peers.unseenHolders(clock.nanos()));
+        if (peers.mayHaveMissedSuccessor(clock.nanos())) {
+            outOfReach.add("members that joined during this member's outage");
+        }
+        Map<String, List<Item>> yields = new TreeMap<>();
+        for (Slot slot : slots.values()) {
+            String obstacle = obstacle(slot);
+            if (obstacle == null && (slot.foundHolder() || (knowsAll && outOfReach.isEmpty()))) {
+                slot.take();
+                slot.yields()
+                        .forEach(copy -> yields.computeIfAbsent(copy.member(), member -> new ArrayList<>())
+                                .add(copy.item()));
+                take.accept(slot);
+            } else {
+                slot.cancel();
+                // An arrival and the end of a silence restart the handover by themselves.
+                if (obstacle != null || knowsAll) {
+                    clock.retry(
+                            obstacle != null
+                                    ? obstacle
+                                    : outOfReach + " may still hold partitions, and cannot be asked");
+                }
+            }
+        }
+        yields.forEach((member, items) -> questions.add(Purpose.YIELD, member, items));
+    }
+
+    /** Returns why the answers do not allow taking the partition, or null. */
+    private @Nullable String obstacle(Slot slot) {
+        String obstacle = slot.answers.stream()
+                .filter(copy -> copy.item().reserved())
+                .map(copy -> otherMap(copy.member()))
+                .findFirst()
+                .orElse(failure);
+        return obstacle == null && overtaken && !slot.foundHolder()
+                ? "partitions keep moving between other members"
+                : obstacle;
+    }
+
+    static String otherMap(String member) {
+        return member + " has another map: all members must have the same settings and see the same members";
     }
 
     /** Asks all peers, and then those that the answers have added. Returns whether the survey is over. */

@@ -1,0 +1,111 @@
+package dev.hearsay.node.partition;
+
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import dev.hearsay.node.partition.HandoverOutbox.Question;
+import dev.hearsay.node.partition.HandoverOutbox.Timer;
+import dev.hearsay.node.partition.Inventory.Item;
+import dev.hearsay.node.partition.Slot.State;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The holder's side of a move: offers copies to their owners, and drops each once the owner's copy replaces it. */
+final class Offers {
+    /** How long a state that was sent at the end of a leave waits for its receipt: a round trip across an ocean. */
+    private static final long RECEIPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final String self;
+    private final Slots slots;
+    private final Questions questions;
+    private final HandoverClock clock;
+    private final HandoverOutbox out;
+
+    /** Once a leave has timed out: when each state that was sent counts as lost, unless its owner shows it. */
+    private final Map<Integer, Long> receiptsDue = new TreeMap<>();
+
+    private boolean awaitsReceipts;
+
+    Offers(String self, Slots slots, Questions questions, HandoverClock clock, HandoverOutbox out) {
+        this.self = self;
+        this.slots = slots;
+        this.questions = questions;
+        this.clock = clock;
+        this.out = out;
+    }
+
+    /** Offers those of the copies that other members own. */
+    void offer(Collection<Slot> copies, PartitionMap map) {
+        Map<String, List<Item>> offers = new TreeMap<>();
+        for (Slot slot : copies) {
+            if (!map.owns(self, slot.partition) && !slot.is(State.TAKING)) {
+                offers.computeIfAbsent(map.ownersOf(slot.partition).get(0), owner -> new ArrayList<>())
+                        .add(slots.show(slot.partition));
+            }
+        }
+        offers.forEach((owner, items) -> questions.add(Question.Purpose.OFFER, owner, items));
+    }
+
+    void onAnswer(Question offer, Inventory owners, PartitionMap map) {
+        for (Item theirs : owners.items()) {
+            Slot slot = slots.find(theirs.partition()).orElse(null);
+            if (slot != null
+                    && !map.owns(self, slot.partition)
+                    && theirs.active()
+                    && theirs.reserved()
+                    && theirs.history().replaces(slot.item().history())) {
+                releaseOrDrop(slot, slot.item().given() ? null : Discard.CONFLICT);
+            }
+        }
+        List<Slot> remaining = offer.items().stream()
+                .flatMap(item -> slots.find(item.partition()).stream())
+                .toList();
+        if (remaining.stream().anyMatch(slot -> slot.is(State.DRAINING))) {
+            clock.retry("this member's onRelease has not returned, or waits for another callback");
+        } else if (!remaining.isEmpty()) {
+            clock.retry(
+                    offer.member()
+                            + " has not acquired its partitions: it is still loading others, has no onAcquire, or cannot reach all members");
+        }
+    }
+
+    private void releaseOrDrop(Slot slot, @Nullable Discard why) {
+        slot.release(out);
+        if (slot.is(State.RELEASED)) {
+            slot.drop(why, out);
+            slots.remove(slot);
+            clock.onProgress();
+        }
+    }
+
+    /** Discards the copies of a stopped handover, and asks the owners for the receipts that are still awaited. */
+    void askForReceipts(@Nullable Discard why, PartitionMap map) {
+        giveUpAll(why);
+        offer(slots.all().stream().filter(Slot::hasSentState).toList(), map);
+    }
+
+    void giveUpAll(@Nullable Discard why) {
+        List.copyOf(slots.all()).forEach(slot -> giveUp(slot, why));
+    }
+
+    /** Says whether a stopped handover waits a moment for the owners to confirm the states that it has sent. */
+    void awaitReceipts(boolean awaits) {
+        awaitsReceipts = awaits;
+    }
+
+    /** Discards a copy, unless it may just have arrived. Owners confirm only when asked, and releases outlast the leave. */
+    void giveUp(Slot slot, @Nullable Discard why) {
+        long now = clock.nanos();
+        if (awaitsReceipts
+                && slot.hasSentState()
+                && receiptsDue.computeIfAbsent(slot.partition, any -> now + RECEIPT_NANOS) - now > 0) {
+            clock.wakeIn(Timer.Kind.RECEIPT, HandoverClock.FIRST_RETRY_NANOS);
+        } else {
+            releaseOrDrop(slot, why);
+        }
+    }
+}
