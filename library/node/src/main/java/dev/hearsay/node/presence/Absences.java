@@ -173,9 +173,7 @@ final class Absences {
         forgetOutdated();
         List<Absentee> absentees = new ArrayList<>();
         for (Member member : loop.snapshot().members()) {
-            if (missesPings(member)
-                    && ApiConversion.status(member) != Status.LEAVING
-                    && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE)) {
+            if (isAbsent(member) && ApiConversion.status(member) != Status.LEAVING) {
                 long reapedAt = member.since() + context.setup().config().reapFailedAfterNanos();
                 absentees.add(describe(member.name(), member.address(), listed.get(member.name()), reapedAt));
             }
@@ -185,8 +183,15 @@ final class Absences {
         return absentees;
     }
 
-    static boolean missesPings(Member member) {
-        return member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD;
+    /** Returns whether any member that shares state misses pings. */
+    boolean any() {
+        forgetOutdated();
+        return !unlisted.isEmpty() || loop.snapshot().members().stream().anyMatch(Absences::isAbsent);
+    }
+
+    private static boolean isAbsent(Member member) {
+        return (member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD)
+                && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE);
     }
 
     /** The absence is null for a member that was already listed as failed at this member's start. */

@@ -45,13 +45,17 @@ public final class NodePresence implements Feature {
         this.briefings = new Briefings(context, absences);
     }
 
-    /** Returns a member's state. A name that nobody has mentioned counts as silent, because nothing shows its end. */
+    /** Returns a member's state. */
     public Presence of(String name) {
         Member member = loop.member(name);
         // A refusal alone proves nothing, because a firewall or a dead proxy refuses connections too.
-        if (refuses(name) && (member == null || member.claimed() != MemberState.ALIVE)) {
-            return Presence.ENDED;
-        }
+        boolean ended = refuses(name) && (member == null || member.claimed() != MemberState.ALIVE);
+        return ended ? Presence.ENDED : listed(name);
+    }
+
+    /** Returns what the member list alone shows. An unlisted member is silent: it may have failed before this one joined. */
+    public Presence listed(String name) {
+        Member member = loop.member(name);
         return member == null ? Presence.SILENT : Presence.of(ApiConversion.toApi(member));
     }
 
@@ -77,6 +81,11 @@ public final class NodePresence implements Feature {
     /** Returns the {@link #absentees} that this member knows only from older members. */
     public List<String> unlistedAbsentees() {
         return absentees().stream().filter(name -> loop.member(name) == null).toList();
+    }
+
+    /** Returns whether a member that shares state misses pings, even one that is unlisted or counts as replaced. */
+    public boolean mayBeSplit() {
+        return absences.any();
     }
 
     /** Returns the listed members since whose failure the cluster has not regained its size. */

@@ -3,7 +3,6 @@ package dev.hearsay.node.topic;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -12,6 +11,8 @@ import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.presence.Presence;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.Locality;
 import dev.hearsay.node.runtime.LogLimit;
@@ -41,6 +42,7 @@ public final class Directory {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Members members;
+    private final NodePresence presence;
     private final String self;
     private final Map<String, Write> unwritten = new LinkedHashMap<>();
     private final LogLimit refusalLines = new LogLimit();
@@ -56,6 +58,7 @@ public final class Directory {
         this.context = context;
         this.loop = context.loop();
         this.members = context.members();
+        this.presence = context.feature(NodePresence.class);
         this.self = members.self().name();
     }
 
@@ -106,11 +109,7 @@ public final class Directory {
 
     /** Returns whether a member that is out of reach may have subscribed unnoticed. */
     boolean mayLackSubscriptions() {
-        return context.feature(NodeArrival.class).hasMissedCluster()
-                || loop.snapshot().members().stream()
-                        .filter(member ->
-                                member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD)
-                        .anyMatch(member -> sharesState(member.name()));
+        return context.feature(NodeArrival.class).hasMissedCluster() || presence.mayBeSplit();
     }
 
     /** Returns whether this member has its cluster's state. Until then, an empty list of subscribers proves nothing. */
@@ -151,20 +150,18 @@ public final class Directory {
         return member == null ? Locality.UNKNOWN : Locality.announced(member.meta());
     }
 
-    /** A damped member that answers counts, because it does not know that it is damped. */
+    NodePresence presence() {
+        return presence;
+    }
+
+    /** A restarting member counts until its verdict. */
     boolean live(String name) {
-        Member member = loop.member(name);
-        return member != null && member.claimed().live();
+        Presence state = presence.listed(name);
+        return state.answers() || state == Presence.RESTARTING;
     }
 
     boolean isListed(String name) {
         return loop.member(name) != null;
-    }
-
-    /** An unlisted member counts, because a newcomer does not learn of members that have already failed. */
-    boolean failed(String name) {
-        Member member = loop.member(name);
-        return member == null || member.claimed() == MemberState.DEAD;
     }
 
     /** Returns a value that changes each time the member subscribes anew, or null if it does not subscribe. */

@@ -2,6 +2,7 @@ package dev.hearsay.node.topic;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.callback.RunningWork;
+import dev.hearsay.node.presence.Presence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -351,7 +352,7 @@ final class LocalTopic {
             } else if (subscription != null) {
                 overlay.add(member, directory.locality(member));
             }
-            if (declared != null && directory.failed(member)) {
+            if (declared != null && directory.presence().listed(member) == Presence.SILENT) {
                 boolean awaited = awaitsFailed(member) || (before != null && !confirmations.isEmpty());
                 failedSubscribers.put(member, awaited && directory.isListed(member));
             } else {

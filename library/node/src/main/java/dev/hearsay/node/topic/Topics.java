@@ -133,6 +133,11 @@ public final class Topics implements Links.Receiver {
         }
     }
 
+    /** A member's machine has refused a connection. */
+    void onRefusal(String member) {
+        topics.all().forEach(topic -> topic.onProcessEnded(member));
+    }
+
     /** A fact has been written or dropped. */
     public void onFact(EntryId fact) {
         String topic = Directory.topicOf(fact);
@@ -171,7 +176,7 @@ public final class Topics implements Links.Receiver {
         });
         for (String member : members) {
             if (topics.all().stream().anyMatch(topic -> topic.awaitsFailed(member))) {
-                links.checkGone(member, () -> topics.all().forEach(topic -> topic.onProcessEnded(member)));
+                context.directory().presence().dial(member, 0);
             }
         }
     }
