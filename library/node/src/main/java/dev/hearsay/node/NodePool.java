@@ -11,6 +11,7 @@ import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.log.ActivityLog;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
@@ -67,11 +68,18 @@ final class NodePool implements Pool, Feature {
         requireNonNull(member, "member is null");
         CompletableFuture<Boolean> result = context.promises().make();
         context.loop().command(() -> {
-            Runnable cancel = context.loop().schedule(() -> context.promises().complete(result, false), REFUSAL_NANOS);
-            context.links().checkGone(member, () -> {
-                cancel.run();
-                context.promises().complete(result, true);
+            NodePresence presence = context.feature(NodePresence.class);
+            Runnable unsubscribe = presence.onRefusal(name -> {
+                if (name.equals(member)) {
+                    context.promises().complete(result, true);
+                }
             });
+            Runnable giveUp = () -> {
+                unsubscribe.run();
+                context.promises().complete(result, false);
+            };
+            context.loop().schedule(giveUp, REFUSAL_NANOS);
+            presence.dial(member, 0);
         });
         return result;
     }

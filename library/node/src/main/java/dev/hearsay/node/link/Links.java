@@ -152,21 +152,10 @@ public final class Links {
         return current;
     }
 
-    /**
-     * Dials a member's last address once, even if it has failed. Runs the action if its machine refuses, which shows that
-     * the process is gone. Silence shows nothing.
-     */
-    public void checkGone(String member, Runnable onGone) {
-        Member known = loop.member(member);
-        if (known != null) {
-            checkGone(member, known.address(), onGone);
-        }
-    }
-
-    /** Does the same for a member that need not be listed. */
-    public void checkGone(String member, Address address, Runnable onGone) {
+    /** Dials an address once, and runs the action if the machine refuses. Capabilities ask presence, which shares the result. */
+    public void probe(String member, Address address, Runnable onRefused) {
         if (!loop.stopped()) {
-            new RefusalProbe(onGone).start(this, member, address);
+            new RefusalProbe(onRefused).start(this, member, address);
         }
     }
 

@@ -106,7 +106,7 @@ public final class NodePresence implements Feature {
         }
         Dials current = dials.computeIfAbsent(name, any -> new Dials());
         current.lastAt = loop.nanoTime();
-        context.links().checkGone(name, address, () -> {
+        context.links().probe(name, address, () -> {
             if (dials.get(name) == current) {
                 current.refused = true;
                 onRefused(name);
