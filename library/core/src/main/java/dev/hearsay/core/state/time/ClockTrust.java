@@ -4,7 +4,6 @@ import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.spread.Partners;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Tells whether what looks old by the pool's time is really that old. A clock that has jumped makes everything look old,
@@ -14,6 +13,9 @@ import java.util.concurrent.TimeUnit;
  * on to expired entries that the others have dropped.
  */
 final class ClockTrust {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
     private final HybridClock clock;
     private final PoolTime time;
     private final Partners partners;
@@ -46,13 +48,13 @@ final class ClockTrust {
     /** Returns what others are told in {@link StateFrame.Summary#steadySeconds}. */
     int steadySeconds(long now) {
         review(now);
-        long seconds = TimeUnit.NANOSECONDS.toSeconds(Math.min(now - vouchedSince, graceNanos));
+        long seconds = Math.min(now - vouchedSince, graceNanos) / NANOS_PER_SECOND;
         return time.agreed() ? (int) Math.min(seconds, Integer.MAX_VALUE) : 0;
     }
 
     void onSummary(StateFrame.Summary summary, long now) {
         review(now);
-        long steadyNanos = TimeUnit.SECONDS.toNanos(summary.steadySeconds());
+        long steadyNanos = summary.steadySeconds() * NANOS_PER_SECOND;
         if (Math.abs(summary.settled().wallMillis() - clock.wallMillis(now)) <= clock.skewMillis()
                 && steadyNanos > now - vouchedSince) {
             vouchedSince = now - steadyNanos;
@@ -76,7 +78,7 @@ final class ClockTrust {
      * clock, or written before.
      */
     private boolean confirms(long millis, long steadyNanos) {
-        boolean timed = TimeUnit.NANOSECONDS.toMillis(steadyNanos) >= millis;
+        boolean timed = steadyNanos / NANOS_PER_MILLI >= millis;
         return time.agreed() ? timed || steadyNanos >= graceNanos : timed && partners.count(1) == 0;
     }
 }

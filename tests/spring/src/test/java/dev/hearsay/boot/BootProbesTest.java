@@ -20,10 +20,10 @@ import org.springframework.context.annotation.Configuration;
 
 /** The manual's readiness path, over HTTP and outside Kubernetes. */
 @HearsayTest(
-        value = ProbesTest.App.class,
+        value = BootProbesTest.App.class,
         instances = 0,
         properties = {"spring.cloud.bus.enabled=false", "spring.main.cloud-platform=none"})
-class ProbesTest {
+class BootProbesTest {
     private final HttpClient client = HttpClient.newHttpClient();
 
     @Configuration(proxyBeanMethods = false)
