@@ -22,7 +22,7 @@ import java.util.function.IntFunction;
  *
  * <pre>{@code
  * Map<Integer, Long> hits = new ConcurrentHashMap<>();
- * Codec<Long> number = Codec.json(Long.class);
+ * Codec<Long> number = Codec.json(Long.class); // needs Jackson
  * RequestType<Long, Long> add = RequestType.of("add", number, number);
  * Partitions partitions = cluster.partitions()
  *         .onAcquire(number, (partition, received) -> hits.put(partition, received.orElse(0L)))
