@@ -66,7 +66,7 @@ public interface Topic<T> {
      *
      * @param last how many earlier messages of each publisher come first, as far as they are kept
      * @throws IllegalArgumentException if {@code last} is not 0 to {@value #MAX_HISTORY}
-     * @throws IllegalStateException if the member is closed, or has {@linkplain #MAX_SUBSCRIPTIONS too many} subscriptions
+     * @throws IllegalStateException if the member {@linkplain Cluster#closed has stopped}, or has {@linkplain #MAX_SUBSCRIPTIONS too many} subscriptions
      */
     Cluster.Subscription subscribe(int last, TopicListener<T> listener);
 
