@@ -26,6 +26,7 @@ import dev.hearsay.node.shutdown.Losses;
 import dev.hearsay.node.shutdown.NodeShutdown;
 import dev.hearsay.node.state.NodeCooldowns;
 import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.node.state.StateFetches;
 import dev.hearsay.node.state.StateStore;
 import dev.hearsay.node.topic.NodeTopics;
 import java.util.List;
@@ -66,6 +67,7 @@ final class FeatureList {
         all.add(NodePartitions.class, context -> new NodePartitions(context))
                 .answers((context, requests) -> NodePartitions.assist(context, requests));
         all.add(NodeEntities.class, context -> new NodeEntities(context));
+        all.add(StateFetches.class, context -> new StateFetches(context));
         all.add(NodeLeases.class, context -> new NodeLeases(context)).receives(leases -> leases.receiver(), Kind.LEASE);
         all.add(NodeCooldowns.class, context -> new NodeCooldowns(context));
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);

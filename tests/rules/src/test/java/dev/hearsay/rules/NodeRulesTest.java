@@ -86,7 +86,13 @@ class NodeRulesTest {
         if (BASE.contains(from)) {
             return BASE.subList(0, BASE.indexOf(from) + 1).contains(to);
         }
-        return to.equals(from) || BASE.contains(to) || (!to.isEmpty() && target.isAssignableTo(Feature.class));
+        return to.equals(from) || BASE.contains(to) || (!to.isEmpty() && isOfFeature(target));
+    }
+
+    /** A feature's nested types are the values in its signatures. */
+    private static boolean isOfFeature(JavaClass type) {
+        return type.getEnclosingClass().orElse(type).isAssignableTo(Feature.class)
+                || type.isAssignableTo(Feature.class);
     }
 
     private static String part(JavaClass type) {

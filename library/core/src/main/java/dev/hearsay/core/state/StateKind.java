@@ -23,7 +23,13 @@ public final class StateKind {
     /** A value that the owner gave a register. Concurrent values stay side by side (multi-value register). */
     public static final int REGISTER = 5;
 
-    /** How many of a member's facts may be subscriptions to topics. */
+    /**
+     * Begins the key of a fact that is a subscription. Such facts are many and short-lived, so they have their own quota, and
+     * their tombstones lapse early. Every member must apply that rule, whichever capabilities it runs.
+     */
+    public static final String SUBSCRIPTION_PREFIX = "hearsay.topic/";
+
+    /** How many of a member's facts may be subscriptions. */
     public static final int MAX_SUBSCRIPTION_FACTS = 1 << 14;
 
     private StateKind() {}

@@ -1,5 +1,6 @@
 package dev.hearsay.node.lease;
 
+import dev.hearsay.node.state.StateFetches.Mark;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

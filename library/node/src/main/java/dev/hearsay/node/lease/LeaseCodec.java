@@ -24,6 +24,8 @@ import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Sync;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
+import dev.hearsay.node.state.StateFetches;
+import dev.hearsay.node.state.StateFetches.Mark;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import org.jspecify.annotations.Nullable;
@@ -78,10 +80,10 @@ final class LeaseCodec {
         } else if (message instanceof Settled m) {
             out.u8(12).i64(m.attempt());
         } else if (message instanceof Fetch m) {
-            out.u8(13).i64(m.id()).i32(m.process()).flag(m.orAll());
-            out.optional(m.after(), id -> writeId(id, out)).list(U16, m.cells(), cell -> writeCell(cell, out));
+            writeRequest(m.request(), out.u8(13));
         } else if (message instanceof Fetched m) {
-            out.u8(14).i64(m.id()).i32(m.process()).optional(m.page(), page -> writePage(page, out));
+            out.u8(14).i64(m.reply().id()).i32(m.reply().process());
+            out.optional(m.reply().page(), page -> writePage(page, out));
         } else if (message instanceof Marked m) {
             write(m.unmarked(), out);
             out.i32(m.mark().process()).i64(m.mark().sum());
@@ -121,10 +123,19 @@ final class LeaseCodec {
             case 9 -> new Drop(in.i64());
             case 10 -> new Sync(in.flag(), in.list(U16, () -> held(in)));
             case 12 -> new Settled(in.i64());
-            case 13 -> new Fetch(in.i64(), in.i32(), in.flag(), entryId(in), in.list(U16, () -> cell(in)));
-            case 14 -> new Fetched(in.i64(), in.i32(), in.optional(() -> page(in)));
+            case 13 -> new Fetch(request(in));
+            case 14 -> new Fetched(new StateFetches.Reply(in.i64(), in.i32(), in.optional(() -> page(in))));
             default -> throw in.malformed("its type " + type + " is unknown");
         };
+    }
+
+    private static void writeRequest(StateFetches.Request request, BinaryWriter out) {
+        out.i64(request.id()).i32(request.process()).flag(request.orAll());
+        out.optional(request.after(), id -> writeId(id, out)).list(U16, request.cells(), cell -> writeCell(cell, out));
+    }
+
+    private static StateFetches.Request request(BinaryReader in) {
+        return new StateFetches.Request(in.i64(), in.i32(), in.flag(), entryId(in), in.list(U16, () -> cell(in)));
     }
 
     private static void writePage(MissingEntries.Page page, BinaryWriter out) {

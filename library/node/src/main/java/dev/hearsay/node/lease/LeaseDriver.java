@@ -17,6 +17,7 @@ import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.state.StateFetches.Mark;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.util.HashMap;
@@ -198,12 +199,6 @@ final class LeaseDriver {
         protocol().surveys.begin(id, name, now(), out);
     }
 
-    void onTurnEnd() {
-        if (visibility != null) {
-            visibility.state.onTurnEnd();
-        }
-    }
-
     void onEvents(List<Event> events) {
         for (Event event : events) {
             if (protocol != null && event instanceof Event.MemberEvent about) {
@@ -340,7 +335,7 @@ final class LeaseDriver {
             return;
         }
         Acquisition acquisition = request.acquisition;
-        acquisition.compare(visibility().state::includes);
+        acquisition.compare(visibility().fetches::includes);
         Handle handle = request.won.get();
         if (handle != null) {
             grant(request, handle);

@@ -1,11 +1,9 @@
 package dev.hearsay.node.lease;
 
 import dev.hearsay.api.lease.Holder;
-import dev.hearsay.core.state.EntryId;
-import dev.hearsay.core.state.StateFrame;
-import dev.hearsay.core.state.exchange.MissingEntries;
+import dev.hearsay.node.state.StateFetches;
+import dev.hearsay.node.state.StateFetches.Mark;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** What members say about leases and claims. {@link LeaseCodec} has the bytes. */
 sealed interface LeaseMessage {
@@ -94,11 +92,7 @@ sealed interface LeaseMessage {
     /** Brings the mark of a vote that had {@link Mark#PENDING}. Like the next two, it may be lost or out of order. */
     record Settled(long attempt) implements LeaseMessage {}
 
-    /** Asks the process of a mark for a {@linkplain MissingEntries#page page} of the entries that the sender lacks. */
-    record Fetch(
-            long id, int process, boolean orAll, @Nullable EntryId after, List<StateFrame.Cell> cells)
-            implements LeaseMessage {}
+    record Fetch(StateFetches.Request request) implements LeaseMessage {}
 
-    /** Answers {@link Fetch}. The page is null if the cells were too few. */
-    record Fetched(long id, int process, MissingEntries.@Nullable Page page) implements LeaseMessage {}
+    record Fetched(StateFetches.Reply reply) implements LeaseMessage {}
 }

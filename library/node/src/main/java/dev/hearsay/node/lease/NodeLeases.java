@@ -442,7 +442,6 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public void onTurnEnd() {
-        driver.onTurnEnd();
         // A voter's first term runs from the node's start, not from the first proposal.
         if (!starting) {
             starting = true;

@@ -3,6 +3,8 @@ package dev.hearsay.node.lease;
 import dev.hearsay.node.lease.LeaseMessage.Marked;
 import dev.hearsay.node.lease.LeaseMessage.Settled;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.state.StateFetches;
+import dev.hearsay.node.state.StateFetches.Mark;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -30,23 +32,21 @@ final class ReleasedWrites {
     }
 
     private final NodeLoop loop;
-    private final LocalState state;
     private final StateFetches fetches;
     private final BiConsumer<String, LeaseMessage> send;
 
     /** Completes when the fetches so far have ended. A scope without fetches has no entry. */
     private final Map<Scope, CompletableFuture<Void>> fetching = new HashMap<>();
 
-    ReleasedWrites(NodeLoop loop, LocalState state, StateFetches fetches, BiConsumer<String, LeaseMessage> send) {
+    ReleasedWrites(NodeLoop loop, StateFetches fetches, BiConsumer<String, LeaseMessage> send) {
         this.loop = loop;
-        this.state = state;
         this.fetches = fetches;
         this.send = send;
     }
 
     /** Fetches a member's state, for as long as that is wanted and the member answers. */
     void fetch(Scope scope, String member, Mark mark, BooleanSupplier wanted) {
-        if (!state.includes(mark)) {
+        if (!fetches.includes(mark)) {
             CompletableFuture<Void> ended = new CompletableFuture<>();
             CompletableFuture<Void> all = fetching.merge(scope, ended, CompletableFuture::allOf);
             var unused = all.thenRun(() -> fetching.remove(scope, all));
@@ -61,11 +61,11 @@ final class ReleasedWrites {
                 .filter(Objects::nonNull)
                 .toArray(CompletableFuture<?>[]::new);
         if (open.length == 0) {
-            return state.mark();
+            return fetches.mark();
         }
         var unused = CompletableFuture.allOf(open)
                 .thenRun(() ->
-                        loop.command(() -> send.accept(candidate, Marked.of(new Settled(attempt), state.mark()))));
+                        loop.command(() -> send.accept(candidate, Marked.of(new Settled(attempt), fetches.mark()))));
         return Mark.PENDING;
     }
 }

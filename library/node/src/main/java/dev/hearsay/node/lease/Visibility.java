@@ -14,6 +14,8 @@ import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
 import dev.hearsay.node.lease.ReleasedWrites.Scope;
+import dev.hearsay.node.state.StateFetches;
+import dev.hearsay.node.state.StateFetches.Mark;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -39,7 +41,6 @@ final class Visibility {
         void onAgreed(String voter, long attempt, Mark mark);
     }
 
-    final LocalState state;
     final StateFetches fetches;
     final VoterArrival arrival;
 
@@ -57,9 +58,9 @@ final class Visibility {
             BiConsumer<String, LeaseMessage> send,
             Predicate<String> votesOnClaims,
             Votes votes) {
-        this.state = new LocalState(context);
-        this.fetches = new StateFetches(context.loop(), state, seed, send);
-        this.released = new ReleasedWrites(context.loop(), state, fetches, send);
+        this.fetches = context.feature(StateFetches.class);
+        fetches.connect(seed, (member, request) -> send.accept(member, new Fetch(request)));
+        this.released = new ReleasedWrites(context.loop(), fetches, send);
         this.arrival =
                 new VoterArrival(context.loop(), context.name(), context.setup().voters(), send);
         this.send = send;
@@ -79,10 +80,10 @@ final class Visibility {
         } else if (message instanceof Answer answer && answer.verdict() == Verdict.AGREED) {
             // A claim waits for every voter, and must not wait for a first fetch. The ready voters have the releasers'
             // writes.
-            Mark recent = state.markOfRecent();
+            Mark recent = fetches.markOfRecent();
             mark = recent != null ? recent : released.markVote(Scope.CLAIMS, member, answer.attempt());
         } else if (endsGrant || message instanceof Report) {
-            mark = state.mark();
+            mark = fetches.mark();
         }
         send.accept(member, Marked.of(message, mark));
     }
@@ -108,9 +109,9 @@ final class Visibility {
         } else if (message instanceof Settled settled) {
             votes.onAgreed(from, settled.attempt(), mark);
         } else if (message instanceof Fetch fetch) {
-            state.answer(fetch, reply -> send.accept(from, reply));
-        } else if (message instanceof Fetched reply) {
-            fetches.onFetched(from, reply);
+            fetches.answer(fetch.request(), reply -> send.accept(from, new Fetched(reply)));
+        } else if (message instanceof Fetched fetched) {
+            fetches.onReply(from, fetched.reply());
         }
         protocol.accept(message);
     }

@@ -5,6 +5,7 @@ import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.state.StateFetches.Mark;
 import dev.hearsay.wire.Trailer;
 import java.util.HashSet;
 import java.util.Set;

@@ -22,24 +22,20 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
-import dev.hearsay.core.state.exchange.MissingEntries;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.HeapBudget;
-import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,15 +44,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's shared state, as its application sees it. Reads use the entries that the last turn has published. A write
  * goes to the core on the loop, and completes when the store has it.
  */
 public final class NodeSharedState implements State, Feature {
-    private static final Logger log = LoggerFactory.getLogger(NodeSharedState.class);
     private static final String FIGURES = "hearsay.state_";
 
     private final FeatureContext context;
@@ -71,10 +64,17 @@ public final class NodeSharedState implements State, Feature {
     private final LiveFacts liveFacts;
     private final UnreadableValues unreadable;
     private final RegisterUpdates updates;
+    private final StoredEntries stored;
+    private final SyncProgress sync;
+    private final StateLog stateLog;
+    private final StateOrigin origin = new StateOrigin();
+    private final ReplicationWatch replication;
+    private final PoolClock clock;
+    private final DelayHistogram delays = new DelayHistogram();
+    private final RecentEntries recent = new RecentEntries();
+    private final @Nullable StateStore store;
 
-    /** Tombstones of registers, which the store gets after the turn's values. On the loop, like the fields below. */
-    private final List<EntryId> replacedValues = new ArrayList<>();
-
+    /** On the loop, like the fields below. */
     @SuppressWarnings("NullAway.Init") // Since begin().
     private SharedState core;
 
@@ -87,47 +87,13 @@ public final class NodeSharedState implements State, Feature {
     /** The time of this turn's first change. */
     private long turnMillis;
 
-    private long replica;
     private long beganAt;
     private boolean begun;
 
-    private final LogLimit quarantineLines = new LogLimit();
-
-    private final @Nullable StateStore store;
-
-    /** What the budget knows of the entries. On the loop. */
+    /** What the budget knows of the entries. */
     private long countedBytes;
 
-    private final StateLog stateLog;
-    private final StateOrigin origin = new StateOrigin();
-    private final ReplicationWatch replication;
-
-    /** Saves entries that are dropped, and says where. */
-    private Function<List<Entry>, String> setAside = dropped -> "They are not saved";
-
-    /**
-     * The entries that this turn drops, by reason. The store learns of the changes since the first only when these are
-     * saved.
-     */
-    private final Map<String, List<Entry>> dropped = new LinkedHashMap<>();
-
-    private final List<Event.StateChanged> unkept = new ArrayList<>();
-    private final PoolClock clock;
-
-    /** The futures that wait for a comparison, by member. */
-    private final Map<String, List<CompletableFuture<Void>>> comparisons = new LinkedHashMap<>();
-
     private final List<Runnable> afterHandoff = new ArrayList<>();
-
-    private final DelayHistogram delays = new DelayHistogram();
-    private final CompletableFuture<Void> firstSync = new CompletableFuture<>();
-
-    /** When the last chunk of a fetch arrived; null before the first. */
-    private @Nullable Long progressAt;
-
-    private volatile boolean inFirstFetch;
-
-    private final RecentEntries recent = new RecentEntries();
 
     /**
      * Makes an empty state. {@link #begin} starts it.
@@ -150,12 +116,14 @@ public final class NodeSharedState implements State, Feature {
         this.pace = new WritePace(config.maxBacklogBytes());
         this.writer = new StateWriter(context, store, pace);
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
+        this.stored = new StoredEntries(store, stateLog);
+        this.sync = new SyncProgress(context, then -> tickets().take(then));
         this.replication = new ReplicationWatch(context.loop(), config);
     }
 
     /** Sets what saves entries before they are dropped, and returns a sentence that says where. Call it before {@link #begin}. */
     public void setAsideWith(Function<List<Entry>, String> saver) {
-        setAside = saver;
+        stored.setAsideWith(saver);
     }
 
     /** Lets the member confirm the writes and cooldowns of other members, and keep their tickets. */
@@ -203,145 +171,89 @@ public final class NodeSharedState implements State, Feature {
     public void begin(SharedState state, long now, Outbox out) {
         core = state;
         watchers.begin(state);
-        replica = state.replica();
         beganAt = now;
         state.onClock(context.loop().wallMillis(), now);
         if (store == null || store.writtenBy().isEmpty()) {
             origin.onEmptyStart(context.loop().wallMillis());
         }
-        if (store != null) {
-            List<Entry> kept = store.takeEntries();
-            Set<Long> writers = store.writtenBy();
-            state.restoreMark(store.mark(), store.synced());
-            int refused = state.restore(kept, store.synced(), writers, now, out);
-            if (refused > 0) {
-                log.warn(
-                        "member '{}' does not use {} of the {} entries of its state store: they do not match their checksums, or break a rule of their type",
-                        context.name(),
-                        refused,
-                        kept.size());
-            }
-            store.mark(state.mark());
-            store.begin(alone(kept, writers, store.synced(), replica));
-        }
+        stored.restore(state, now, out);
         begun = true;
-    }
-
-    /** Returns the processes of this node whose writes may exist nowhere else, the present one included. */
-    private static Set<Long> alone(List<Entry> kept, Set<Long> writers, long synced, long replica) {
-        Set<Long> alone = new LinkedHashSet<>();
-        for (Entry entry : kept) {
-            if (entry.time() > synced && writers.contains(entry.writer())) {
-                alone.add(entry.writer());
-            }
-        }
-        alone.add(replica);
-        return alone;
     }
 
     /** Handles an event, and returns whether it was about shared state. */
     public boolean on(Event event) {
         if (event instanceof Event.StateChanged change) {
-            watchers.onChanged(change);
-            entries.apply(change, entries());
-            origin.onChanged(change.after());
-            if (recent.isComplete() && change.after() != null) {
-                noteIfRecent(change.after());
-            }
-            if (!changed) {
-                changed = true;
-                turnMillis = poolMillis();
-            }
-            if (begun && !dropped.isEmpty()) {
-                unkept.add(change);
-            } else if (begun) {
-                keep(change);
-            }
-            return true;
+            onChanged(change);
         } else if (event instanceof Event.StateProgress progress) {
-            onProgress(progress.complete());
+            sync.onProgress(progress.complete());
             watchers.onProgress(progress);
-            return true;
-        }
-        if (event instanceof Event.StateSynced synced) {
-            firstSync.complete(null);
-            inFirstFetch = false;
-            if (store != null) {
-                store.synced(synced.stamp());
-            }
-            return true;
+        } else if (event instanceof Event.StateSynced synced) {
+            sync.onSynced();
+            stored.onSynced(synced.stamp());
+        } else if (event instanceof Event.StateCompared compared) {
+            sync.onCompared(compared);
         } else if (event instanceof Event.StateClockApart apart) {
             clock.log(apart, core);
-            return true;
-        } else if (event instanceof Event.StateQuarantined quarantined) {
-            logQuarantined(quarantined.what());
-            return true;
         } else if (event instanceof Event.StateSetAside aside) {
-            dropped.computeIfAbsent(aside.reason(), reason -> new ArrayList<>()).add(aside.entry());
-            return true;
-        } else if (event instanceof Event.StateCompared compared) {
-            onCompared(compared);
-            return true;
+            stored.onSetAside(aside);
         } else if (event instanceof Event.StateHandedOff) {
             afterHandoff.forEach(context.loop()::command);
             afterHandoff.clear();
-            return true;
+        } else {
+            return stateLog.on(event, context.loop().nanoTime());
         }
-        return stateLog.on(event, context.loop().nanoTime());
+        return true;
+    }
+
+    private void onChanged(Event.StateChanged change) {
+        Entry after = change.after();
+        watchers.onChanged(change);
+        entries.apply(change, entries());
+        origin.onChanged(after);
+        if (recent.isComplete() && after != null) {
+            noteIfRecent(after);
+        }
+        if (!changed) {
+            changed = true;
+            turnMillis = poolMillis();
+        }
+        if (begun) {
+            stored.onChanged(change, core);
+            countDelay(after);
+        }
     }
 
     private void noteIfRecent(Entry entry) {
         // A stored entry may be the last copy of a confirmed write, however old it is.
-        if (!begun || (firstSync.isDone() && !context.lifecycle().phase().arriving())) {
+        if (!begun || (sync.hasSynced() && !context.lifecycle().phase().arriving())) {
             recent.end();
         } else {
             recent.onChanged(entry, poolMillis());
         }
     }
 
-    /** Returns what this member may have beyond the ready members, while it starts. */
-    public RecentEntries recentEntries() {
-        return recent;
+    private void countDelay(@Nullable Entry entry) {
+        if (entry != null && entry.writer() != core.replica()) {
+            long written = HybridClock.millis(entry.time());
+            if (written >= core.wallMillis(beganAt)) {
+                delays.count(turnMillis - written);
+            }
+        }
     }
 
-    /** A founder that turns out to lack much of the state is not ready until it has it. */
-    private void onProgress(boolean complete) {
-        boolean first = progressAt == null && !firstSync.isDone();
-        progressAt = context.loop().nanoTime();
-        inFirstFetch = !complete && (first || inFirstFetch);
-        if (first && !complete && context.lifecycle().founded()) {
-            context.lifecycle().ignoreRefusals();
-            context.lifecycle().hold().close();
-        }
+    /** Returns what this member may have beyond the ready members, while it starts. */
+    RecentEntries recentEntries() {
+        return recent;
     }
 
     /** Returns whether no fetch is under way, and no chunk has arrived for so long. */
     public boolean isFetchIdleFor(long nanos) {
-        return !core.vitals().fetching()
-                && (progressAt == null || context.loop().nanoTime() - progressAt >= nanos);
+        return !core.vitals().fetching() && sync.isQuietFor(nanos);
     }
 
     /** Returns whether the node has some chunks of its first state, and lacks others. Any thread. */
     public boolean isInFirstFetch() {
-        return inFirstFetch;
-    }
-
-    private void onCompared(Event.StateCompared compared) {
-        for (CompletableFuture<Void> promise : comparisons.getOrDefault(compared.member(), List.of())) {
-            if (compared.complete()) {
-                // In a later turn: this one publishes its entries only at its end.
-                context.loop()
-                        .command(() -> tickets().take(() -> context.promises().complete(promise, null)));
-            } else {
-                context.promises()
-                        .fail(
-                                promise,
-                                new IllegalStateException(
-                                        "cannot catch up with '" + compared.member()
-                                                + "': it is not a live member that shares state, or this member had to refuse some of its entries"));
-            }
-        }
-        comparisons.remove(compared.member());
+        return sync.isInFirstFetch();
     }
 
     /**
@@ -374,38 +286,6 @@ public final class NodeSharedState implements State, Feature {
                 && !context.loop().conditions().has(ConditionKind.STORE_FAILING);
     }
 
-    private void logQuarantined(Quarantine.Quarantined what) {
-        if (quarantineLines.pass(context.loop().nanoTime())) {
-            EntryId id = what.entry().id();
-            log.warn(
-                    "member '{}' has an entry of shared state that {}: {} '{}'; it is not used{}",
-                    context.name(),
-                    what.reason().text(),
-                    StateKind.text(id.kind()),
-                    id.collection(),
-                    quarantineLines.takeHeldBack());
-        }
-    }
-
-    private void keep(Event.StateChanged change) {
-        Entry after = change.after();
-        Entry before = change.before();
-        if (store != null && after != null && after.deleted() && after.id().kind() == StateKind.REGISTER) {
-            replacedValues.add(after.id());
-        } else if (store != null && after != null) {
-            store.changed(after.id(), after);
-        } else if (store != null && before != null) {
-            store.mark(core.mark());
-            store.changed(before.id(), null);
-        }
-        if (after != null && after.writer() != replica) {
-            long written = HybridClock.millis(after.time());
-            if (written >= core.wallMillis(beganAt)) {
-                delays.count(turnMillis - written);
-            }
-        }
-    }
-
     @Override
     public void examine(Checkup checkup) {
         StateChecks.examine(context.setup(), core.vitals(), store != null, checkup);
@@ -423,18 +303,7 @@ public final class NodeSharedState implements State, Feature {
     /** Publishes the turn's changes, and then tells the watchers. */
     @Override
     public void onTurnEnd() {
-        if (!dropped.isEmpty()) {
-            dropped.forEach((reason, all) -> stateLog.setAside(all, reason, setAside.apply(all)));
-            dropped.clear();
-            unkept.forEach(this::keep);
-            unkept.clear();
-        }
-        if (store != null && !replacedValues.isEmpty()) {
-            for (EntryId id : replacedValues) {
-                store.changed(id, entries().get(id));
-            }
-            replacedValues.clear();
-        }
+        stored.onTurnEnd(core);
         stateLog.endTurn();
         if (changed) {
             changed = false;
@@ -457,19 +326,8 @@ public final class NodeSharedState implements State, Feature {
         return core.entries();
     }
 
-    /** See {@link SharedState#sum}. */
-    public long sum() {
-        return core.sum();
-    }
-
-    /** See {@link SharedState#replica}. */
-    public long replica() {
-        return replica;
-    }
-
-    /** See {@link SharedState#missingEntries}. */
-    public MissingEntries missingEntries() {
-        return core.missingEntries();
+    SharedState core() {
+        return core;
     }
 
     /** Publishes the pool's time. If it has jumped back, names each member's first fact, as facts may have looked expired. */
@@ -482,7 +340,7 @@ public final class NodeSharedState implements State, Feature {
 
     /** Returns whether this node has caught up with another member, or has none to catch up with. */
     public boolean hasCaughtUp() {
-        return firstSync.isDone() || !core.hasPartners();
+        return sync.hasSynced() || !core.hasPartners();
     }
 
     // ---- on any thread
@@ -622,26 +480,12 @@ public final class NodeSharedState implements State, Feature {
 
     @Override
     public CompletableFuture<Void> caughtUp() {
-        context.lifecycle().beginJoin();
-        CompletableFuture<Void> promise = context.promises().make();
-        // In a later turn: the one that brings the entries publishes them only at its end.
-        var unused = firstSync.thenRun(() ->
-                turn(promise, (node, now, out) -> {}, () -> context.promises().complete(promise, null)));
-        return promise;
+        return sync.caughtUp();
     }
 
     @Override
     public CompletableFuture<Void> caughtUp(String member) {
-        requireNonNull(member, "member is null");
-        CompletableFuture<Void> promise = context.promises().make();
-        NodeLoop.Input compare = (node, now, out) -> {
-            List<CompletableFuture<Void>> waiting = comparisons.computeIfAbsent(member, name -> new ArrayList<>());
-            waiting.removeIf(CompletableFuture::isDone);
-            waiting.add(promise);
-            node.state().catchUpWith(member, now, out);
-        };
-        turn(promise, compare, () -> {});
-        return promise;
+        return sync.caughtUp(requireNonNull(member, "member is null"));
     }
 
     @Override
@@ -658,10 +502,12 @@ public final class NodeSharedState implements State, Feature {
     public CompletableFuture<List<QuarantinedEntry>> quarantine() {
         CompletableFuture<List<QuarantinedEntry>> promise = context.promises().make();
         List<QuarantinedEntry> kept = new ArrayList<>();
-        turn(
-                promise,
-                (node, now, out) -> node.state().quarantine().kept().forEach(each -> kept.add(shown(each))),
-                () -> context.promises().complete(promise, List.copyOf(kept)));
+        NodeLoop.Input read = (node, now, out) -> node.state().quarantine().kept().forEach(each -> kept.add(shown(each)));
+        context.loop().command(() -> {
+            if (context.promises().attempt(promise, read)) {
+                context.promises().complete(promise, List.copyOf(kept));
+            }
+        });
         return promise;
     }
 
@@ -732,17 +578,5 @@ public final class NodeSharedState implements State, Feature {
 
     StateWriter writer() {
         return writer;
-    }
-
-    /**
-     * Gives the node an input on the loop, and runs the action once its changes are published. If the node refuses the
-     * input, the promise fails instead.
-     */
-    private void turn(CompletableFuture<?> promise, NodeLoop.Input input, Runnable then) {
-        context.loop().command(() -> {
-            if (context.promises().attempt(promise, input)) {
-                then.run();
-            }
-        });
     }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * The entries of a starting member that the ready members may lack: those that it has confirmed, and those that it got soon
  * after their write, such as its own or a leaving member's. All others come from the members that it fetches from. On the loop.
  */
-public final class RecentEntries {
+final class RecentEntries {
     /** As long as a voter waits for the state of a silent holder. */
     private static final long RECENT_MILLIS = 5_000;
 
@@ -27,16 +27,16 @@ public final class RecentEntries {
     RecentEntries() {}
 
     /** Returns whether the list has all such entries. */
-    public boolean isComplete() {
+    boolean isComplete() {
         return complete;
     }
 
-    public NavigableSet<EntryId> ids() {
+    NavigableSet<EntryId> ids() {
         return Collections.unmodifiableNavigableSet(entries.navigableKeySet());
     }
 
     /** Returns the sum of the entries' hashes. */
-    public long sum() {
+    long sum() {
         return sum;
     }
 

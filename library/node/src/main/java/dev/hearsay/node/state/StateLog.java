@@ -48,6 +48,7 @@ public final class StateLog {
     private final StateConfig config;
     private final ConditionList conditions;
     private final LogLimit cutLines = new LogLimit();
+    private final LogLimit quarantineLines = new LogLimit();
 
     private final List<Entry> returned = new ArrayList<>();
     private final ReturnedEntries returns;
@@ -85,6 +86,15 @@ public final class StateLog {
                         Duration.ofMillis(cut.ageMillis()).toMinutes(),
                         cutLines.takeHeldBack());
             }
+        } else if (event instanceof Event.StateQuarantined quarantined) {
+            if (quarantineLines.pass(now)) {
+                log.warn(
+                        "member '{}' has an entry of shared state that {}: {}; it is not used{}",
+                        node,
+                        quarantined.what().reason().text(),
+                        collection(quarantined.what().entry().id()),
+                        quarantineLines.takeHeldBack());
+            }
         } else if (event instanceof Event.StateFetchFailed failed) {
             conditions.observe(
                     ConditionKind.FETCH_FAILING,
@@ -96,6 +106,14 @@ public final class StateLog {
             return false;
         }
         return true;
+    }
+
+    void refusedFromStore(int refused, int stored) {
+        log.warn(
+                "member '{}' does not use {} of the {} entries of its state store: they do not match their checksums, or break a rule of their type",
+                node,
+                refused,
+                stored);
     }
 
     /** Warns when the state comes near a limit. */

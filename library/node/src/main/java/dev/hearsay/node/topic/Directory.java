@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /** Who subscribes to what: the facts {@code hearsay.topic/NAME}, joined with the member list. */
 public final class Directory {
     private static final Logger log = LoggerFactory.getLogger(Directory.class);
-    private static final String PREFIX = "hearsay.topic/";
+    private static final String PREFIX = StateKind.SUBSCRIPTION_PREFIX;
 
     /** The pause before a refused fact is written again. A guess. */
     private static final long RETRY_NANOS = 250_000_000;

@@ -11,6 +11,9 @@ import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.exchange.MissingEntries.Page;
 import dev.hearsay.node.lease.LeaseMessage.Held;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
+import dev.hearsay.node.state.StateFetches.Mark;
+import dev.hearsay.node.state.StateFetches.Reply;
+import dev.hearsay.node.state.StateFetches.Request;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -46,10 +49,10 @@ class LeaseCodecTest {
                 Arguments.of(HELD, "08 .01 .02 00000003 0001 000161"),
                 Arguments.of(new LeaseMessage.Settled(1), "0c .01"),
                 Arguments.of(
-                        new LeaseMessage.Fetch(1, 2, true, ID, List.of(new StateFrame.Cell(3, 4, 5))),
+                        new LeaseMessage.Fetch(new Request(1, 2, true, ID, List.of(new StateFrame.Cell(3, 4, 5)))),
                         "0d .01 00000002 01 01 02 000161 0000000107 .00 0001 .03 00000004 00000005"),
-                Arguments.of(new LeaseMessage.Fetched(1, 2, null), "0e .01 00000002 00"),
-                Arguments.of(new LeaseMessage.Fetched(1, 2, new Page(List.of(), null)), "0e .01 00000002 01 0000 00"),
+                Arguments.of(new LeaseMessage.Fetched(new Reply(1, 2, null)), "0e .01 00000002 00"),
+                Arguments.of(new LeaseMessage.Fetched(new Reply(1, 2, new Page(List.of(), null))), "0e .01 00000002 01 0000 00"),
                 Arguments.of(new LeaseMessage.Drop(1), "09 .01"),
                 Arguments.of(new LeaseMessage.Sync(true, List.of(HELD)), "0a 01 0001 .01 .02 00000003 0001 000161"));
     }
@@ -80,7 +83,7 @@ class LeaseCodecTest {
     @Test
     void aPageCarriesAValueThatIsLongerThanAText() {
         Entry entry = Entry.of(ID, 1, 1, 0, Bytes.of(new byte[70_000]));
-        LeaseMessage page = new LeaseMessage.Fetched(1, 2, new Page(List.of(entry), ID));
+        LeaseMessage page = new LeaseMessage.Fetched(new Reply(1, 2, new Page(List.of(entry), ID)));
         assertEquals(page, LeaseCodec.decode(LeaseCodec.encode(page)));
     }
 

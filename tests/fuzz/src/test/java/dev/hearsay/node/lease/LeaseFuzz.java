@@ -9,6 +9,9 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.exchange.MissingEntries.Page;
 import dev.hearsay.fuzz.Allocation;
+import dev.hearsay.node.state.StateFetches.Mark;
+import dev.hearsay.node.state.StateFetches.Reply;
+import dev.hearsay.node.state.StateFetches.Request;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,8 +22,8 @@ class LeaseFuzz {
         EntryId id = new EntryId(2, "map", Bytes.EMPTY, 0);
         return Stream.of(
                         LeaseMessage.Marked.of(new LeaseMessage.Settled(1), new Mark(2, 3)),
-                        new LeaseMessage.Fetch(1, 2, false, id, List.of(new StateFrame.Cell(3, 4, 5))),
-                        new LeaseMessage.Fetched(1, 2, new Page(List.of(Entry.of(id, 1, 1, 0, Bytes.EMPTY)), id)),
+                        new LeaseMessage.Fetch(new Request(1, 2, false, id, List.of(new StateFrame.Cell(3, 4, 5)))),
+                        new LeaseMessage.Fetched(new Reply(1, 2, new Page(List.of(Entry.of(id, 1, 1, 0, Bytes.EMPTY)), id))),
                         new LeaseMessage.Propose(false, 7, "job", 1, 2, 3, Voter.TERM),
                         new LeaseMessage.Propose(false, 7, "job", 1, 2, 3, 6 * Voter.TERM),
                         new LeaseMessage.Sync(true, List.of(new LeaseMessage.Held(1, 2, 3, List.of("a/", "b")))))

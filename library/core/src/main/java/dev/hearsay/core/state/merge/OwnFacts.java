@@ -44,7 +44,7 @@ public final class OwnFacts {
 
         static Group of(Bytes key) {
             String name = key.text();
-            if (name.startsWith("hearsay.topic/")) {
+            if (name.startsWith(StateKind.SUBSCRIPTION_PREFIX)) {
                 return SUBSCRIPTIONS;
             }
             return name.isEmpty() || name.startsWith("hearsay.") ? HEARSAY : APPLICATION;
@@ -112,7 +112,7 @@ public final class OwnFacts {
         counts.merge(Group.of(write.key()), facts.size() - before, Integer::sum);
     }
 
-    /** Returns whether the fact with that key is a subscription to a topic. */
+    /** Returns whether the fact with that key is a subscription. */
     public static boolean isSubscription(Bytes key) {
         return Group.of(key) == Group.SUBSCRIPTIONS;
     }

@@ -1,4 +1,4 @@
-package dev.hearsay.node.lease;
+package dev.hearsay.node.state;
 
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
@@ -7,18 +7,18 @@ import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.exchange.MissingEntries;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
-import dev.hearsay.node.lease.LeaseMessage.Fetch;
-import dev.hearsay.node.lease.LeaseMessage.Fetched;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.state.NodeSharedState;
-import dev.hearsay.node.state.RecentEntries;
+import dev.hearsay.node.state.StateFetches.Mark;
+import dev.hearsay.node.state.StateFetches.Reply;
+import dev.hearsay.node.state.StateFetches.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** This member's shared state, as its locks use it. On the loop. */
-final class LocalState {
+/** This member's side of {@link StateFetches}: its own marks, the marks that it includes, and its pages. On the loop. */
+final class StateMarks {
     /** How many states are remembered. The oldest is forgotten, which can only cost a fetch. */
     private static final int MAX_SUMS = 256;
 
@@ -32,7 +32,7 @@ final class LocalState {
     private int next;
     private long published;
 
-    LocalState(FeatureContext context) {
+    StateMarks(FeatureContext context) {
         this.loop = context.loop();
         this.lifecycle = context.lifecycle();
         this.state = context.feature(NodeSharedState.class);
@@ -40,8 +40,8 @@ final class LocalState {
     }
 
     void onTurnEnd() {
-        if (published != state.sum()) {
-            published = state.sum();
+        if (published != state.core().sum()) {
+            published = state.core().sum();
             onIncluded(published);
         }
     }
@@ -52,13 +52,10 @@ final class LocalState {
     }
 
     Mark mark() {
-        return state.sum() == 0 ? Mark.EMPTY : new Mark(process(), state.sum());
+        return state.core().sum() == 0 ? Mark.EMPTY : new Mark(process(), state.core().sum());
     }
 
-    /**
-     * Returns the mark of a starting member's {@link RecentEntries}, or null if its whole state counts. The mark names another
-     * process, so that its fetch is told from a fetch of everything.
-     */
+    /** The mark names another process, so that its fetch is told from a fetch of everything. */
     @Nullable Mark markOfRecent() {
         RecentEntries recent = state.recentEntries();
         if (!recent.isComplete() || !lifecycle.phase().arriving()) {
@@ -68,10 +65,9 @@ final class LocalState {
     }
 
     private int process() {
-        return Long.hashCode(state.replica());
+        return Long.hashCode(state.core().replica());
     }
 
-    /** Returns whether the marked state is known to have nothing new for this member's readers. */
     boolean includes(Mark mark) {
         if (mark.sum() == 0 || !state.config().enabled()) {
             return true;
@@ -86,28 +82,27 @@ final class LocalState {
 
     /** Returns whether the member is fetching the cluster's state because it has just started. */
     boolean isInFirstFetch() {
-        return state.isInFirstFetch() && !state.isFetchIdleFor(Time.SECOND);
+        return state.isInFirstFetch() && !state.isFetchIdleFor(TimeUnit.SECONDS.toNanos(1));
     }
 
     List<StateFrame.Cell> cells(int count) {
-        return state.missingEntries().cells(count);
+        return state.core().missingEntries().cells(count);
     }
 
-    /** Answers a fetch, unless it is meant for an earlier process. */
-    void answer(Fetch fetch, Consumer<Fetched> reply) {
+    void answer(Request fetch, Consumer<Reply> reply) {
         if (fetch.process() == process() || fetch.process() == ~process()) {
-            List<Fetched> answers = new ArrayList<>(1);
-            loop.turn((node, now, out) -> answers.add(new Fetched(fetch.id(), fetch.process(), page(fetch, out))));
+            List<Reply> answers = new ArrayList<>(1);
+            loop.turn((node, now, out) -> answers.add(new Reply(fetch.id(), fetch.process(), page(fetch, out))));
             answers.forEach(reply);
         }
     }
 
-    private MissingEntries.@Nullable Page page(Fetch fetch, Outbox out) {
+    private MissingEntries.@Nullable Page page(Request fetch, Outbox out) {
         RecentEntries recent = state.recentEntries();
         EntryId after = fetch.after();
         return fetch.process() == process() || !recent.isComplete()
-                ? state.missingEntries().page(fetch.cells(), after, fetch.orAll(), out)
-                : state.missingEntries()
+                ? state.core().missingEntries().page(fetch.cells(), after, fetch.orAll(), out)
+                : state.core().missingEntries()
                         .pageOf(after == null ? recent.ids() : recent.ids().tailSet(after, false), out);
     }
 

@@ -1,28 +1,51 @@
-package dev.hearsay.node.lease;
+package dev.hearsay.node.state;
 
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.exchange.MissingEntries;
-import dev.hearsay.node.lease.LeaseMessage.Fetch;
-import dev.hearsay.node.lease.LeaseMessage.Fetched;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings this member's shared state up to the {@link Mark} of another member, usually in one round trip. Each source has one
- * fetch at a time, which serves all marks that arrived before it began.
+ * Fetches the entries that another member had at a given moment, usually in one round trip. A {@link Mark} names that moment.
+ * Locks use this so that a holder reads what the previous holder wrote, and they carry the messages.
  *
- * <p>Sources do not wait for each other, so one that hangs delays no other. Only large transfers take turns, because the
- * first leaves little for the others to bring. On the loop.
+ * <p>Each source has one fetch at a time, which serves all marks that arrived before the fetch began. Sources do not wait for
+ * each other, so one that hangs delays no other. Only large transfers take turns, because the first leaves little for the
+ * others to bring. On the loop.
  */
-final class StateFetches {
+public final class StateFetches implements Feature {
+    /**
+     * Names the shared state that one process has had at one moment.
+     *
+     * @param process tells the processes of a member apart, because a restart may lose the state
+     * @param sum of the hashes of all entries
+     */
+    public record Mark(int process, long sum) {
+        /** An empty state. It is not sent, so members without shared state and those of earlier releases have it too. */
+        public static final Mark EMPTY = new Mark(0, 0);
+
+        /** The sender is still fetching, and will send its mark afterwards. */
+        public static final Mark PENDING = new Mark(0, -1);
+    }
+
+    /** Asks the process of a mark for a {@linkplain MissingEntries#page page} of the entries that the sender lacks. */
+    public record Request(long id, int process, boolean orAll, @Nullable EntryId after, List<StateFrame.Cell> cells) {}
+
+    /** Answers a {@link Request}. The page is null if the cells were too few. */
+    public record Reply(long id, int process, MissingEntries.@Nullable Page page) {}
+
     /** Enough for a difference of about 20 versions. */
     private static final int FIRST_CELLS = 32;
 
@@ -32,13 +55,13 @@ final class StateFetches {
     private static final int FEW_CELLS = FIRST_CELLS * CELL_GROWTH;
 
     /** Also the first pause before a request is repeated. It doubles, so that a slow link gets few copies. */
-    private static final long TICK = 250 * Time.MILLISECOND;
+    private static final long TICK = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** A source that is silent for a term is given up, as a silent holder is. */
-    private static final long SILENCE = Voter.TERM;
+    private static final long SILENCE = Leases.TERM.toNanos();
 
     /** A large transfer that is silent for so long loses its turn. */
-    private static final long TURN_SILENCE = Time.SECOND;
+    private static final long TURN_SILENCE = TimeUnit.SECONDS.toNanos(1);
 
     /** The most marks that wait for one source: two for each claim that a member can have. Further ones are given up. */
     private static final int MAX_WAITS = 2 * Leases.MAX_CLAIMS;
@@ -48,18 +71,47 @@ final class StateFetches {
     private record Wait(Mark mark, long since, BooleanSupplier wanted, Consumer<Boolean> then) {}
 
     private final NodeLoop loop;
-    private final LocalState state;
-    private final BiConsumer<String, LeaseMessage> send;
+    private final StateMarks marks;
     private final Map<Source, Transfer> transfers = new LinkedHashMap<>();
+    private BiConsumer<String, Request> send = (member, request) -> {};
     private long lastId;
     private boolean ticking;
 
-    /** The first id must be random, so that no reply to an earlier process fits. */
-    StateFetches(NodeLoop loop, LocalState state, long firstId, BiConsumer<String, LeaseMessage> send) {
-        this.loop = loop;
-        this.state = state;
-        this.lastId = firstId;
-        this.send = send;
+    /** Sends nothing before {@link #connect}. */
+    public StateFetches(FeatureContext context) {
+        this.loop = context.loop();
+        this.marks = new StateMarks(context);
+    }
+
+    /** Sets the carrier of requests, which may lose or reorder them. The first id must be random, so that no reply to an earlier process fits. */
+    public void connect(long firstId, BiConsumer<String, Request> carrier) {
+        lastId = firstId;
+        send = carrier;
+    }
+
+    @Override
+    public void onTurnEnd() {
+        marks.onTurnEnd();
+    }
+
+    /** Returns the mark of this member's state. */
+    public Mark mark() {
+        return marks.mark();
+    }
+
+    /** Returns the mark of the entries that a starting member may have beyond the ready ones, or null if its whole state counts. */
+    public @Nullable Mark markOfRecent() {
+        return marks.markOfRecent();
+    }
+
+    /** Returns whether the marked state is known to have nothing new for this member's readers. */
+    public boolean includes(Mark mark) {
+        return marks.includes(mark);
+    }
+
+    /** Answers a request, unless it is meant for an earlier process. */
+    public void answer(Request request, Consumer<Reply> reply) {
+        marks.answer(request, reply);
     }
 
     /**
@@ -68,7 +120,7 @@ final class StateFetches {
      * @param wanted whether the result is still of use
      * @param then hears in a later turn whether the fetch has reached its end
      */
-    void await(String member, Mark mark, BooleanSupplier wanted, Consumer<Boolean> then) {
+    public void await(String member, Mark mark, BooleanSupplier wanted, Consumer<Boolean> then) {
         Wait wait = new Wait(mark, loop.nanoTime(), wanted, then);
         Source source = new Source(member, mark.process());
         Transfer running = transfers.get(source);
@@ -88,7 +140,8 @@ final class StateFetches {
         scheduleTick();
     }
 
-    void onFetched(String from, Fetched reply) {
+    /** Merges a page, and asks for the next. */
+    public void onReply(String from, Reply reply) {
         Transfer transfer = transfers.get(new Source(from, reply.process()));
         if (transfer != null && transfer.id == reply.id()) {
             boolean hadTurn = transfer.isLarge();
@@ -100,7 +153,7 @@ final class StateFetches {
     }
 
     /** Ends the waits that are over, and sends the requests that are due. */
-    void review() {
+    public void review() {
         List.copyOf(transfers.values()).forEach(Transfer::advance);
     }
 
@@ -155,11 +208,11 @@ final class StateFetches {
                 // A few cells end a transfer of all entries early, once gossip has brought the rest.
                 orAll = cells == MissingEntries.MAX_CELLS;
                 cells = orAll ? FEW_CELLS : Math.min(MissingEntries.MAX_CELLS, cells * CELL_GROWTH);
-            } else if (!state.merge(page.entries(), !isLarge())) {
+            } else if (!marks.merge(page.entries(), !isLarge())) {
                 // A full state is a condition of its own, and must not stop leader election as well.
                 finish();
             } else if (page.last() == null) {
-                served.stream().mapToLong(wait -> wait.mark.sum()).distinct().forEach(state::onIncluded);
+                served.stream().mapToLong(wait -> wait.mark.sum()).distinct().forEach(marks::onIncluded);
                 finish();
             } else {
                 after = page.last();
@@ -187,12 +240,12 @@ final class StateFetches {
                 patience = asked ? Math.min(SILENCE / 2, 2 * patience) : patience;
                 asked = true;
                 askedAt = now;
-                send.accept(source.member, new Fetch(id, source.process, orAll, after, state.cells(cells)));
+                send.accept(source.member, new Request(id, source.process, orAll, after, marks.cells(cells)));
             }
         }
 
         private boolean ends(Wait wait, long now) {
-            boolean included = state.includes(wait.mark);
+            boolean included = marks.includes(wait.mark);
             boolean over =
                     included || !wait.wanted.getAsBoolean() || Math.min(now - activeAt, now - wait.since) >= SILENCE;
             if (over) {
@@ -206,7 +259,7 @@ final class StateFetches {
         }
 
         private boolean isTurnTaken(long now) {
-            return state.isInFirstFetch()
+            return marks.isInFirstFetch()
                     || transfers.values().stream()
                             .anyMatch(other -> other.asked && other.isLarge() && now - other.activeAt < TURN_SILENCE);
         }
