@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Keeps a seed's refusal while that seed is briefly absent, because its pool is probably still there. On the loop. */
+/** Keeps a seed's refusal while that seed is briefly absent, because its cluster is probably still there. On the loop. */
 final class RecentRefusals {
     /** A guess at how long a seed's machine takes to reboot. */
     private static final long KEEP_NANOS = TimeUnit.MINUTES.toNanos(3);

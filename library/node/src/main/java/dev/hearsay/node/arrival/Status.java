@@ -22,7 +22,7 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes) {
     /** The order is that of the wire. */
     enum Kind {
         READY,
-        /** It may still find the pool, or has found it and fetches the state. */
+        /** It may still find the cluster, or has found it and fetches the state. */
         JOINING,
         /** Its seeds have led to no ready member, and its time to search is not over. */
         WAITING,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the members that a newcomer has met for their {@link Status}. It begins with one seed, which is enough in a running
- * pool, and widens with each answer and with time. On the loop.
+ * cluster, and widens with each answer and with time. On the loop.
  */
 final class Survey {
     /** The size of the sample. A newcomer that has found a ready member says so, which makes a miss unlikely. */
@@ -164,7 +164,7 @@ final class Survey {
         }
     }
 
-    /** A member that knows more members may have met the pool since this one joined it. */
+    /** A member that knows more members may have met the cluster since this one joined it. */
     private void onStatus(Member member, Status status) {
         int live = loop.snapshot().live();
         if (status.live() > live && live <= MAX_MEMBERS && lastAnswer(member.name()) != status.kind()) {
@@ -183,7 +183,7 @@ final class Survey {
         }
         pending.remove(member);
         Kind last = lastAnswer(member);
-        // Silence does not take back a sign that a pool exists.
+        // Silence does not take back a sign that a cluster exists.
         boolean stands = status.kind() == Kind.UNKNOWN && (last == Kind.REFUSED || last == Kind.STALLED);
         if (members().contains(member) && !stands && !hasRestarted(asked)) {
             answers.put(member, status);

@@ -21,7 +21,7 @@ final class DepartedSeeds {
     /** A guess at how long a restart takes. */
     private static final long WINDOW_NANOS = Duration.ofMinutes(2).toNanos();
 
-    /** The mean time between the attempts of the whole pool, whatever its size. */
+    /** The mean time between the attempts of the whole cluster, whatever its size. */
     private static final long PACE_NANOS = Duration.ofMillis(400).toNanos();
 
     private final NodeLoop loop;

@@ -57,7 +57,7 @@ final class SeedRound {
         }
     }
 
-    /** A refusal by another pool's member says nothing about this node's pool. */
+    /** A refusal by another cluster's member says nothing about this node's cluster. */
     private void onTried(SourceCaller source, List<SeedOutcome> outcomes) {
         source.onTried(outcomes);
         collect(outcomes.stream()

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the members that one source lists and the pool lacks. A dead member stays listed for a while too. So an outsider
+ * Finds the members that one source lists and the cluster lacks. A dead member stays listed for a while too. So an outsider
  * counts if it announces itself again after it was found absent, or if it stays for longer than a dead one would. The
  * source's answer bounds them. On the loop.
  */

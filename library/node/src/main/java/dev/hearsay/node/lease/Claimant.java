@@ -70,7 +70,7 @@ final class Claimant {
         /** Returns a member's process, which a restart changes even if nobody has seen it fail. */
         ProcessId process(String member);
 
-        /** Returns whether this member may not have met its pool yet. */
+        /** Returns whether this member may not have met its cluster yet. */
         boolean joining();
     }
 

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Mismatch {
     private static final String KEYS_DIFFER = "the keys differ, so compare the keys of both sides";
-    private static final String SEPARATE_POOLS = ", or give separate applications each its own label (hearsay.label)";
+    private static final String SEPARATE_CLUSTERS =
+            ", or give separate applications each its own label (hearsay.label)";
     private static final String ONLY_THEY_ENCRYPT =
             "the other side encrypts and this one has no key, so give it the key";
     private static final String ONLY_WE_ENCRYPT =
@@ -74,7 +75,7 @@ public final class Mismatch {
         conditions.observe(
                 e.reason() == DropReason.WRONG_LABEL ? ConditionKind.LABEL_MISMATCH : ConditionKind.KEY_MISMATCH,
                 "dropped a " + what + " from " + text(from) + ": " + e.getMessage(),
-                hint.equals(KEYS_DIFFER) ? hint + SEPARATE_POOLS : hint);
+                hint.equals(KEYS_DIFFER) ? hint + SEPARATE_CLUSTERS : hint);
     }
 
     private static String text(SocketAddress from) {

@@ -74,7 +74,7 @@ final class Isolation {
 
     private void review(PublishedView view) {
         List<Member> live = view.members().subList(0, view.live());
-        // In a pool of three, members fail before membership notices that it is alone.
+        // In a cluster of three, members fail before membership notices that it is alone.
         if (alone || live.stream().allMatch(this::isSelfOrSuspect)) {
             cancelEnd.run();
             TreePSet<String> members = doubt.members().plusAll(recentFailures.keySet());

@@ -69,7 +69,7 @@ public final class NodeSharedState implements State, Feature {
     private final StateLog stateLog;
     private final StateOrigin origin = new StateOrigin();
     private final ReplicationWatch replication;
-    private final PoolClock clock;
+    private final ClusterClock clock;
     private final DelayHistogram delays = new DelayHistogram();
     private final RecentEntries recent = new RecentEntries();
     private final @Nullable StateStore store;
@@ -107,7 +107,7 @@ public final class NodeSharedState implements State, Feature {
         this.budget = context.loop().budget();
         this.config = context.setup().state();
         this.nodeStats = nodeStats;
-        this.clock = new PoolClock(context.loop());
+        this.clock = new ClusterClock(context.loop());
         this.store = store;
         this.watchers = new StateWatchers(context);
         this.liveFacts = new LiveFacts(context, this);
@@ -330,7 +330,7 @@ public final class NodeSharedState implements State, Feature {
         return core;
     }
 
-    /** Publishes the pool's time. If it has jumped back, names each member's first fact, as facts may have looked expired. */
+    /** Publishes the cluster's time. If it has jumped back, names each member's first fact, as facts may have looked expired. */
     public void publishTime(Consumer<EntryId> readAgain) {
         if (begun && clock.publish(core)) {
             Views.collections(entries(), StateKind.FACT)
@@ -345,7 +345,7 @@ public final class NodeSharedState implements State, Feature {
 
     // ---- on any thread
 
-    /** Returns the pool's time, in milliseconds since 1970. */
+    /** Returns the cluster's time, in milliseconds since 1970. */
     public long poolMillis() {
         return clock.millis();
     }
@@ -502,7 +502,8 @@ public final class NodeSharedState implements State, Feature {
     public CompletableFuture<List<QuarantinedEntry>> quarantine() {
         CompletableFuture<List<QuarantinedEntry>> promise = context.promises().make();
         List<QuarantinedEntry> kept = new ArrayList<>();
-        NodeLoop.Input read = (node, now, out) -> node.state().quarantine().kept().forEach(each -> kept.add(shown(each)));
+        NodeLoop.Input read =
+                (node, now, out) -> node.state().quarantine().kept().forEach(each -> kept.add(shown(each)));
         context.loop().command(() -> {
             if (context.promises().attempt(promise, read)) {
                 context.promises().complete(promise, List.copyOf(kept));

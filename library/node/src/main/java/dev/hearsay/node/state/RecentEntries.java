@@ -40,8 +40,8 @@ final class RecentEntries {
         return sum;
     }
 
-    void onChanged(Entry entry, long poolMillis) {
-        if (poolMillis - HybridClock.millis(entry.time()) < RECENT_MILLIS) {
+    void onChanged(Entry entry, long clusterMillis) {
+        if (clusterMillis - HybridClock.millis(entry.time()) < RECENT_MILLIS) {
             add(entry);
         }
     }

@@ -41,7 +41,8 @@ public final class StateFetches implements Feature {
     }
 
     /** Asks the process of a mark for a {@linkplain MissingEntries#page page} of the entries that the sender lacks. */
-    public record Request(long id, int process, boolean orAll, @Nullable EntryId after, List<StateFrame.Cell> cells) {}
+    public record Request(
+            long id, int process, boolean orAll, @Nullable EntryId after, List<StateFrame.Cell> cells) {}
 
     /** Answers a {@link Request}. The page is null if the cells were too few. */
     public record Reply(long id, int process, MissingEntries.@Nullable Page page) {}

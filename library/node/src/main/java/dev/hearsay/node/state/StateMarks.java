@@ -52,7 +52,9 @@ final class StateMarks {
     }
 
     Mark mark() {
-        return state.core().sum() == 0 ? Mark.EMPTY : new Mark(process(), state.core().sum());
+        return state.core().sum() == 0
+                ? Mark.EMPTY
+                : new Mark(process(), state.core().sum());
     }
 
     /** The mark names another process, so that its fetch is told from a fetch of everything. */
@@ -102,7 +104,8 @@ final class StateMarks {
         EntryId after = fetch.after();
         return fetch.process() == process() || !recent.isComplete()
                 ? state.core().missingEntries().page(fetch.cells(), after, fetch.orAll(), out)
-                : state.core().missingEntries()
+                : state.core()
+                        .missingEntries()
                         .pageOf(after == null ? recent.ids() : recent.ids().tailSet(after, false), out);
     }
 

@@ -51,7 +51,9 @@ final class SyncProgress {
         for (CompletableFuture<Void> promise : comparisons.getOrDefault(compared.member(), List.of())) {
             if (compared.complete()) {
                 // In a later turn: this one publishes its entries only at its end.
-                context.loop().command(() -> afterTickets.accept(() -> context.promises().complete(promise, null)));
+                context.loop()
+                        .command(() ->
+                                afterTickets.accept(() -> context.promises().complete(promise, null)));
             } else {
                 String message = "cannot catch up with '" + compared.member()
                         + "': it is not a live member that shares state, or this member had to refuse some of its entries";

@@ -52,7 +52,9 @@ class LeaseCodecTest {
                         new LeaseMessage.Fetch(new Request(1, 2, true, ID, List.of(new StateFrame.Cell(3, 4, 5)))),
                         "0d .01 00000002 01 01 02 000161 0000000107 .00 0001 .03 00000004 00000005"),
                 Arguments.of(new LeaseMessage.Fetched(new Reply(1, 2, null)), "0e .01 00000002 00"),
-                Arguments.of(new LeaseMessage.Fetched(new Reply(1, 2, new Page(List.of(), null))), "0e .01 00000002 01 0000 00"),
+                Arguments.of(
+                        new LeaseMessage.Fetched(new Reply(1, 2, new Page(List.of(), null))),
+                        "0e .01 00000002 01 0000 00"),
                 Arguments.of(new LeaseMessage.Drop(1), "09 .01"),
                 Arguments.of(new LeaseMessage.Sync(true, List.of(HELD)), "0a 01 0001 .01 .02 00000003 0001 000161"));
     }

@@ -23,7 +23,8 @@ class LeaseFuzz {
         return Stream.of(
                         LeaseMessage.Marked.of(new LeaseMessage.Settled(1), new Mark(2, 3)),
                         new LeaseMessage.Fetch(new Request(1, 2, false, id, List.of(new StateFrame.Cell(3, 4, 5)))),
-                        new LeaseMessage.Fetched(new Reply(1, 2, new Page(List.of(Entry.of(id, 1, 1, 0, Bytes.EMPTY)), id))),
+                        new LeaseMessage.Fetched(new Reply(
+                                1, 2, new Page(List.of(Entry.of(id, 1, 1, 0, Bytes.EMPTY)), id))),
                         new LeaseMessage.Propose(false, 7, "job", 1, 2, 3, Voter.TERM),
                         new LeaseMessage.Propose(false, 7, "job", 1, 2, 3, 6 * Voter.TERM),
                         new LeaseMessage.Sync(true, List.of(new LeaseMessage.Held(1, 2, 3, List.of("a/", "b")))))

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes the pool's time to all threads, and warns if this machine's clock is wrong. */
-final class PoolClock {
+/** Publishes the cluster's time to all threads, and warns if this machine's clock is wrong. */
+final class ClusterClock {
 
     private final NodeLoop loop;
     private volatile @Nullable WallTime time;
@@ -22,11 +22,11 @@ final class PoolClock {
     /** Whether the core no longer finds the clock wrong, which may only mean that it has no other clock to compare. */
     private boolean unconfirmed;
 
-    PoolClock(NodeLoop loop) {
+    ClusterClock(NodeLoop loop) {
         this.loop = loop;
     }
 
-    /** Returns the pool's time, in milliseconds since 1970. Any thread. */
+    /** Returns the cluster's time, in milliseconds since 1970. Any thread. */
     long millis() {
         return read(time);
     }
