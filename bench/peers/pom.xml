@@ -17,7 +17,6 @@
     <!-- The systems' own libraries do not agree on versions. -->
     <enforcer.skip>true</enforcer.skip>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <ignite.version>2.18.0</ignite.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <pekko.version>1.2.1</pekko.version>
     <!-- ScaleCube brings this line of Netty. -->
@@ -52,11 +51,6 @@
       <groupId>io.scalecube</groupId>
       <artifactId>scalecube-transport-netty</artifactId>
       <version>${scalecube.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ignite</groupId>
-      <artifactId>ignite-core</artifactId>
-      <version>${ignite.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>

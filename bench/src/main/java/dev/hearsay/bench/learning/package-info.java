@@ -1,4 +1,4 @@
-/** What models learn from each other, and what a call costs. */
+/** What models learn from each other. */
 @NullMarked
 package dev.hearsay.bench.learning;
 

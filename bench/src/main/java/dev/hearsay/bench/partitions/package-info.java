@@ -1,4 +1,4 @@
-/** Partition maps: their cost, and joins and leaves beside two data grids. */
+/** Partitions under a rolling update, in the simulator. */
 @NullMarked
 package dev.hearsay.bench.partitions;
 
