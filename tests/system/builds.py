@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import sys
 import zipfile
+from collections.abc import Sequence
 from pathlib import Path
 
 from hosts import Failure, Host, Http, run, wait_until
@@ -78,7 +79,8 @@ class Build:
         self.before_0_7 = bool(re.match(r"hearsay-0\.[0-6]\.", self.tarball.name))
         self.before_0_8 = bool(re.match(r"hearsay-0\.[0-7]\.", self.tarball.name))
         self.state_format = 1 if self.before_0_7 else 2
-        folders = "", "before-0.6" if self.before_0_6 else "current", "before-0.7" if self.before_0_7 else "since-0.7"
+        folders = ["", "before-0.6" if self.before_0_6 else "current", "before-0.7" if self.before_0_7 else "since-0.7"]
+        folders += [] if self.before_0_8 else ["since-0.8"]
         self.applications = sorted(file for each in folders for file in (HERE / "applications" / each).glob("*.java"))
         inputs = [self.tarball, *self.archives, *self.applications, Path(__file__), JDK / "release"]
         digest = hashlib.sha256(b"".join(file.read_bytes() for file in inputs)).hexdigest()
@@ -87,7 +89,7 @@ class Build:
     def agent(self, archive_option: str = "SharedArchiveFile") -> list[str]:
         return ["env", f"JDK_JAVA_OPTIONS='-XX:{archive_option}={self.home}/agent.jsa'", f"{self.home}/bin/hearsay"]
 
-    def java(self, archive_option: str = "SharedArchiveFile") -> list[str]:
+    def java(self, archive_option: str = "SharedArchiveFile", libraries: Sequence[Path] = ()) -> list[str]:
         return [
             f"{JDK}/bin/java",
             f"-XX:{archive_option}={self.home}/application.jsa",
@@ -95,7 +97,7 @@ class Build:
             "-XX:-UsePerfData",
             "-Dsun.net.httpserver.nodelay=true",
             "-cp",
-            f"{self.home}/jars/*",
+            ":".join([f"{self.home}/jars/*", *map(str, libraries)]),
         ]
 
     def plain(self, *properties: str) -> list[str]:
