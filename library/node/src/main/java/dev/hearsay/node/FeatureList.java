@@ -23,7 +23,6 @@ import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.shutdown.Losses;
-import dev.hearsay.node.shutdown.NodeShutdown;
 import dev.hearsay.node.state.NodeCooldowns;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateFetches;
@@ -73,7 +72,7 @@ final class FeatureList {
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);
         all.add(NodeArrival.class, context -> new NodeArrival(context, joins)).answers(NodeArrival::answer);
         all.add(NodePool.class, context -> new NodePool(context, joins));
-        all.add(Losses.class, context -> new Losses(context, all.get(NodeShutdown.class)));
+        all.add(Losses.class, Losses::new);
         all.add(LoopTime.class, LoopTime::new);
         all.add(NodeConditions.class, context -> new NodeConditions(context, joins, version, all::examine))
                 .answers(NodeConditions::answer);

@@ -556,7 +556,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
             CompletableFuture<Void> stopped = features.stop();
             promises.close();
             onStop().thenCombine(stopped, (a, b) -> b)
-                    .thenRun(features.get(Losses.class)::recount)
+                    .thenRun(shutdown::recount)
                     .thenRun(rejected::close)
                     .thenCompose(ignored -> onClosed())
                     .thenRun(() -> {

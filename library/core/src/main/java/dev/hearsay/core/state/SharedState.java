@@ -386,34 +386,9 @@ public final class SharedState {
         return shares;
     }
 
-    /** See {@link StateHandoff#prepare}. */
-    public void prepareHandoff() {
-        handoff.prepare();
-    }
-
-    /** See {@link StateHandoff#passOver}. */
-    public void passOverHeir(String name, long now, Outbox out) {
-        handoff.passOver(name, now, out);
-    }
-
-    /** See {@link StateHandoff#hasInheritedRecently}. */
-    public boolean hasInheritedRecently(long now) {
-        return handoff.hasInheritedRecently(now);
-    }
-
-    /** See {@link StateHandoff#unconfirmedWrites}. */
-    public int unconfirmedWrites() {
-        return handoff.unconfirmedWrites();
-    }
-
-    /** See {@link StateHandoff#isTransferring}. */
-    public boolean isTransferringToHeir() {
-        return handoff.isTransferring();
-    }
-
-    /** Returns whether a member that stays has confirmed the {@linkplain #handOff handoff}. */
-    public boolean hasHeir() {
-        return handoff.hasReceipt();
+    /** Returns the machine behind {@link #handOff}. */
+    public StateHandoff handoff() {
+        return handoff;
     }
 
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {

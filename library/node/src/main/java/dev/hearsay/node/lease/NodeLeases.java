@@ -18,6 +18,8 @@ import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.Counters;
@@ -461,19 +463,14 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     @Override
-    public void withdraw() {
-        resignAll();
-    }
-
-    /** Interrupts periodic jobs before the shutdown stops waiting, so that they can still save their progress. */
-    @Override
-    public CompletableFuture<Void> beginHandover(long budgetNanos) {
-        if (!contenders.isEmpty()) {
-            loop.schedule(
-                    () -> List.copyOf(contenders).forEach(Contender::onLost),
-                    Math.min(budgetNanos, Duration.ofDays(1).toNanos()));
+    public Step begin(Stage stage, TimeLeft time) {
+        if (stage == Stage.FINISH_WORK) {
+            resignAll();
+        } else if (stage == Stage.MOVE_PARTITIONS && !contenders.isEmpty()) {
+            // Interrupts periodic jobs before the shutdown stops waiting, so that they can still save their progress.
+            loop.schedule(() -> List.copyOf(contenders).forEach(Contender::onLost), time.nanos());
         }
-        return HandsOver.super.beginHandover(budgetNanos);
+        return Step.DONE;
     }
 
     @Override

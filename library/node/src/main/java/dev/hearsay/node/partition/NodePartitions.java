@@ -12,6 +12,9 @@ import dev.hearsay.core.Event;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Loss;
+import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Counters;
 import java.util.List;
@@ -51,7 +54,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     private final Set<String> closedNames = new TreeSet<>();
     private boolean withdrawn;
-    private @Nullable Long stopBy;
+    private CompletableFuture<Void> moved = CompletableFuture.completedFuture(null);
+    private long lastCallbacksNanos = Long.MAX_VALUE;
     private @Nullable Map<String, String> refusedTags;
 
     /** Starts nothing; any thread. */
@@ -226,32 +230,48 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     @Override
-    public CompletableFuture<Void> beginHandover(long budgetNanos) {
+    public Step begin(Stage stage, TimeLeft time) {
+        long before = discarded();
+        if (stage == Stage.CLOSE) {
+            lastCallbacksNanos = time.nanos();
+        }
+        Step step = switch (stage) {
+            case MOVE_PARTITIONS -> move(time);
+            // An abandoned move still calls onRelease.
+            case FINISH_LISTENERS -> Step.until(moved::isDone);
+            default -> Step.DONE;
+        };
+        // The application may build its first map even after the move.
+        return stage.isBefore(Stage.MOVE_PARTITIONS)
+                ? step
+                : step.losing(Loss.PARTITION_STATES, () -> lostSince(before));
+    }
+
+    private Step move(TimeLeft time) {
+        boolean ownTimeout = openHandovers().anyMatch(HandoverDriver::hasExplicitTimeout);
+        moved = beginHandover(ownTimeout ? time.lateNanos() : time.nanos());
+        return Step.until(moved::isDone)
+                .lateIf(() -> ownTimeout)
+                .orElse(() -> openHandovers().forEach(HandoverDriver::timeOut));
+    }
+
+    private int lostSince(long discardedBefore) {
+        return (int) (discarded() - discardedBefore)
+                + handovers.values().stream()
+                        .mapToInt(HandoverDriver::unsettled)
+                        .sum();
+    }
+
+    private long discarded() {
+        return counters.get(HandoverLog.Count.PARTITION_STATES_DISCARDED);
+    }
+
+    private CompletableFuture<Void> beginHandover(long budgetNanos) {
         CompletableFuture<Void> handedOver = all(partitions -> partitions.leave(budgetNanos));
         // An owner that holds nothing yet must leave the map too, or requests to its keys would wait for its exit.
         withdrawn |= !handedOver.isDone() || open.stream().anyMatch(LivePartitions::isExpectedToHold);
         updateTags();
         return handedOver;
-    }
-
-    @Override
-    public void abandonHandover() {
-        openHandovers().forEach(HandoverDriver::timeOut);
-    }
-
-    @Override
-    public long discardedStates() {
-        return counters.get(HandoverLog.Count.PARTITION_STATES_DISCARDED);
-    }
-
-    @Override
-    public int unsettledStates() {
-        return handovers.values().stream().mapToInt(HandoverDriver::unsettled).sum();
-    }
-
-    @Override
-    public boolean hasExplicitTimeout() {
-        return openHandovers().anyMatch(HandoverDriver::hasExplicitTimeout);
     }
 
     private Stream<HandoverDriver> openHandovers() {
@@ -293,17 +313,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         }
     }
 
-    @Override
-    public void stopBy(long nanoTime) {
-        stopBy = nanoTime;
-    }
-
     /** Closes all maps, and completes when their last callbacks have run or had their time. */
     @Override
     public CompletableFuture<Void> stop() {
-        long budgetNanos = stopBy == null
-                ? Long.MAX_VALUE
-                : Math.max(0, stopBy - host.loop().nanoTime());
-        return all(partitions -> partitions.onNodeStopped(budgetNanos));
+        return all(partitions -> partitions.onNodeStopped(lastCallbacksNanos));
     }
 }

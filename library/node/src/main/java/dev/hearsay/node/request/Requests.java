@@ -10,6 +10,8 @@ import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
@@ -85,8 +87,11 @@ public final class Requests implements HandsOver, Links.Receiver {
     }
 
     @Override
-    public void stopDelivery() {
-        incoming.refuseUnstarted();
+    public Step begin(Stage stage, TimeLeft time) {
+        if (stage == Stage.FINISH_LISTENERS) {
+            incoming.refuseUnstarted();
+        }
+        return Step.DONE;
     }
 
     @Override

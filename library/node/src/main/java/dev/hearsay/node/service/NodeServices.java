@@ -18,6 +18,8 @@ import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Locality;
 import java.time.Duration;
@@ -122,14 +124,12 @@ public final class NodeServices implements Services, HandsOver {
     }
 
     @Override
-    public void deregister() {
-        registry.withdraw();
-    }
-
-    /** Covers a first service that was registered during the drain period. */
-    @Override
-    public void withdraw() {
-        registry.withdraw();
+    public Step begin(Stage stage, TimeLeft time) {
+        // The second call covers a first service that was registered during the drain period.
+        if (stage == Stage.DRAIN || stage == Stage.FINISH_WORK) {
+            registry.withdraw();
+        }
+        return Step.DONE;
     }
 
     @Override

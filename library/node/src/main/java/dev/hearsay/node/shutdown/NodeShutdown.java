@@ -5,61 +5,55 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.ShutdownReport;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Loss;
+import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Translates each way to stop into settings of the {@link Deadlines}, a last {@link Stage} and a goodbye. Public methods
+ * Translates each way to stop into an {@link Intent}, and runs the {@link Sequence}. Public methods
  * run on any thread and the others on the loop, unless stated otherwise.
  */
 public final class NodeShutdown implements GracefulLeave, Feature {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final RunningWork work;
-    private final Supplier<Stream<HandsOver>> features;
     private final Runnable onLeave;
-    private final Deadlines deadlines = new Deadlines();
-    private final Sequence sequence;
+    private final Intent intent = new Intent();
     private final Servers servers;
-    private final List<Runnable> beforeLeave = new CopyOnWriteArrayList<>();
+    private final Sequence sequence;
+    private final Steps steps;
     private final AtomicBoolean closing = new AtomicBoolean();
 
     private volatile boolean closesGracefully;
     private volatile long leaveOnCloseNanos;
-
-    /** The last stage that a caller has asked for. Beyond that stage, steps wait for a framework until their deadline. */
-    private Stage requested = Stage.DRAIN;
-
-    private boolean leaveCancelled;
-    private boolean restarts;
-    private boolean left;
 
     /** Starts nothing. {@code onLeave} runs on the loop just before a leave message. */
     public NodeShutdown(FeatureContext context, Supplier<Stream<HandsOver>> features, Runnable onLeave) {
         this.context = context;
         this.loop = context.loop();
         this.work = context.callbacks().work();
-        this.features = features;
         this.onLeave = onLeave;
-        this.sequence = new Sequence(loop, deadlines);
         this.servers = new Servers(context);
+        this.sequence = new Sequence(loop, intent, this::beginStage);
+        this.steps = new Steps(context, features, intent, sequence, servers);
+    }
+
+    private void beginStage(Stage stage) {
+        steps.begin(stage);
     }
 
     // ---- the ways to stop
@@ -77,7 +71,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
             return result;
         }
         command(() -> {
-            restarts = true;
+            intent.restarts = true;
             request(Stage.REPORT, () -> sayRestart(seconds, result));
         });
         return result;
@@ -96,12 +90,12 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     public CompletableFuture<Void> begin(WhenLate whenLate) {
         requireNonNull(whenLate, "whenLate is null");
         return call(Stage.DRAIN, () -> {
-            deadlines.onFrameworkBegun();
+            intent.byFramework = true;
             if (whenLate == WhenLate.HAND_OVER) {
-                proceed(Stage.FINISH_LISTENERS, () -> {});
+                sequence.runThrough(Stage.FINISH_LISTENERS, () -> {});
             } else if (whenLate == WhenLate.LEAVE) {
-                proceed(Stage.REPORT, () -> {
-                    if (!isRequested(Stage.REPORT)) {
+                sequence.runThrough(Stage.REPORT, () -> {
+                    if (!intent.isRequested(Stage.REPORT)) {
                         sayGoodbye();
                         request(Stage.GONE, () -> {});
                     }
@@ -112,16 +106,16 @@ public final class NodeShutdown implements GracefulLeave, Feature {
 
     @Override
     public CompletableFuture<Void> drain(Duration workTimeout) {
-        long nanos = Deadlines.toNanos("workTimeout", workTimeout);
-        return call(Stage.FINISH_LISTENERS, () -> deadlines.setWorkTimeout(nanos));
+        long nanos = toNanos("workTimeout", workTimeout);
+        return call(Stage.FINISH_LISTENERS, () -> intent.workTimeout = nanos);
     }
 
     @Override
     public CompletableFuture<Void> drainByDefaultDeadlines(Duration spent) {
-        long nanos = Deadlines.toNanos("spent", spent);
+        long nanos = toNanos("spent", spent);
         return call(Stage.FINISH_LISTENERS, () -> {
             if (!sequence.hasBegun(Stage.DRAIN)) {
-                deadlines.startEarlier(nanos);
+                sequence.startEarlier(nanos);
             }
         });
     }
@@ -145,53 +139,50 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     private void command(Runnable action) {
         work.markCaller();
         loop.command(() -> {
-            if (!leaveCancelled) {
+            if (!intent.plain) {
                 action.run();
             }
         });
     }
 
     private void request(Stage last, Runnable then) {
-        requested = isRequested(last) ? requested : last;
-        // Listeners have gone on running while a framework had its turn.
-        if (sequence.hasEnded(Stage.FINISH_LISTENERS) && !sequence.hasBegun(Stage.LAST_WRITES)) {
-            sequence.repeat(Stage.FINISH_LISTENERS);
-        }
-        proceed(last, then);
-    }
-
-    private void proceed(Stage last, Runnable then) {
-        if (!sequence.hasBegun(Stage.DRAIN)) {
-            sequence.start(new Steps(context, this, sequence, deadlines, servers).leave(), loop::command);
+        intent.requested = intent.isRequested(last) ? intent.requested : last;
+        // Listeners have gone on running while a framework had its turn, and a plain close waits for less of them.
+        boolean repeats =
+                intent.plain ? sequence.hasBegun(Stage.FINISH_LISTENERS) : sequence.hasEnded(Stage.FINISH_LISTENERS);
+        if (repeats && !sequence.hasBegun(Stage.LAST_WRITES)) {
+            sequence.enter(Stage.FINISH_LISTENERS);
         }
         sequence.runThrough(last, then);
     }
 
     private void leaveAndStop() {
-        deadlines.closeWithin(sequence.elapsed(), leaveOnCloseNanos);
+        if (leaveOnCloseNanos > 0) {
+            long now = sequence.elapsed();
+            intent.leaveOnClose = new Plan.Span(now, now + leaveOnCloseNanos);
+        }
         if (!sequence.hasBegun(Stage.GOODBYE)) {
             request(Stage.REPORT, this::sayGoodbye);
         }
-        request(Stage.GONE, () -> {
+        request(Stage.CLOSE, () -> {
             context.promises().refuseCalls();
-            loop.execute(() -> stopNode(deadlines.lastCallbacks()));
+            loop.execute(() -> loop.stop(null));
         });
     }
 
     /** With nothing to finish, the member stops within this call, ahead of the application's next call. */
     private void stopWithoutLeave() {
-        leaveCancelled = true;
-        sequence.start(new Steps(context, this, sequence, deadlines, servers).close(), Runnable::run);
-        sequence.runThrough(
-                report().isPresent() ? Stage.DRAIN : Stage.REPORT,
-                () -> stopNode(OptionalLong.of(deadlines.of(Stage.GONE))));
+        intent.plain = true;
+        sequence.hurry();
+        request(Stage.CLOSE, () -> {
+            context.promises().refuseCalls();
+            loop.stop(null);
+        });
     }
 
-    private void stopNode(OptionalLong callbacksDeadline) {
-        long began = loop.nanoTime() - sequence.elapsed();
-        callbacksDeadline.ifPresent(end -> features().forEach(feature -> feature.stopBy(began + end)));
-        context.promises().refuseCalls();
-        loop.stop(null);
+    /** Updates the report after the last callbacks of the stopped node. */
+    public void recount() {
+        context.feature(Losses.class).recount(sequence.lost(Loss.PARTITION_STATES));
     }
 
     @Override
@@ -227,7 +218,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
 
     /** On the loop: the goodbye has been said. */
     public void onLeft() {
-        left = true;
+        intent.saidGoodbye = true;
         sequence.wake();
     }
 
@@ -243,27 +234,35 @@ public final class NodeShutdown implements GracefulLeave, Feature {
 
     // ---- settings and registrations
 
+    /** Checks a setting, and cuts it to a day, so that sums cannot overflow. */
+    private static long toNanos(String setting, Duration time) {
+        if (requireNonNull(time, setting + " is null").isNegative()) {
+            throw new IllegalArgumentException(setting + " is " + time + ": must be zero or more");
+        }
+        return (time.toDays() > 0 ? Duration.ofDays(1) : time).toNanos();
+    }
+
     @Override
     public void budget(Duration time) {
-        deadlines.setBudget(time);
+        intent.budget = toNanos("time", time);
     }
 
     @Override
     public void timeout(Duration time) {
-        deadlines.setTimeout(time);
+        intent.timeout = toNanos("time", time);
     }
 
     @Override
     public void drainPeriod(Duration time) {
-        deadlines.setDrain(time);
+        intent.drain = toNanos("time", time);
     }
 
     public void drainByDefault() {
-        deadlines.drainByDefault();
+        intent.drainsByDefault = true;
     }
 
     public void leaveOnClose(Duration time) {
-        leaveOnCloseNanos = Deadlines.toNanos("leaveOnClose", time);
+        leaveOnCloseNanos = toNanos("leaveOnClose", time);
     }
 
     public void closeGracefully() {
@@ -287,8 +286,8 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     }
 
     public Subscription beforeLeave(Runnable action) {
-        beforeLeave.add(requireNonNull(action, "action is null"));
-        return () -> beforeLeave.remove(action);
+        intent.beforeLeave.add(requireNonNull(action, "action is null"));
+        return () -> intent.beforeLeave.remove(action);
     }
 
     @Override
@@ -307,44 +306,5 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     @Override
     public Optional<ShutdownReport> report() {
         return context.feature(Losses.class).report();
-    }
-
-    // ---- for the steps
-
-    /** Any thread. */
-    Stream<HandsOver> features() {
-        return features.get();
-    }
-
-    boolean isRequested(Stage stage) {
-        return !requested.isBefore(stage);
-    }
-
-    boolean restarts() {
-        return restarts;
-    }
-
-    boolean hasLeft() {
-        return left;
-    }
-
-    void runBeforeLeave() {
-        for (Runnable action : beforeLeave) {
-            try {
-                action.run();
-            } catch (RuntimeException | Error e) {
-                context.callbacks().failures().failed("beforeLeave", e);
-            }
-        }
-    }
-
-    /** Adds one of the {@linkplain Trailer#announceShutdown shutdown flags}, unless that flag is set. */
-    void announce(int flag) {
-        loop.turn((node, now, out) -> {
-            Bytes meta = Trailer.announceShutdown(node.self().meta(), flag);
-            if (!context.setup().bare() && !meta.equals(node.self().meta())) {
-                node.updateMeta(meta, now, out);
-            }
-        });
     }
 }

@@ -1,15 +1,21 @@
 package dev.hearsay.node.shutdown;
 
+import dev.hearsay.node.feature.Loss;
+import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a list of steps, as far as callers have asked. On the loop.
+ * Runs the stages, as far as callers have asked. A stage ends when each of its steps is done or abandoned. On the loop.
  *
  * <p>Steps are polled, because reporting to the loop would cost each of the application's callbacks time. The clock
  * stands still while no caller waits, so a framework's own work between two calls does not count.
@@ -17,69 +23,91 @@ import java.util.function.LongSupplier;
 final class Sequence {
     private static final long POLL_NANOS = 10_000_000;
 
-    /**
-     * One step of a shutdown.
-     *
-     * @param deadline by {@link #elapsed}; read at each poll
-     * @param abandon runs if the step is not done by its deadline, and accounts for what is lost
-     */
-    record Step(Stage stage, Runnable begin, BooleanSupplier isDone, LongSupplier deadline, Runnable abandon) {
-        Step(Stage stage, Runnable begin, BooleanSupplier isDone, LongSupplier deadline) {
-            this(stage, begin, isDone, deadline, () -> {});
-        }
-
-        /** Returns a step that waits for nothing. */
-        static Step of(Stage stage, Runnable action) {
-            return new Step(stage, action, () -> true, () -> 0);
-        }
-    }
-
     private record Waiter(Stage last, Runnable action) {}
 
     private final NodeLoop loop;
-    private final Deadlines deadlines;
+    private final Intent intent;
+    private final Consumer<Stage> onBegin;
     private final List<Waiter> waiters = new ArrayList<>();
+    private final Map<Loss, IntSupplier> losses = new ConcurrentHashMap<>();
+    private final List<Step> open = new ArrayList<>();
     private final AtomicLong polls = new AtomicLong();
-    private List<Step> steps = List.of();
-    private Executor pace = Runnable::run;
-    private int index;
-    private boolean stepEnded;
+    private Executor betweenStages;
+    private @Nullable Stage current;
+    private boolean stageEnded;
     private Runnable cancelPoll = () -> {};
     private long elapsed;
     private long readAt;
+    private long drained;
+    private long delay;
 
-    Sequence(NodeLoop loop, Deadlines deadlines) {
+    /** {@code onBegin} {@linkplain #add adds} the steps of a stage. */
+    Sequence(NodeLoop loop, Intent intent, Consumer<Stage> onBegin) {
         this.loop = loop;
-        this.deadlines = deadlines;
-    }
-
-    /** Begins the first step, and drops any earlier list with its callers. The executor leads from one step to the next. */
-    void start(List<Step> list, Executor betweenSteps) {
-        elapsed();
-        waiters.clear();
-        steps = list;
-        pace = betweenSteps;
-        enter(0);
+        this.intent = intent;
+        this.onBegin = onBegin;
+        this.betweenStages = loop::command;
     }
 
     /** Goes on at least to the end of that stage, and then runs the action. */
     void runThrough(Stage last, Runnable action) {
         elapsed();
         waiters.add(new Waiter(last, action));
-        pace.execute(this::advance);
+        if (current == null) {
+            enter(Stage.DRAIN);
+        }
+        betweenStages.execute(this::advance);
     }
 
-    /** Goes back to the beginning of that stage. */
-    void repeat(Stage stage) {
-        enter(steps.stream().map(Step::stage).toList().indexOf(stage));
+    /** Drops the earlier callers, and lets nothing else run on the loop between two stages. */
+    void hurry() {
+        elapsed();
+        waiters.clear();
+        betweenStages = Runnable::run;
+    }
+
+    void enter(Stage stage) {
+        current = stage;
+        stageEnded = false;
+        open.clear();
+        onBegin.accept(stage);
+    }
+
+    void add(Step step) {
+        step.losses().forEach(losses::putIfAbsent);
+        open.add(step);
     }
 
     boolean hasBegun(Stage stage) {
-        return !steps.isEmpty() && !steps.get(index).stage.isBefore(stage);
+        return current != null && !current.isBefore(stage);
     }
 
     boolean hasEnded(Stage stage) {
-        return hasBegun(stage) && (stepEnded || steps.get(index).stage != stage);
+        return hasBegun(stage) && (stageEnded || current != stage);
+    }
+
+    /** Returns what the steps have lost so far. Any thread may ask for partition states. */
+    int lost(Loss kind) {
+        return losses.getOrDefault(kind, () -> 0).getAsInt();
+    }
+
+    /** Any thread. */
+    long polls() {
+        return polls.get();
+    }
+
+    Plan plan() {
+        return Plan.of(intent, drained, delay);
+    }
+
+    /** Counts time that the process has spent before the shutdown against the default, up to the share of its work. */
+    void startEarlier(long nanos) {
+        delay = -Math.min(nanos, Plan.DEFAULT.deadline(Stage.FINISH_WORK));
+    }
+
+    /** Returns whether a step has been allowed to run so long that the default timeout is out of reach. */
+    boolean isOverdue() {
+        return delay > Plan.GOODBYE_NANOS;
     }
 
     /** Updates the clock, and returns the nanoseconds since the shutdown began. */
@@ -90,48 +118,49 @@ final class Sequence {
         return elapsed;
     }
 
-    /** Any thread. */
-    long polls() {
-        return polls.get();
-    }
-
-    /** Looks at the step without waiting for the next poll. */
+    /** Looks at the steps without waiting for the next poll. */
     void wake() {
         loop.command(this::advance);
     }
 
     private void advance() {
         cancelPoll.run();
-        if (waiters.isEmpty() || loop.stopped()) {
+        Stage stage = current;
+        if (stage == null || waiters.isEmpty() || loop.stopped()) {
             return;
         }
         polls.incrementAndGet();
-        stepEnded = stepEnded || tryEnd(steps.get(index));
+        stageEnded = stageEnded || tryEnd(stage);
         List<Waiter> due = waiters.stream().filter(each -> hasEnded(each.last)).toList();
         waiters.removeAll(due);
         due.forEach(each -> each.action.run());
-        if (stepEnded && !waiters.isEmpty() && index + 1 < steps.size()) {
-            enter(index + 1);
-            pace.execute(this::advance);
+        if (stageEnded && !waiters.isEmpty() && stage != Stage.CLOSE) {
+            enter(Stage.values()[stage.ordinal() + 1]);
+            betweenStages.execute(this::advance);
         }
     }
 
-    private void enter(int next) {
-        index = next;
-        stepEnded = false;
-        steps.get(next).begin.run();
-    }
-
-    private boolean tryEnd(Step step) {
-        if (!step.isDone.getAsBoolean()) {
-            long left = step.deadline.getAsLong() - elapsed();
-            if (left > 0) {
-                cancelPoll = loop.schedule(this::advance, Math.min(left, POLL_NANOS));
-                return false;
+    private boolean tryEnd(Stage stage) {
+        Plan plan = plan();
+        long pause = POLL_NANOS;
+        for (Step step : List.copyOf(open)) {
+            long left = plan.deadline(stage, step.mayEndLate().getAsBoolean()) - elapsed();
+            if (step.isDone().getAsBoolean()) {
+                open.remove(step);
+            } else if (left > 0) {
+                pause = Math.min(pause, left);
+            } else {
+                open.remove(step);
+                step.abandon().run();
             }
-            step.abandon.run();
         }
-        deadlines.onEnded(step.stage, elapsed());
-        return true;
+        if (!open.isEmpty()) {
+            cancelPoll = loop.schedule(this::advance, pause);
+        } else if (stage == Stage.DRAIN) {
+            drained = elapsed();
+        } else {
+            delay += Math.max(0, elapsed() - plan.byDefault().deadline(stage));
+        }
+        return open.isEmpty();
     }
 }

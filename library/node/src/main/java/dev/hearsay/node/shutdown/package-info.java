@@ -1,6 +1,7 @@
 /**
- * Stops a member, so that the member finishes or hands on whatever it has accepted. {@code Steps} lists what a shutdown
- * does, {@code Sequence} runs that list, and {@code NodeShutdown} translates the API's calls.
+ * Stops a member, so that the member finishes or hands on whatever it has accepted. {@code NodeShutdown} translates the
+ * API's calls, {@code Sequence} runs the stages by the {@code Plan}, and {@code Steps} says what each stage does.
+ * {@code Succession} decides what becomes of the data.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

@@ -22,6 +22,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
+import dev.hearsay.core.state.exchange.StateHandoff;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -256,17 +257,20 @@ public final class NodeSharedState implements State, Feature {
         return sync.isInFirstFetch();
     }
 
-    /**
-     * On the loop: waits until a member that stays has everything, or the time is up, and then runs {@code then}.
-     *
-     * @param atMostNanos how long that may take even while it makes progress
-     */
-    public void handOff(long atMostNanos, Runnable then) {
+    /** On the loop: returns the core's handoff. Whatever takes an outbox needs a turn. */
+    public StateHandoff handoff() {
+        List<StateHandoff> found = new ArrayList<>(1);
+        context.loop().turn((node, now, out) -> found.add(node.state().handoff()));
+        return found.get(0);
+    }
+
+    /** On the loop: runs {@code then} when a member that stays has everything, or the core has given up. */
+    public void handOff(Runnable then) {
         CompletableFuture<Void> deposited = tickets().depositAll();
         afterHandoff.add(() -> {
             var unused = deposited.thenRun(then);
         });
-        context.loop().turn((node, now, out) -> node.handOffState(atMostNanos, now, out));
+        context.loop().turn((node, now, out) -> node.handOffState(Long.MAX_VALUE, now, out));
     }
 
     /** Names the store's thread, which must not run the application's chained functions. */

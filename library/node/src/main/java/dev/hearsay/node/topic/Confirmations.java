@@ -22,7 +22,7 @@ final class Confirmations {
 
     private final NodeLoop loop;
     private final Directory directory;
-    private final ShutdownPatience patience;
+    private final PublishLimit publishLimit;
     private final String topic;
     private final Duration timeout;
     private final Deque<Pending> pending = new ArrayDeque<>(1);
@@ -32,7 +32,7 @@ final class Confirmations {
     Confirmations(TopicContext context, String topic, Duration timeout) {
         this.loop = context.loop();
         this.directory = context.directory();
-        this.patience = context.patience();
+        this.publishLimit = context.publishLimit();
         this.topic = topic;
         this.timeout = timeout;
         this.postponedUntil = loop.nanoTime();
@@ -84,7 +84,7 @@ final class Confirmations {
         long limit = batch.began + timeout.toNanos() + EXTRA_NANOS;
         long left = Math.max(batch.deadline - now, Math.min(postponedUntil - now, limit - now));
         // The handoff of a member that is still joining waits for the join anyway.
-        return directory.isComplete() ? Math.min(left, patience.nanosLeft(batch.began)) : left;
+        return directory.isComplete() ? Math.min(left, publishLimit.nanosLeft(batch.began)) : left;
     }
 
     private void expire() {
@@ -95,7 +95,7 @@ final class Confirmations {
                 Pending batch = pending.remove();
                 batch.outcome.accept(new TimeoutException(describeTimeout(batch)));
             }
-            patience.onTimeout(oldest.began, timeout.toNanos());
+            publishLimit.onTimeout(oldest.began, timeout.toNanos());
         }
         setTimer();
     }

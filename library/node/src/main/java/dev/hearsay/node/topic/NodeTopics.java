@@ -14,11 +14,16 @@ import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.exchange.StateHandoff;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Loss;
+import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.Capability;
 import java.util.List;
 import java.util.Map;
@@ -95,24 +100,21 @@ public final class NodeTopics implements HandsOver {
     }
 
     @Override
-    public CompletableFuture<Void> beginHandover(long budgetNanos) {
-        topics.onHandoverBegun(budgetNanos);
-        return HandsOver.super.beginHandover(budgetNanos);
-    }
-
-    @Override
-    public void stopDelivery() {
-        topics.finish(context.callbacks().work());
-    }
-
-    @Override
-    public void lastWrites() {
-        ends.write();
-    }
-
-    @Override
-    public boolean hasLostData(boolean writesConfirmed) {
-        return ends.isLost(writesConfirmed);
+    public Step begin(Stage stage, TimeLeft time) {
+        switch (stage) {
+            case MOVE_PARTITIONS -> topics.limitPublishes(time.publishNanos());
+            case FINISH_LISTENERS -> {
+                topics.limitPublishes(time.publishNanos());
+                topics.finish(context.callbacks().work());
+            }
+            case LAST_WRITES -> {
+                ends.write();
+                StateHandoff handoff = context.feature(NodeSharedState.class).handoff();
+                return Step.DONE.losing(Loss.MESSAGES, () -> ends.isLost(!handoff.hasUnconfirmedWrites()) ? 1 : 0);
+            }
+            default -> {}
+        }
+        return Step.DONE;
     }
 
     @Override

@@ -8,7 +8,7 @@ record TopicContext(
         NodeLoop loop,
         Directory directory,
         FrameScheduler scheduler,
-        ShutdownPatience patience,
+        PublishLimit publishLimit,
         Counters<TopicCount> counters,
         Retention retention) {
     long now() {

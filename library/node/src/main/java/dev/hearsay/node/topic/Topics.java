@@ -59,7 +59,7 @@ public final class Topics implements Links.Receiver {
                 loop,
                 directory,
                 new FrameScheduler(loop, links, this::onLoss),
-                new ShutdownPatience(loop, this::resetTimers),
+                new PublishLimit(loop, this::resetTimers),
                 counters,
                 new Retention(counters, config, loop.budget(), window::bytes));
         this.topics = new TopicTable(loop.maxHeapBytes());
@@ -193,8 +193,8 @@ public final class Topics implements Links.Receiver {
         }
     }
 
-    void onHandoverBegun(long budgetNanos) {
-        context.patience().onHandoverBegun(budgetNanos);
+    void limitPublishes(long nanos) {
+        context.publishLimit().allow(nanos);
     }
 
     private void resetTimers() {
@@ -203,7 +203,6 @@ public final class Topics implements Links.Receiver {
 
     /** Gives listeners no further messages, and has a leave wait for unconfirmed ones. The node still forwards. */
     void finish(RunningWork work) {
-        context.patience().onHandoverEnded();
         topics.all().forEach(topic -> topic.finish(work));
     }
 

@@ -32,7 +32,7 @@ class EdgeTest {
                 loop,
                 null,
                 new FrameScheduler(loop, null, member -> {}),
-                new ShutdownPatience(loop, () -> {}),
+                new PublishLimit(loop, () -> {}),
                 counters,
                 new Retention(counters, MessageConfig.DEFAULTS, new HeapBudget(Long.MAX_VALUE), () -> 0));
     }

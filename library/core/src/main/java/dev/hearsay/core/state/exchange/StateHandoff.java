@@ -17,13 +17,15 @@ import dev.hearsay.core.state.table.StateTable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives this node's entries to a member that stays, the heir, before the node leaves.
+ * Gives this node's entries to a member that stays, the successor, before the node leaves.
  *
  * <p>A job writes 2,000 keys and closes. Gossip has spread a third of them by then, and others ignore a member that has
  * left. So the node compares with one member, and offers it what it lacks, chunk by chunk. The reply to the last offer
@@ -47,11 +49,11 @@ public final class StateHandoff {
     private enum Step {
         /** The node is not leaving. */
         STAYING,
-        /** The node is leaving, and has yet to look for an heir. */
+        /** The node is leaving, and has yet to look for a successor. */
         PREPARING,
-        /** A comparison with the heir is under way, or the next tick begins one. */
+        /** A comparison with the successor is under way, or the next tick begins one. */
         COMPARING,
-        /** An offer is on its way to the heir. */
+        /** An offer is on its way to the successor. */
         OFFERING,
         /** Everything is handed off, or the time is up. */
         OVER
@@ -70,15 +72,18 @@ public final class StateHandoff {
     /** Members that were silent or unfit. None is asked again before all others were, because most may be dead. */
     private final Set<String> tried = new LinkedHashSet<>();
 
-    /** The entries that the heir lacks, and the chunk that is on its way. */
+    /** The processes that have been responsive ever since the handoff last began with data. */
+    private Map<String, Integer> candidates = new LinkedHashMap<>();
+
+    /** The entries that the successor lacks, and the chunk that is on its way. */
     private final Deque<Entry> lacking = new ArrayDeque<>(0);
 
     private List<Entry> offered = List.of();
     private Step step = Step.STAYING;
-    private @Nullable Member heir;
+    private @Nullable Member successor;
     private long stream;
 
-    /** Whether the heir has everything once it has {@link #lacking}. */
+    /** Whether the successor has everything once it has {@link #lacking}. */
     private boolean whole;
 
     /** Whether there was any member to ask. */
@@ -110,12 +115,12 @@ public final class StateHandoff {
         this.exchange = exchange;
     }
 
-    /** Returns whether this node is leaving, and so cannot be another's heir. */
+    /** Returns whether this node is leaving, and so cannot be another's successor. */
     boolean begun() {
         return step != Step.STAYING;
     }
 
-    /** Stops this node from becoming another's heir, ahead of {@link #begin}. */
+    /** Stops this node from becoming another's successor, ahead of {@link #begin}. */
     public void prepare() {
         if (step == Step.STAYING) {
             step = Step.PREPARING;
@@ -135,6 +140,8 @@ public final class StateHandoff {
         begunAt = now;
         progressAt = now;
         limitNanos = limit;
+        // An offer of nothing does not count, because entries may still arrive.
+        candidates = hasData() ? partners.responsive() : new LinkedHashMap<>();
         unfit.clear();
         tried.clear();
         compare(now, out);
@@ -146,17 +153,18 @@ public final class StateHandoff {
         if (!underWay()) {
             return;
         }
+        refreshCandidates();
         // The driver times out a silent stream.
         boolean streaming = step == Step.OFFERING || exchange.streaming();
         if (now - begunAt >= limitNanos || (!streaming && now - progressAt >= PATIENCE_NANOS)) {
             end(false, out);
-        } else if (heir != null && !partners.isRunning(heir.name())) {
+        } else if (successor != null && !partners.isRunning(successor.name())) {
             compare(now, out);
         } else if (!streaming && now - comparedAt >= answerNanos) {
-            if (heir != null) {
+            if (successor != null) {
                 answerNanos += TICK_NANOS;
                 overStream = !overStream;
-                tried.add(heir.name());
+                tried.add(successor.name());
             }
             compare(now, out);
         }
@@ -174,10 +182,10 @@ public final class StateHandoff {
     }
 
     private void compare(long now, Outbox out) {
-        Member next = table.size() == 0 ? null : pickHeir();
+        Member next = table.size() == 0 ? null : pickSuccessor();
         if (next == null && awaitsFailedMember(now)) {
             step = Step.COMPARING;
-            heir = null;
+            successor = null;
             return;
         }
         if (next == null) {
@@ -187,31 +195,61 @@ public final class StateHandoff {
         }
         step = Step.COMPARING;
         asked = true;
-        heir = overStream || next.claimed() == MemberState.SUSPECT ? partners.latestProcess(next, now) : next;
+        successor = overStream || next.claimed() == MemberState.SUSPECT ? partners.latestProcess(next, now) : next;
         stream = 0;
         comparedAt = now;
         // This node ignores the packets of a process that it does not list.
-        exchange.inspect(heir, overStream || !heir.equals(next), this::onCompared, now, out);
+        exchange.inspect(successor, overStream || !successor.equals(next), this::onCompared, now, out);
     }
 
     /** A verdict takes less time than a long pause, and must not cost the writes that only this node has. */
     private boolean awaitsFailedMember(long now) {
-        return partners.anyFailedSince(now - PATIENCE_NANOS) && unconfirmedWrites() > 0;
+        return partners.anyFailedSince(now - PATIENCE_NANOS) && hasUnconfirmedWrites();
     }
 
     /** Prefers other members to one whose process is known to have ended. */
     public void passOver(String name, long now, Outbox out) {
         tried.add(name);
-        if (step == Step.COMPARING && heir != null && heir.name().equals(name) && partners.pickHeir(tried) != null) {
+        if (step == Step.COMPARING
+                && successor != null
+                && successor.name().equals(name)
+                && partners.pickSuccessor(tried) != null) {
             compare(now, out);
         }
     }
 
+    /** Returns whether a member has appeared or returned since {@link #begin}, so that another attempt may succeed. */
+    public boolean hasNewCandidate() {
+        return refreshCandidates() > 0;
+    }
+
+    /** Drops the candidates that have gone silent, and returns how many other processes are responsive. */
+    private int refreshCandidates() {
+        Map<String, Integer> responsive = partners.responsive();
+        candidates.entrySet().removeIf(each -> !each.getValue().equals(responsive.get(each.getKey())));
+        return responsive.size() - candidates.size();
+    }
+
+    /** Returns whether the state has more than facts. */
+    public boolean hasData() {
+        return table.entries().values().stream().anyMatch(StateHandoff::isData);
+    }
+
     /** Returns how many of the application's writes on this member no other member has confirmed. */
     public int unconfirmedWrites() {
-        return (int) unreplicated.entries().stream()
-                .filter(entry -> StateKind.isData(entry.id().kind()))
-                .count();
+        return receipt
+                ? 0
+                : (int) unreplicated.entries().stream()
+                        .filter(StateHandoff::isData)
+                        .count();
+    }
+
+    public boolean hasUnconfirmedWrites() {
+        return !receipt && unreplicated.entries().stream().anyMatch(StateHandoff::isData);
+    }
+
+    private static boolean isData(Entry entry) {
+        return StateKind.isData(entry.id().kind());
     }
 
     /** Returns whether a member has confirmed or fetched some entries. An offer without a reply is no progress. */
@@ -219,14 +257,14 @@ public final class StateHandoff {
         return underWay() && progressAt - begunAt > 0;
     }
 
-    private @Nullable Member pickHeir() {
+    private @Nullable Member pickSuccessor() {
         tried.addAll(unfit);
-        Member untried = partners.pickHeir(tried);
+        Member untried = partners.pickSuccessor(tried);
         if (untried != null) {
             return untried;
         }
         tried.clear();
-        return partners.pickHeir(unfit);
+        return partners.pickSuccessor(unfit);
     }
 
     private void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out) {
@@ -244,20 +282,20 @@ public final class StateHandoff {
         if (whole || !lacking.isEmpty()) {
             offer(out);
         } else {
-            heir = null;
+            successor = null;
         }
     }
 
     /** Offers the next chunk. An empty one asks for the receipt alone. */
     private void offer(Outbox out) {
-        if (heir == null) {
+        if (successor == null) {
             return;
         }
         List<Entry> chunk = isTransferring()
                 ? merging.firstChunk(lacking)
                 : new RegisterHeads(table).firstChunk(lacking, FIRST_OFFER_BYTES);
         chunk.forEach(entry -> lacking.remove());
-        // A version that was replaced meanwhile is handed off as its successor.
+        // A version that was replaced meanwhile is handed off as its replacement.
         List<Entry> latest = new ArrayList<>();
         for (Entry entry : chunk) {
             Entry kept = table.find(entry.id());
@@ -267,17 +305,17 @@ public final class StateHandoff {
         }
         offered = latest;
         step = Step.OFFERING;
-        stream = sending.request(heir.address(), new StateFrame.Offer(latest), out);
+        stream = sending.request(successor.address(), new StateFrame.Offer(latest), out);
     }
 
     /** Takes the reply to an offer, if it is this handoff's. */
     public void onReply(long answered, StateFrame.Chunk reply, long now, Outbox out) {
-        if (step != Step.OFFERING || answered != stream || heir == null) {
+        if (step != Step.OFFERING || answered != stream || successor == null) {
             return;
         }
         // Members of earlier releases reply with a tombstone for each entry that they take for deleted.
         if (reply.more() || !reply.entries().isEmpty()) {
-            unfit.add(heir.name());
+            unfit.add(successor.name());
             compare(now, out);
             return;
         }
@@ -300,7 +338,7 @@ public final class StateHandoff {
 
     /** Notes that another member has offered entries, which may have no other copy. */
     void onOffered(List<Entry> entries, long now) {
-        if (entries.stream().anyMatch(entry -> StateKind.isData(entry.id().kind()))) {
+        if (entries.stream().anyMatch(StateHandoff::isData)) {
             inheritedAt = now;
         }
     }

@@ -68,15 +68,26 @@ public final class Partners {
     }
 
     /** Like {@link #pickExcept}, but falls back to a member that is listed as failed only because it has been flapping. */
-    public @Nullable Member pickHeir(Set<String> except) {
-        Member heir = pickExcept(except);
-        for (int i = table.live(); heir == null && i < table.size(); i++) {
+    public @Nullable Member pickSuccessor(Set<String> except) {
+        Member successor = pickExcept(except);
+        for (int i = table.live(); successor == null && i < table.size(); i++) {
             Member member = table.at(i);
             if (member.claimed().live() && stays(member) && !except.contains(member.name())) {
-                heir = member;
+                successor = member;
             }
         }
-        return heir;
+        return successor;
+    }
+
+    /** Returns the partners that stay and are not suspected, each with the number of its process. */
+    public Map<String, Integer> responsive() {
+        Map<String, Integer> processes = new LinkedHashMap<>();
+        for (Member member : listed()) {
+            if (member.claimed() == MemberState.ALIVE && stays(member)) {
+                processes.put(member.name(), process(member));
+            }
+        }
+        return processes;
     }
 
     /** Returns whether the member is live or merely damped. */

@@ -1,0 +1,45 @@
+package dev.hearsay.node.shutdown;
+
+import dev.hearsay.node.presence.Presence;
+import java.util.Set;
+
+/** What a stopping member knows at one moment. {@link Succession} decides from nothing else. */
+record Evidence(Own own, Search search, Others others) {
+    /**
+     * @param plain whether this is a close without a leave
+     * @param onlyCopy whether some writes may have had no other copy: this member's own, or those just taken over
+     * @param stored whether a state file keeps the data
+     * @param lostElsewhere whether another step has lost partition states or messages
+     */
+    record Own(boolean plain, boolean restarts, Data data, boolean onlyCopy, boolean stored, boolean lostElsewhere) {}
+
+    /**
+     * @param nanos the time since the handoff began, or since the last offer began or ended
+     * @param joining whether a join may still bring a successor, or a member that needs the leave message
+     * @param newCandidate whether a member has appeared or returned since the last offer began
+     */
+    record Search(Offer offer, long nanos, boolean joining, boolean seedsAsked, boolean newCandidate) {}
+
+    /**
+     * @param states those of the members that matter to shared state and may still run
+     * @param absent whether such a member misses pings
+     * @param missed whether this member may never have met its cluster
+     */
+    record Others(Set<Presence> states, boolean absent, boolean missed) {}
+
+    /** The most valuable thing in the shared state that no successor has confirmed. */
+    enum Data {
+        NONE,
+        /** Deletions, expired values, or Hearsay's own records. */
+        TRACES,
+        VALUES,
+        UNCONFIRMED_WRITES
+    }
+
+    enum Offer {
+        NOT_MADE,
+        UNANSWERED,
+        TRANSFERRING,
+        ENDED
+    }
+}

@@ -1,0 +1,114 @@
+package dev.hearsay.node.shutdown;
+
+import dev.hearsay.node.shutdown.Evidence.Data;
+import dev.hearsay.node.shutdown.Evidence.Offer;
+import dev.hearsay.node.shutdown.Evidence.Own;
+import dev.hearsay.node.shutdown.Evidence.Search;
+
+/**
+ * What a stopping member does next about its data, as a pure function of the {@link Evidence}.
+ *
+ * <p>Another member counts as stopped only on evidence: that member has said so, or its process has ended. A silent
+ * member may be hung or cut off, so the handoff waits for that member, and then reports a loss.
+ */
+enum Succession {
+    /** The core offers the state to the members that it lists. */
+    OFFER,
+    WAIT,
+    /** Waits, asks the seeds for further members, and dials the listed ones. */
+    SEARCH,
+    /** Waits, tells the others of this stop, and dials them. They may be stopping too, and their signals may be late. */
+    ANNOUNCE,
+    DONE,
+    /** The data ends with the cluster, which is no loss. */
+    LAST_MEMBER,
+    LOST;
+
+    /** How long a new member waits for its join. A silent seed takes 10 s, but a failing seed source never answers. */
+    private static final long JOIN_NANOS = 15_000_000_000L;
+
+    /** How long a member without data waits for a seed's reply, to learn who must get its leave message. A guess. */
+    private static final long REPLY_NANOS = 1_000_000_000;
+
+    /** How long the core tries before the search begins: many round trips on a LAN. */
+    private static final long SEARCH_AFTER_NANOS = 50_000_000;
+
+    /** How long others have to say that they are stopping too. */
+    static final long NOTICE_NANOS = 1_000_000_000;
+
+    /** A plain close hands off only if data is at risk. Absent members may be beyond a split, and lack even confirmed writes. */
+    static boolean isNeeded(Evidence known) {
+        Own own = known.own();
+        return !own.plain()
+                || own.onlyCopy()
+                || own.lostElsewhere()
+                || (own.data() != Data.NONE && known.others().absent());
+    }
+
+    static Succession of(Evidence known) {
+        Search search = known.search();
+        boolean hasData = known.own().data() != Data.NONE;
+        return switch (search.offer()) {
+            case NOT_MADE -> search.joining() && search.nanos() < (hasData ? JOIN_NANOS : REPLY_NANOS) ? WAIT : OFFER;
+            case TRANSFERRING -> WAIT;
+            case UNANSWERED -> search.nanos() < SEARCH_AFTER_NANOS ? WAIT : withoutAnswer(known);
+            case ENDED -> hasData ? afterFailedOffer(known) : conclude(known);
+        };
+    }
+
+    /** Members that close one after the other look like crashes, so a plain close does not wait for their return. */
+    private static Succession withoutAnswer(Evidence known) {
+        return known.own().plain() && known.search().seedsAsked() && othersHaveStopped(known) ? atEnd(known) : SEARCH;
+    }
+
+    private static Succession afterFailedOffer(Evidence known) {
+        if (known.search().newCandidate()) {
+            return OFFER;
+        }
+        boolean awaitsAbsentee = known.own().onlyCopy()
+                && !known.own().stored()
+                && known.others().absent();
+        return awaitsAbsentee || !known.search().seedsAsked() ? SEARCH : conclude(known);
+    }
+
+    private static Succession conclude(Evidence known) {
+        boolean handedOver = known.own().data() == Data.NONE && !known.own().lostElsewhere();
+        return handedOver || othersHaveStopped(known) || known.search().nanos() >= NOTICE_NANOS
+                ? atEnd(known)
+                : ANNOUNCE;
+    }
+
+    /** Returns the outcome if the member stops at this moment: {@link #DONE}, {@link #LAST_MEMBER} or {@link #LOST}. */
+    static Succession atEnd(Evidence known) {
+        if (othersHaveStopped(known) && !known.others().missed()) {
+            return LAST_MEMBER;
+        }
+        return known.own().lostElsewhere()
+                        || (leavesStateBehind(known) && !known.own().stored())
+                ? LOST
+                : DONE;
+    }
+
+    /** Values of others count after a failed offer, because the members that confirmed those values may be gone. */
+    static boolean leavesStateBehind(Evidence known) {
+        Data data = known.own().data();
+        return data == Data.UNCONFIRMED_WRITES
+                || (data == Data.VALUES && known.search().offer() != Offer.NOT_MADE);
+    }
+
+    private static boolean othersHaveStopped(Evidence known) {
+        Own own = known.own();
+        return known.others().states().stream().allMatch(state -> switch (state) {
+            case RUNNING, SILENT -> false;
+            // A member in its drain period accepts shared state, and so does not excuse a failed handoff.
+            case STOPPING -> own.data() == Data.NONE;
+            // Agents announce a restart at any SIGTERM, also when their whole cluster is stopped.
+            case RESTARTING -> own.restarts() && own.data() != Data.UNCONFIRMED_WRITES;
+            case ENDED -> true;
+        });
+    }
+
+    boolean isOutcome() {
+        return this == DONE || this == LAST_MEMBER || this == LOST;
+    }
+}
