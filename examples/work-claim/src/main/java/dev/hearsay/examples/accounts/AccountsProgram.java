@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.entity.Entities;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.sql.SQLException;
@@ -52,9 +52,8 @@ public final class AccountsProgram implements Callable<Integer> {
     public Integer call() throws SQLException {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(url);
-            pool.setMaximumPoolSize(Accounts.CONCURRENCY);
             Database database = new Database(pool);
-            database.createTables();
+            database.createTable();
             serve(database);
         }
         return 0;
@@ -64,26 +63,24 @@ public final class AccountsProgram implements Callable<Integer> {
         try (Cluster cluster = Hearsay.builder()
                 .name("accounts-" + port)
                 .bind("127.0.0.1", port)
-                .tag("role", "accounts")
                 .seeds(seeds.toArray(String[]::new))
                 .open()) {
-            Partitions accounts = Accounts.start(cluster, database);
-            accounts.loaded().join();
-            System.out.println("loaded " + accounts.mine().size() + " partitions");
+            Entities<Account> accounts = Account.entities(cluster, database);
+            System.out.println("ready for deposits");
             new BufferedReader(new InputStreamReader(System.in, UTF_8))
                     .lines()
                     .forEach(line -> System.out.println(deposit(accounts, line)));
         }
     }
 
-    private static String deposit(Partitions accounts, String line) {
+    private static String deposit(Entities<Account> accounts, String line) {
         String[] words = line.strip().split("\\s+", -1);
         if (words.length != 2 || !words[1].matches("\\d{1,18}")) {
             return "write an account and a whole amount, such as: alice 10";
         }
         try {
             return words[0] + " has "
-                    + accounts.request(words[0], Accounts.DEPOSIT, Long.valueOf(words[1]))
+                    + accounts.request(words[0], Account.DEPOSIT, Long.valueOf(words[1]))
                             .join();
         } catch (CompletionException | IllegalArgumentException e) {
             return "not acknowledged: " + e.getMessage();

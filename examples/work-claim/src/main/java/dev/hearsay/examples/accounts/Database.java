@@ -5,33 +5,28 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.HashMap;
-import java.util.Map;
 import javax.sql.DataSource;
 
 /** The SQL of the service. Each statement commits by itself, so a paused process holds no lock. Thread-safe. */
 final class Database {
-    /** The lock lets members start at the same time. */
-    private static final String CREATE_TABLES = """
+    /** The lock lets members start at the same time. The last two statements also convert the table of release 0.7. */
+    private static final String CREATE_TABLE = """
             DO $$ BEGIN
               PERFORM pg_advisory_xact_lock(hashtext('accounts'));
-              CREATE TABLE IF NOT EXISTS fences (part int PRIMARY KEY, epoch bigint NOT NULL);
-              CREATE TABLE IF NOT EXISTS accounts (part int, name text, balance bigint NOT NULL, PRIMARY KEY (part, name));
+              CREATE TABLE IF NOT EXISTS accounts (name text NOT NULL, balance bigint NOT NULL);
+              ALTER TABLE accounts DROP COLUMN IF EXISTS part, ADD COLUMN IF NOT EXISTS version bigint NOT NULL DEFAULT 0;
+              CREATE UNIQUE INDEX IF NOT EXISTS accounts_by_name ON accounts (name);
             END $$""";
 
-    private static final String RAISE_EPOCH = """
-            INSERT INTO fences VALUES (?, 1)
-            ON CONFLICT (part) DO UPDATE SET epoch = fences.epoch + 1 RETURNING epoch""";
+    private static final String READ = "SELECT balance, version FROM accounts WHERE name = ?";
 
-    private static final String READ = "SELECT name, balance FROM accounts WHERE part = ?";
+    private static final String WRITE = """
+            INSERT INTO accounts (name, balance, version) VALUES (?, ?, ?)
+            ON CONFLICT (name) DO UPDATE SET balance = excluded.balance, version = excluded.version
+            WHERE accounts.version = excluded.version - 1""";
 
-    /** FOR SHARE makes the next holder wait for this write before it raises the epoch and reads. */
-    private static final String FENCED_WRITE = """
-            INSERT INTO accounts SELECT part, ?, ? FROM fences WHERE part = ? AND epoch = ? FOR SHARE
-            ON CONFLICT (part, name) DO UPDATE SET balance = excluded.balance""";
-
-    /** A partition's data in memory, which is current for as long as the database has this epoch. */
-    record Shard(int partition, long epoch, Map<String, Long> balances) {}
+    /** An account. One that has never been written has the version 0. */
+    record Row(String name, long balance, long version) {}
 
     private final DataSource pool;
 
@@ -39,47 +34,35 @@ final class Database {
         this.pool = pool;
     }
 
-    void createTables() throws SQLException {
+    void createTable() throws SQLException {
         try (Connection connection = pool.getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.execute(CREATE_TABLES);
+            statement.execute(CREATE_TABLE);
         }
     }
 
-    /** Fences all former holders of the partition, and then reads it. */
-    Shard load(int partition) throws SQLException {
+    Row load(String name) throws SQLException {
         try (Connection connection = pool.getConnection();
                 PreparedStatement read = connection.prepareStatement(READ)) {
-            Shard shard = new Shard(partition, raiseEpoch(connection, partition), new HashMap<>());
-            read.setInt(1, partition);
-            try (ResultSet rows = read.executeQuery()) {
-                while (rows.next()) {
-                    shard.balances().put(rows.getString("name"), rows.getLong("balance"));
-                }
-            }
-            return shard;
-        }
-    }
-
-    private static long raiseEpoch(Connection connection, int partition) throws SQLException {
-        try (PreparedStatement raise = connection.prepareStatement(RAISE_EPOCH)) {
-            raise.setInt(1, partition);
-            try (ResultSet row = raise.executeQuery()) {
-                row.next();
-                return row.getLong("epoch");
+            read.setString(1, name);
+            try (ResultSet row = read.executeQuery()) {
+                return row.next() ? new Row(name, row.getLong("balance"), row.getLong("version")) : new Row(name, 0, 0);
             }
         }
     }
 
-    /** Returns false, and writes nothing, if another member has loaded the partition since. */
-    boolean write(Shard shard, String account, long balance) throws SQLException {
+    /** Returns the new row. Throws, and writes nothing, if another owner has written since the old row was read. */
+    Row write(Row old, long balance) throws SQLException {
+        Row next = new Row(old.name(), balance, old.version() + 1);
         try (Connection connection = pool.getConnection();
-                PreparedStatement write = connection.prepareStatement(FENCED_WRITE)) {
-            write.setString(1, account);
-            write.setLong(2, balance);
-            write.setInt(3, shard.partition());
-            write.setLong(4, shard.epoch());
-            return write.executeUpdate() == 1;
+                PreparedStatement write = connection.prepareStatement(WRITE)) {
+            write.setString(1, next.name());
+            write.setLong(2, next.balance());
+            write.setLong(3, next.version());
+            if (write.executeUpdate() == 0) {
+                throw new IllegalStateException("nothing was deposited: another member has changed the account");
+            }
         }
+        return next;
     }
 }

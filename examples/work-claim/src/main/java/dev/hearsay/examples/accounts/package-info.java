@@ -1,4 +1,4 @@
-/** A sharded service that keeps its data in PostgreSQL, and fences the writes of former holders. */
+/** A service whose accounts are entities. A version column in PostgreSQL refuses the writes of former owners. */
 @NullMarked
 package dev.hearsay.examples.accounts;
 

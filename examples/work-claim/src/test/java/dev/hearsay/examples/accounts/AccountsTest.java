@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.hearsay.api.Seeds;
-import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.entity.Entities;
 import dev.hearsay.net.LocalPostgres;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +38,8 @@ class AccountsTest {
     private static HikariDataSource pool;
 
     private final Database database = new Database(pool);
-    private final SimulatedClusters clusters = SimulatedClusters.of(6)
-            .seed(1)
-            .tags(node -> Map.of("role", "accounts"))
-            .start();
-    private final Map<Integer, Partitions> members = new TreeMap<>();
+    private final SimulatedClusters clusters = SimulatedClusters.of(6).seed(1).start();
+    private final Map<Integer, Entities<Account>> members = new TreeMap<>();
     private final Map<String, List<Long>> acknowledged = new TreeMap<>();
     private final Random random = new Random(1);
     private String accountPrefix;
@@ -53,7 +52,13 @@ class AccountsTest {
         pool.setJdbcUrl(postgres.url());
         pool.setMaximumPoolSize(1);
         pool.setInitializationFailTimeout(ofMinutes(2).toMillis());
-        new Database(pool).createTables();
+        try (Connection connection = pool.getConnection();
+                Statement earlier = connection.createStatement()) {
+            earlier.execute(
+                    "CREATE TABLE accounts (part int, name text, balance bigint NOT NULL, PRIMARY KEY (part, name));"
+                            + "INSERT INTO accounts VALUES (3, 'saved earlier', 40)");
+        }
+        new Database(pool).createTable();
     }
 
     @AfterAll
@@ -67,7 +72,10 @@ class AccountsTest {
     @BeforeEach
     void startThreeMembers(TestInfo test) {
         accountPrefix = test.getDisplayName();
-        List.of(0, 1, 2).forEach(node -> clusters.await(start(node).loaded(), ofMinutes(1)));
+        List.of(0, 1, 2).forEach(node -> {
+            start(node);
+            clusters.await(clusters.cluster(node).ready(), ofMinutes(1));
+        });
         depositFor(5, 0, 1, 2);
     }
 
@@ -86,6 +94,12 @@ class AccountsTest {
         }
         assertNothingIsLost(3, 4, 5);
         assertEquals(0, unacknowledged);
+    }
+
+    @Test
+    void tableOfAnEarlierReleaseKeepsItsBalances() {
+        assertEquals(
+                42, members.get(0).request("saved earlier", Account.DEPOSIT, 2L).join());
     }
 
     @Test
@@ -108,16 +122,15 @@ class AccountsTest {
     void splitLosesNoAcknowledgedWrite() throws SQLException {
         clusters.isolate(2);
         depositFor(70, 0, 2);
-        assertEquals("64", clusters.cluster(2).stats().get("hearsay.partitions_held"));
+        assertEquals("1024", clusters.cluster(2).stats().get("hearsay.partitions_held"));
         clusters.heal();
         depositFor(10, 0, 1, 2);
         assertNothingIsLost(0, 1, 2);
     }
 
-    private Partitions start(int node) {
+    private void start(int node) {
         clusters.cluster(node).seeds(Seeds.of(clusters.name(Math.max(0, node - 1))));
-        members.put(node, Accounts.start(clusters.cluster(node), database));
-        return members.get(node);
+        members.put(node, Account.entities(clusters.cluster(node), database));
     }
 
     private void depositFor(int seconds, int... senders) {
@@ -126,7 +139,7 @@ class AccountsTest {
                 String account = accountPrefix + random.nextInt(12);
                 unacknowledged++;
                 var unused = members.get(sender)
-                        .request(account, Accounts.DEPOSIT, 1L)
+                        .request(account, Account.DEPOSIT, 1L)
                         .thenAccept(balance -> {
                             unacknowledged--;
                             acknowledged
@@ -147,8 +160,7 @@ class AccountsTest {
         long surplus = 0;
         for (String account : acknowledged.keySet()) {
             List<Long> balances = acknowledged.get(account);
-            long stored =
-                    database.load(members.get(0).partition(account)).balances().get(account);
+            long stored = database.load(account).balance();
             assertEquals(balances.size(), Set.copyOf(balances).size(), "a write was overwritten: " + balances);
             assertTrue(balances.stream().allMatch(balance -> balance <= stored), "a write is missing");
             surplus += stored - balances.size();
