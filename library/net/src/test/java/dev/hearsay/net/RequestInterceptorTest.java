@@ -28,6 +28,7 @@ class RequestInterceptorTest {
     private static final ThreadLocal<Map<String, String>> CONTEXT = ThreadLocal.withInitial(Map::of);
 
     private final List<String> sent = new CopyOnWriteArrayList<>();
+    private final List<String> handled = new CopyOnWriteArrayList<>();
     private final Cluster caller =
             Nodes.builder("caller").interceptor(new Propagator()).start();
     private final Cluster traced = Nodes.builder("traced")
@@ -45,6 +46,7 @@ class RequestInterceptorTest {
         @Override
         public <R> CompletionStage<R> handle(String name, Request<?> request, Callable<CompletionStage<R>> handler)
                 throws Exception {
+            handled.add(name);
             CONTEXT.set(request.headers());
             try {
                 return handler.call();
@@ -90,6 +92,20 @@ class RequestInterceptorTest {
 
         assertEquals("traced {trace=ü1}", keys.request("key", ASK, "").join());
         assertEquals(List.of("ask"), sent);
+    }
+
+    @Test
+    void an_entity_loads_and_handles_within_one_interception() {
+        CONTEXT.set(Map.of("trace", "1"));
+        traced.entities("lot", key -> "load " + CONTEXT.get())
+                .onRequest(ASK, (loaded, nothing) -> loaded + ", handler " + CONTEXT.get())
+                .build();
+
+        assertEquals(
+                "load {trace=1}, handler {trace=1}",
+                caller.entities("lot").request("key", ASK, "").join());
+        assertEquals(List.of("ask"), sent);
+        assertEquals(List.of("ask"), handled);
     }
 
     private static Partitions partitions(Cluster node) {
