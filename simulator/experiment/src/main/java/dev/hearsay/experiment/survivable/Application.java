@@ -68,6 +68,7 @@ final class Application {
     private final TopicLedger.Account account;
     private CompletableFuture<?> openCalls = CompletableFuture.completedFuture(null);
     private @Nullable Carts carts;
+    private @Nullable Auctions auctions;
     private @Nullable ClusterCache<Integer, Long> cache;
 
     /** Set while the member lacks its seeds. */
@@ -134,6 +135,9 @@ final class Application {
         replica = true;
         if (script.partitions() > 0) {
             carts = new Carts(this, cluster, world);
+        }
+        if (script.has(Trait.ENTITIES)) {
+            auctions = new Auctions(this, cluster, world);
         }
         if (script.has(Trait.REQUESTS)) {
             cluster.onRequest(NAME, request -> {
@@ -241,6 +245,9 @@ final class Application {
         track("a locked increment", locked.increment());
         if (carts != null) {
             trackHandled("a request to a key", carts.add("cart-" + ledger.nextId(), new byte[nextSize()]));
+        }
+        if (auctions != null) {
+            trackHandled("a request to an entity", auctions.bid());
         }
         cluster.services()
                 .roundRobin(NAME)
@@ -422,6 +429,9 @@ final class Application {
         if (carts != null && script.has(Trait.CLOSES_PARTITIONS_FIRST)) {
             carts.close();
         }
+        if (auctions != null && script.has(Trait.CLOSES_PARTITIONS_FIRST)) {
+            auctions.close();
+        }
         writeLast();
         return cluster.leave();
     }
@@ -477,12 +487,15 @@ final class Application {
         cacheHasHit &= script.isFaultless();
     }
 
-    /** Reads those keys and all cached rows, and compares each answer with the database. */
+    /** Reads those keys, all entities and all cached rows, and compares each answer with the database. */
     void verifyReads(List<String> keys) {
         if (carts != null) {
             for (String key : keys) {
                 track("a read of a key", carts.verifyRead(key));
             }
+        }
+        if (auctions != null) {
+            track("a read of an entity", auctions.verifyReads());
         }
         for (int each = 1; cache != null && each <= ARTICLES; each++) {
             int article = each;

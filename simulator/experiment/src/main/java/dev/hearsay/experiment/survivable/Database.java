@@ -16,6 +16,7 @@ final class Database {
 
     private final SimulatedClusters clusters;
     private final Map<Integer, Row> carts = new HashMap<>();
+    private final Map<String, Long> bids = new HashMap<>();
     private final Map<Integer, Long> prices = new HashMap<>();
     private Outage outage = Outage.NONE;
     private Duration outageEnds = Duration.ZERO;
@@ -77,6 +78,23 @@ final class Database {
 
     Row row(int partition) {
         return carts.getOrDefault(partition, Row.EMPTY);
+    }
+
+    // ---- the entities' table
+
+    long bids(String lot) {
+        return bids.getOrDefault(lot, 0L);
+    }
+
+    /** Throws, and changes nothing, unless the lot has that many bids so far. */
+    void addBid(String lot, long expected) {
+        if (!isAvailable()) {
+            throw unavailable();
+        }
+        if (bids(lot) != expected) {
+            throw new Bugs.Failure("the version of " + lot + " is stale");
+        }
+        bids.put(lot, expected + 1);
     }
 
     // ---- the cached table

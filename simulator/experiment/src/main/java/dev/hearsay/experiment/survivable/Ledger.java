@@ -39,6 +39,7 @@ final class Ledger {
     private final Set<Integer> published = new LinkedHashSet<>();
 
     private final TopicLedger topic = new TopicLedger(this::fail);
+    private final EntityLedger entities;
 
     private int lastId;
     private int lostStates;
@@ -61,6 +62,7 @@ final class Ledger {
     Ledger(SimulatedClusters clusters, Script script) {
         this.clusters = clusters;
         this.script = script;
+        this.entities = new EntityLedger(script, this::fail);
         this.partitions =
                 Stream.generate(Partition::new).limit(script.partitions()).toList();
     }
@@ -123,6 +125,10 @@ final class Ledger {
 
     TopicLedger topic() {
         return topic;
+    }
+
+    EntityLedger entities() {
+        return entities;
     }
 
     void onPublished(int message) {
@@ -213,6 +219,7 @@ final class Ledger {
      */
     void onKilled(int process, Set<String> soleCopies) {
         topic.onKilled(process);
+        entities.onKilled(process);
         writtenOff.addAll(soleCopies);
         writtenOff.removeAll(confirmed.getOrDefault(process, Collections.emptySet()));
         for (Partition partition : partitions) {
@@ -230,6 +237,7 @@ final class Ledger {
         if (partitions.stream().anyMatch(partition -> partition.holders.contains(process))) {
             fail(process, "the process has ended without onRelease");
         }
+        entities.onStopped(process);
     }
 
     /** A report is right about partitions that a killed process had taken but not yet confirmed, and about failed releases. Anything more is a loss or a false alarm. */

@@ -60,7 +60,7 @@ final class RandomScript {
         }
     }
 
-    /** Adds mishaps, jobs, late joins and long outages. Has random numbers of its own, so the rest of a script does not depend on them. */
+    /** Adds mishaps, jobs, entities, late joins and long outages. Has random numbers of its own, so the rest of a script does not depend on them. */
     private static Script harden(Script script, SwitchedOff off) {
         Dice dice = new Dice(Prng.mix(script.seed() + 1));
         Mishaps mishaps = Mishaps.draw(dice, script);
@@ -74,6 +74,9 @@ final class RandomScript {
         }
         if (dice.chance(40) && !mishaps.equals(Mishaps.NONE)) {
             traits.add(Trait.HANDS_NOTHING_OVER);
+        }
+        if (script.partitions() > 0 && new Dice(Prng.mix(script.seed() + 2)).chance(25)) {
+            traits.add(Trait.ENTITIES);
         }
         if (dice.chance(50) && script.hasFault(Fault.Kind.PAUSE, Fault.Kind.ISOLATE)) {
             Fault longer =

@@ -71,7 +71,9 @@ record Script(
         /** Replicas call {@code every} and {@code lead}. */
         SCHEDULES,
         /** The partitions' data is only in the database, and {@code onRelease} returns nothing. */
-        HANDS_NOTHING_OVER
+        HANDS_NOTHING_OVER,
+        /** Replicas have entities too. Only runs with partitions have this trait, so the same exclusions apply. */
+        ENTITIES
     }
 
     /** The longest time of each kind of callback. A call takes between a quarter of that time and all of it. */

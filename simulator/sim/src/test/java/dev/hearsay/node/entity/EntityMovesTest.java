@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entities whose keys move, or have a second owner. */
 @Tag("slow")
@@ -59,23 +61,25 @@ class EntityMovesTest {
         }
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void nextOwnerLoadsOnlyAfterAWriteThatOutlastsItsCaller(SimulatedClustersBuilder builder) {
-        house = new AuctionHouse(builder);
-        clusters = house.clusters;
-        house.start(0, settings -> settings);
-        clusters.run(ofSeconds(2));
-        keys(8).forEach(key -> {
-            var unused = house.on(0).request(key, RAISE, 25_000L);
-        });
-        clusters.run(ofMillis(100));
-        house.start(1, settings -> settings);
-        clusters.run(ofSeconds(20));
-        String moved = keys(8).filter(key -> house.on(1).owner(key).equals("n1"))
-                .findFirst()
-                .orElseThrow();
-        assertEquals(1, house.read(1, moved));
-        assertEquals(List.of("n0 load " + moved, "n0 drop " + moved, "n1 load " + moved), eventsOf(moved));
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void nextOwnerLoadsOnlyAfterAWriteThatOutlastsItsCaller(long seed) {
+        house = new AuctionHouse(SimulatedClusters.of(2).seed(seed));
+        try (SimulatedClusters pair = house.clusters) {
+            house.start(0, settings -> settings);
+            pair.run(ofSeconds(2));
+            keys(8).forEach(key -> {
+                var unused = house.on(0).request(key, RAISE, 25_000L);
+            });
+            pair.run(ofMillis(100));
+            house.start(1, settings -> settings);
+            pair.run(ofSeconds(20));
+            String moved = keys(8).filter(key -> house.on(1).owner(key).equals("n1"))
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(1, house.read(1, moved));
+            assertEquals(List.of("n0 load " + moved, "n0 drop " + moved, "n1 load " + moved), eventsOf(moved));
+        }
     }
 
     @SimulatedTest(nodes = 4, seeds = 2)
