@@ -48,6 +48,7 @@ final class Search {
     private final RecentRefusals recentRefusals = new RecentRefusals();
     private final FirstFetches fromReady;
     private final FirstFetches merge;
+    private final NameCheck nameCheck;
     private final Subscription waiting;
     private final long began;
     private final long firstBegan;
@@ -77,6 +78,7 @@ final class Search {
         this.survey = new Survey(context, this::step);
         this.fromReady = new FirstFetches(context, survey, this::step);
         this.merge = new FirstFetches(context, survey, this::step);
+        this.nameCheck = new NameCheck(loop, joins, () -> loop.command(this::step));
         this.waiting = EarlierReleases.announceWaiting(context);
         this.began = loop.nanoTime();
         this.askingAt = began;
@@ -129,6 +131,11 @@ final class Search {
         if (lifecycle.isSearching()) {
             Evidence known = gather();
             readiness = Readiness.of(known);
+            nameCheck.advance(known);
+            if (readiness.step() == Step.FETCH_FROM_READY && !nameCheck.hasPassed()) {
+                // Partitions and claims begin with the fetch.
+                readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
+            }
             remainingNanos = known.rule().remainingNanos();
             apart = readiness.step() == Step.WAIT
                     && (readiness.obstacle() != null || known.members().stream().anyMatch(Evidence.Answer::isStarting));

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -117,6 +118,15 @@ public final class Joins {
             run.start(resolver);
         });
         return result;
+    }
+
+    /** On the loop: joins a known member once more during the arrival, and passes on what that member has answered. */
+    public void joinThrough(Address member, Consumer<List<SeedOutcome>> then) {
+        new JoinRun(loop, setup, Seed.parse(List.of(member.toString()), setup.port()), true, outcomes -> {
+                    remember(outcomes);
+                    then.accept(outcomes);
+                })
+                .start(resolver);
     }
 
     /** Nothing asks the address of a single join again, so waiting for its answer would be useless. */

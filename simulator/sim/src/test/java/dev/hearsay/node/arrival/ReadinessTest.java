@@ -156,6 +156,19 @@ class ReadinessTest {
     }
 
     @Test
+    void duplicateThatANewcomerFindsFirstWaits() {
+        fill(0, "k");
+        clusters.await(start(3, "n0"), AT_ONCE);
+        clusters.run(ofSeconds(5)).crash(1).restartAs(1, 0);
+        var duplicateHold = life(1).hold();
+
+        clusters.await(clusters.cluster(2).join("n0", "n1"), AT_ONCE);
+
+        assertWaits(1, life(1).ready(), "name is taken");
+        duplicateHold.close();
+    }
+
+    @Test
     void duplicateThatShutsDownLeavesTheHolderOfTheNameListed() {
         fill(0, "k");
         clusters.await(start(2, "n0"), AT_ONCE);
