@@ -52,9 +52,7 @@ final class FeatureList {
         all.add(ActivityLog.class, context -> new ActivityLog(context));
         all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
         all.add(NodePresence.class, context -> new NodePresence(context, joins))
-                .answers((context, requests) -> requests.register(
-                        NodePresence.ABSENTEES,
-                        request -> all.get(NodePresence.class).onAbsentees(request.payload())));
+                .answers((context, requests) -> all.get(NodePresence.class).answer(requests::register));
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats))
                 .answers(NodeSharedState::answer);
         all.add(Interception.class, Interception::new);

@@ -9,10 +9,10 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +39,12 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                 context.loop().snapshot().live(),
                 context.setup().state().maxEntries(),
                 context.setup().state().maxBytes());
+        // A newcomer becomes ready only after this answer, and then knows who is absent.
         requests.register(
                 Status.REQUEST,
-                request -> CompletableFuture.completedFuture(own.get().encode()));
+                request -> context.feature(NodePresence.class)
+                        .brief(request.from())
+                        .thenApply(told -> own.get().encode()));
         EarlierReleases.answer(requests, own);
     }
 

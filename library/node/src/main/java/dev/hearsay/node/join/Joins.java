@@ -50,6 +50,9 @@ public final class Joins {
 
     private volatile boolean hadCompany;
 
+    /** Whether all members that this one has met failed before it was ready, and so may not have told it of their cluster. */
+    private boolean orphaned;
+
     /** Sources that have been given, and have not reached the loop yet. */
     private final AtomicInteger sourcesOnTheirWay = new AtomicInteger();
 
@@ -235,7 +238,7 @@ public final class Joins {
      * itself may be the first of its cluster, and a name without an address points to nothing.
      */
     public boolean hasMissedCluster() {
-        return !hadCompany
+        return (!hadCompany || orphaned)
                 && !SeedOutcome.has(search.outcomes(), SeedAnswer.SELF)
                 && search.outcomes().stream()
                         .anyMatch(seed -> !seed.result().address().isEmpty());
@@ -261,6 +264,9 @@ public final class Joins {
         if (loop.snapshot().live() > 1) {
             fruitless = 0;
             hadCompany = true;
+            orphaned = false;
+        } else if (!lifecycle.hasArrived() && events.stream().anyMatch(Event.MemberFailed.class::isInstance)) {
+            orphaned = true;
         }
         for (Event event : events) {
             if (event instanceof Event.MemberLeft || event instanceof Event.MemberFailed) {

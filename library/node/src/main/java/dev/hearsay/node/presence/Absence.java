@@ -11,6 +11,8 @@ final class Absence {
     private static final long LASTING_NANOS = 30_000_000_000L;
 
     enum Stage {
+        /** Another member has named it, and this one still lists it as alive. */
+        REPORTED,
         /** Not yet declared failed. */
         SUSPECT,
         /** The cluster has not regained its size. */
@@ -18,7 +20,9 @@ final class Absence {
         /** The cluster has its size again, for less than {@link #LASTING_NANOS} so far. */
         REGAINED,
         /** The cluster has regained its size and shrunk again. */
-        RELAPSED
+        RELAPSED,
+        /** Another member has seen the replacement last. */
+        REPLACED
     }
 
     final Address address;
@@ -48,7 +52,7 @@ final class Absence {
     }
 
     boolean isReplaced(long now) {
-        return stage == Stage.REGAINED && now - regainedAt >= LASTING_NANOS;
+        return stage == Stage.REPLACED || (stage == Stage.REGAINED && now - regainedAt >= LASTING_NANOS);
     }
 
     /** Follows the number of live members. */

@@ -35,6 +35,9 @@ final class Absences {
     /** How long before a failure a rollout may have started the replacement: a start and a grace period. A guess. */
     private static final long SURGE_NANOS = 300_000_000_000L;
 
+    /** How long gossip may take to bring a suspicion that another member has reported. A guess. */
+    private static final long REPORT_NANOS = 5_000_000_000L;
+
     private static final Logger log = LoggerFactory.getLogger(Absences.class);
 
     private final FeatureContext context;
@@ -72,13 +75,22 @@ final class Absences {
             } else if (member.state() == MemberState.ALIVE) {
                 listed.remove(member.name());
             } else if (event instanceof Event.MemberSuspected) {
-                listed.put(member.name(), new Absence(member.address(), Stage.SUSPECT, formerSize(live + failed), now));
+                onSuspected(member, live + failed, now);
             } else if (event instanceof Event.MemberFailed || event instanceof Event.MemberDamped) {
                 onFailed(member, live + failed, now);
             }
         }
         listed.values().forEach(absence -> absence.update(live, now));
         unlisted.values().forEach(absence -> absence.update(live, now));
+    }
+
+    private void onSuspected(Member member, int live, long now) {
+        int size = formerSize(live);
+        Absence earlier = listed.get(member.name());
+        if (earlier != null && earlier.is(Stage.REPORTED) && now - earlier.since < REPORT_NANOS) {
+            size = Math.min(size, earlier.size);
+        }
+        listed.put(member.name(), new Absence(member.address(), Stage.SUSPECT, size, now));
     }
 
     private void onFailed(Member member, int liveBefore, long now) {
@@ -115,26 +127,53 @@ final class Absences {
         }
     }
 
-    /** Takes the absentees that another member has named. */
-    void learn(List<Absentee> absentees) {
+    /** Takes the silent members that another member has named, and expects or counts as replaced. */
+    void learn(List<Absentee> absentees, boolean replaced) {
         forgetOutdated();
         long now = loop.nanoTime();
         for (Absentee absentee : absentees) {
-            Absence known = unlisted.get(absentee.name());
-            if (known == null && loop.member(absentee.name()) == null && unlisted.size() < Absentee.MAX_COUNT) {
-                known = new Absence(absentee.address(), Stage.MISSING, absentee.size(), now);
-                known.update(loop.snapshot().live(), now);
-                unlisted.put(absentee.name(), known);
+            Member member = loop.member(absentee.name());
+            Absence known = member == null ? remember(absentee, replaced, now) : null;
+            if (known != null) {
+                known.until = now + Math.max(known.until - now, SECONDS.toNanos(absentee.seconds()));
+            } else if (member != null && member.claimed().live() && absentee.size() > 0) {
+                adoptSize(member, absentee.size(), now);
+            }
+        }
+    }
+
+    /** This member may have joined since the suspicion began, and so is not part of the former size. */
+    private void adoptSize(Member member, int size, long now) {
+        Absence known = listed.get(member.name());
+        if (known == null || known.is(Stage.REPORTED)) {
+            listed.put(member.name(), new Absence(member.address(), Stage.REPORTED, size, now));
+        } else if (known.is(Stage.SUSPECT)) {
+            known.size = Math.min(known.size, size);
+        }
+    }
+
+    /** Returns null if there is no room. An expected member takes precedence over replaced ones. */
+    private @Nullable Absence remember(Absentee absentee, boolean replaced, long now) {
+        if (!replaced) {
+            boolean full = unlisted.size() >= Absentee.MAX_COUNT;
+            unlisted.entrySet()
+                    .removeIf(each -> each.getValue().is(Stage.REPLACED)
+                            && (full || each.getKey().equals(absentee.name())));
+        }
+        if (!unlisted.containsKey(absentee.name()) && unlisted.size() < Absentee.MAX_COUNT) {
+            Absence absence =
+                    new Absence(absentee.address(), replaced ? Stage.REPLACED : Stage.MISSING, absentee.size(), now);
+            absence.update(loop.snapshot().live(), now);
+            unlisted.put(absentee.name(), absence);
+            if (!replaced) {
                 log.info(
                         "member '{}' learns that '{}' at {} is silent and may still run",
                         context.name(),
                         absentee.name().replaceAll("\\p{Cc}+", " "),
                         absentee.address());
             }
-            if (known != null) {
-                known.until = now + Math.max(known.until - now, SECONDS.toNanos(absentee.seconds()));
-            }
         }
+        return unlisted.get(absentee.name());
     }
 
     private void forgetOutdated() {
@@ -168,8 +207,8 @@ final class Absences {
                 && !seedsSuggestSplit(absence);
     }
 
-    /** Returns the members that share state, miss pings, and are expected back. */
-    List<Absentee> expected() {
+    /** Returns the members that share state and miss pings, whether or not they are {@linkplain #isReplaced replaced}. */
+    List<Absentee> all() {
         forgetOutdated();
         List<Absentee> absentees = new ArrayList<>();
         for (Member member : loop.snapshot().members()) {
@@ -179,7 +218,6 @@ final class Absences {
             }
         }
         unlisted.forEach((name, absence) -> absentees.add(describe(name, absence.address, absence, absence.until)));
-        absentees.removeIf(absentee -> isReplaced(absentee.name()));
         return absentees;
     }
 
@@ -203,9 +241,11 @@ final class Absences {
 
     /** Returns whether the seeds may lead to the failed member, or to one that has started beside it since. */
     private boolean seedsSuggestSplit(Absence absence) {
-        return isSeed(absence)
-                || SeedOutcome.has(joins.outcomes(), SeedAnswer.LOOKUP_FAILED)
-                || hasUnknownSilentSeed();
+        // A newcomer does not list members that have left either, so an unknown seed says nothing against its elders.
+        if (absence.is(Stage.REPLACED)) {
+            return isSeed(absence);
+        }
+        return isSeed(absence) || SeedOutcome.has(joins.outcomes(), SeedAnswer.LOOKUP_FAILED) || hasUnknownSilentSeed();
     }
 
     /** Returns whether the seeds list a failed member's address, and no other member has taken that address. */

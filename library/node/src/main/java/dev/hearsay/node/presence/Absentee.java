@@ -17,6 +17,9 @@ import java.util.List;
 record Absentee(String name, Address address, int size, int seconds) {
     static final RequestType<byte[], byte[]> REQUEST = RequestType.of("hearsay.absentees");
 
+    /** Carries the failed members that the sender counts as replaced. Releases before 0.8 would expect those back. */
+    static final RequestType<byte[], byte[]> REPLACED = RequestType.of("hearsay.absentees.replaced");
+
     /** The count has one byte. Further absentees are left out, because one is enough to report a loss. */
     static final int MAX_COUNT = 255;
 

@@ -1,6 +1,5 @@
 package dev.hearsay.node.presence;
 
-import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
@@ -12,20 +11,21 @@ import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** Tells newcomers who is absent: when they join, and again when this member stops. On the loop. */
+/** Tells newcomers who is absent: when they join, before they become ready, and again when this member stops. On the loop. */
 final class Briefings {
     /** About how many members tell a newcomer, and how many a stopping member tells. One would do without faults. */
     private static final int FANOUT = 8;
 
-    /** Short, because the shutdown waits for the replies. */
-    private static final Duration TIMEOUT_AT_SHUTDOWN = Duration.ofSeconds(1);
+    /** For the replies that a start or a shutdown waits for. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final FeatureContext context;
     private final Absences absences;
@@ -47,7 +47,8 @@ final class Briefings {
             ProcessId before = told.put(member.name(), process);
             if ((before == null || process.restartedSince(before)) && stays(member)) {
                 context.loop().command(() -> {
-                    var unused = tell(Stream.of(member), Absentee.REQUEST);
+                    var unused = tell(
+                            List.of(member.name()), context.setup().messages().timeout());
                 });
             }
         }
@@ -61,25 +62,35 @@ final class Briefings {
         return live <= FANOUT || Math.floorMod(Prng.mix(pair), live) < FANOUT;
     }
 
-    /** Tells the newest members, which may have missed the news at their join. */
-    CompletableFuture<Void> tellNewest() {
-        Stream<Member> newest = context.loop().snapshot().members().stream()
-                .filter(this::stays)
-                .sorted(Comparator.comparingLong(Member::since).reversed())
-                .limit(FANOUT);
-        return tell(newest, Absentee.REQUEST.withTimeout(TIMEOUT_AT_SHUTDOWN));
+    /** Tells a member that is about to catch up with this one. */
+    CompletableFuture<Void> tell(String newcomer) {
+        return tell(List.of(newcomer), SHORT_TIMEOUT);
     }
 
-    private CompletableFuture<Void> tell(Stream<Member> members, RequestType<byte[], byte[]> request) {
-        List<Absentee> absentees = absences.expected();
-        if (absentees.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        byte[] payload = Absentee.encode(absentees);
-        return CompletableFuture.allOf(members.map(
-                        member -> Promises.outcome(context.request(member.name(), request, payload))
-                                .handle((reply, failure) -> null))
-                .toArray(CompletableFuture<?>[]::new));
+    /** Tells the newest members, which may have missed the news at their join. */
+    CompletableFuture<Void> tellNewest() {
+        List<String> newest = context.loop().snapshot().members().stream()
+                .filter(this::stays)
+                .sorted(Comparator.comparingLong(Member::since).reversed())
+                .limit(FANOUT)
+                .map(Member::name)
+                .toList();
+        return tell(newest, SHORT_TIMEOUT);
+    }
+
+    private CompletableFuture<Void> tell(List<String> members, Duration timeout) {
+        Map<Boolean, List<Absentee>> byReplaced =
+                absences.all().stream().collect(Collectors.partitioningBy(each -> absences.isReplaced(each.name())));
+        List<CompletableFuture<?>> replies = new ArrayList<>();
+        byReplaced.forEach((replaced, absentees) -> {
+            if (!absentees.isEmpty()) {
+                var request = (replaced ? Absentee.REPLACED : Absentee.REQUEST).withTimeout(timeout);
+                byte[] payload = Absentee.encode(absentees);
+                members.forEach(member -> replies.add(Promises.outcome(context.request(member, request, payload))));
+            }
+        });
+        return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+                .exceptionally(failure -> null);
     }
 
     /** Returns whether another member shares state, and may outlast this one. */

@@ -1,5 +1,6 @@
 package dev.hearsay.node.presence;
 
+import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
@@ -15,14 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Gives each member its {@link Presence}, and dials members to find out more. On the loop, unless stated otherwise. */
 public final class NodePresence implements Feature {
-    /** The request that {@link #onAbsentees} handles. */
-    public static final RequestType<byte[], byte[]> ABSENTEES = Absentee.REQUEST;
-
     /** The dials of one member since it last answered pings. */
     private static final class Dials {
         long lastAt;
@@ -72,9 +72,9 @@ public final class NodePresence implements Feature {
 
     /** Returns the members, listed or not, that share state, miss pings, and have neither ended nor been replaced. */
     public List<String> absentees() {
-        return absences.expected().stream()
+        return absences.all().stream()
                 .map(Absentee::name)
-                .filter(name -> of(name) != Presence.ENDED)
+                .filter(name -> of(name) != Presence.ENDED && !isReplaced(name))
                 .toList();
     }
 
@@ -141,10 +141,21 @@ public final class NodePresence implements Feature {
         return briefings.tellNewest();
     }
 
-    /** Takes another member's absentees, or throws {@link IllegalArgumentException}. Any thread. */
-    public CompletableFuture<byte[]> onAbsentees(byte[] payload) {
+    /** Tells a newcomer who is absent. Completes when the newcomer knows, or after a second, and never fails. */
+    public CompletableFuture<Void> brief(String newcomer) {
+        return briefings.tell(newcomer);
+    }
+
+    /** Registers the handlers by which this member learns who is absent. Any thread. */
+    public void answer(
+            BiConsumer<RequestType<byte[], byte[]>, RequestHandler<byte[], CompletionStage<byte[]>>> register) {
+        register.accept(Absentee.REQUEST, request -> learn(request.payload(), false));
+        register.accept(Absentee.REPLACED, request -> learn(request.payload(), true));
+    }
+
+    private CompletableFuture<byte[]> learn(byte[] payload, boolean replaced) {
         List<Absentee> absentees = Absentee.decode(payload);
-        loop.command(() -> absences.learn(absentees));
+        loop.command(() -> absences.learn(absentees, replaced));
         return CompletableFuture.completedFuture(new byte[0]);
     }
 

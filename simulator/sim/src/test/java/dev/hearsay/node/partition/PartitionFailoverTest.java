@@ -60,7 +60,7 @@ class PartitionFailoverTest {
     }
 
     /** The network returns link by link, so n1 finds n0 gone before it meets n2. */
-    @SimulatedTest(nodes = 4, seeds = 3)
+    @SimulatedTest(nodes = 4, seeds = 6)
     void returningHolderLooksForTheSuccessorOfAPeerThatHasExited(SimulatedClustersBuilder builder) {
         Shards shards = twoHoldersAndASeed(builder);
         SimulatedClusters clusters = shards.clusters.isolate(1);

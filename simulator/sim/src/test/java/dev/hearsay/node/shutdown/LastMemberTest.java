@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
@@ -119,6 +120,47 @@ class LastMemberTest {
         }
 
         assertTrue(reportsLossAfter(MINUTE, 3));
+    }
+
+    /** The times cover the join, the newcomer's questions, and its first fetch. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newMemberIsNotTheLastIfTheOlderMemberCrashesDuringItsJoin(boolean powerOff) {
+        for (int micros = 0; micros <= 6000; micros += 500) {
+            startThree("n0").partition(List.of(0, 3), List.of(1, 2)).run(MINUTE);
+            addFourth().run(Duration.ofNanos(1000L * micros));
+            pool = powerOff ? pool.powerOff(0) : pool.crash(0);
+            // Without this, a machine without power would itself be expected back.
+            pool.run(MINUTE).await(pool.cluster(3).forceLeave("n0", false), MINUTE);
+
+            assertTrue(reportsLossAfter(MINUTE, 3), "after " + micros + " microseconds");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'n0,n2', true", "n0, false"})
+    void newMemberJudgesAReplacementByItsOwnSeeds(String seeds, boolean lost) {
+        pool = SimulatedClusters.of(5).seed(1).start();
+        pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of("n0")));
+        pool.run(ofSeconds(10)).isolate(2).run(MINUTE);
+        addFourth().run(MINUTE).cluster(4).seeds(Seeds.of(seeds));
+
+        assertEquals(lost, reportsLossAfter(ofSeconds(5), 0, 1, 3, 4));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void replacementThatJoinsBeforeTheVerdictCounts(int last) {
+        startThree("n0,n1").powerOff(2);
+        pool.await(() -> List.of(0, 1).stream().allMatch(node -> status(node, "n2") == Status.SUSPECT), MINUTE);
+        addFourth().await(() -> pool.cluster(1).member("n3").isPresent(), MINUTE);
+        assertEquals(Status.SUSPECT, status(0, "n2"));
+
+        assertFalse(reportsLossAfter(MINUTE, last == 0 ? 3 : 0, last == 1 ? 3 : 1, last));
+    }
+
+    private Status status(int node, String name) {
+        return pool.cluster(node).member(name).orElseThrow().status();
     }
 
     @Test
