@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Arrays;
 
 /** The byte before the payload of an entity's request, and before its reply. docs/internals/wire.md has the format. */
@@ -20,7 +21,7 @@ final class Envelope {
     private Envelope() {}
 
     static byte[] request(byte[] payload, boolean nested) {
-        return wrap(nested ? NESTED : 0, payload);
+        return BinaryWriter.tagged(nested ? NESTED : 0, payload);
     }
 
     static boolean isNested(byte[] request) {
@@ -28,12 +29,12 @@ final class Envelope {
     }
 
     static byte[] reply(byte[] bytes) {
-        return wrap(REPLY, bytes);
+        return BinaryWriter.tagged(REPLY, bytes);
     }
 
     /** Returns the reply to a request that the owner has no room or no time for. */
     static byte[] notStarted(String owner) {
-        return wrap(NOT_STARTED, owner.getBytes(UTF_8));
+        return BinaryWriter.tagged(NOT_STARTED, owner.getBytes(UTF_8));
     }
 
     static byte[] content(byte[] envelope) {
@@ -43,13 +44,6 @@ final class Envelope {
     /** Returns the type with which partitions send an application's request, and open its reply. */
     static <R> RequestType<byte[], R> carrier(RequestType<?, R> type) {
         return new RequestType<>(type.name(), RequestType.RAW, new ReplyCodec<>(type), type.timeout());
-    }
-
-    private static byte[] wrap(int head, byte[] content) {
-        byte[] envelope = new byte[1 + content.length];
-        envelope[0] = (byte) head;
-        System.arraycopy(content, 0, envelope, 1, content.length);
-        return envelope;
     }
 
     private static int head(byte[] envelope) {
