@@ -134,6 +134,21 @@ class TidyTest {
     }
 
     @Test
+    void theArchitecturePageHasARowForEveryPackageOfTheNodeAndTheSocketDriver() {
+        String page = repository.read("ARCHITECTURE.md");
+        Map.of("node", "Inside the node", "net", "Inside the socket driver").forEach((module, heading) -> {
+            String section = page.split("\n## " + heading + "\n", 2)[1].split("\n## ", 2)[0];
+            Pattern described = Pattern.compile("/dev/hearsay/" + module + "/(\\w+)/package-info");
+            none(repository.java("library/" + module, "main").stream()
+                    .flatMap(file -> described.matcher(file.path()).results())
+                    .map(match -> match.group(1))
+                    .filter(name -> !section.contains("\n| `" + name + "` |"))
+                    .map(name -> "ARCHITECTURE.md has no row for the package " + module + "." + name + ".")
+                    .toList());
+        });
+    }
+
+    @Test
     void everyModuleWithMainClassesIsBuiltBeforeTheseTests() {
         String pom = repository.read("tests/repository/pom.xml") + repository.read("tests/rules/pom.xml");
         // The libraries of a program with a parent of its own would mix with ours; its place in the list of modules has
