@@ -23,7 +23,6 @@ import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Figures;
-import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.topic.NodeTopics;
 import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
@@ -103,7 +102,7 @@ public abstract class ClusterFacade implements Cluster {
 
     @Override
     public State state() {
-        return onSerf(NodeSharedState.class, "there is no shared state on bare memberlist");
+        return onSerf(State.class, "there is no shared state on bare memberlist");
     }
 
     @Override

@@ -19,12 +19,13 @@ import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.HeapBudget;
-import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.shutdown.Losses;
+import dev.hearsay.node.shutdown.NodeShutdown;
 import dev.hearsay.node.state.NodeCooldowns;
 import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.node.state.NodeState;
 import dev.hearsay.node.state.StateFetches;
 import dev.hearsay.node.state.StateStore;
 import dev.hearsay.node.topic.NodeTopics;
@@ -34,63 +35,106 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The capabilities of a node, one line each. A feature may use those above it. */
-final class FeatureList {
-    private FeatureList() {}
+/**
+ * The features of a node, and how each is made. The components are what single features need beyond the context. A switch
+ * links only the classes that a member uses, whereas a lambda for each feature would cost a class at every start.
+ */
+record FeatureList(
+        FeatureContext context,
+        Joins joins,
+        Connection.Dialer dialer,
+        Supplier<CheckRunner> checks,
+        @Nullable StateStore store,
+        Supplier<Map<String, String>> stats,
+        Supplier<String> version,
+        Runnable onLeave) {
 
-    /** Lists the features, and starts none but the life cycle, presence, the conditions, and the leases of a member that names voters. The other parameters are what single features need beyond the context. */
-    static Features of(
-            FeatureContext node,
-            Joins joins,
-            Connection.Dialer dialer,
-            Supplier<CheckRunner> checks,
-            @Nullable StateStore store,
-            Supplier<Map<String, String>> stats,
-            Supplier<String> version) {
-        // What a member may never use gets lambdas: a method reference would link its class, which loads many more.
-        Features all = new Features(node);
-        all.add(ActivityLog.class, context -> new ActivityLog(context));
-        all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
-        all.add(NodePresence.class, context -> new NodePresence(context, joins))
-                .answers((context, requests) -> all.get(NodePresence.class).answer(requests::register));
-        all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats))
-                .answers(NodeSharedState::answer);
-        all.add(Interception.class, Interception::new);
-        all.add(Requests.class, context -> all.withHandlers(new Requests(context)))
-                .receives(requests -> requests, Kind.CALL, Kind.BULK_CALL, Kind.MESSAGE);
-        all.add(NodeServices.class, context -> new NodeServices(context, checks.get()))
-                .startsOnFact();
-        all.add(NodeTopics.class, context -> new NodeTopics(context)).receives(topics -> topics.receiver(), Kind.TOPIC);
-        all.add(NodePartitions.class, context -> new NodePartitions(context))
-                .answers((context, requests) -> NodePartitions.assist(context, requests));
-        all.add(NodeEntities.class, context -> new NodeEntities(context));
-        all.add(StateFetches.class, context -> new StateFetches(context));
-        all.add(NodeLeases.class, context -> new NodeLeases(context)).receives(leases -> leases.receiver(), Kind.LEASE);
-        all.add(NodeCooldowns.class, context -> new NodeCooldowns(context));
-        all.add(NodeLifecycle.class, FeatureContext::lifecycle);
-        all.add(NodeArrival.class, context -> new NodeArrival(context, joins)).answers(NodeArrival::answer);
-        all.add(NodePool.class, context -> new NodePool(context, joins));
-        all.add(Losses.class, Losses::new);
-        all.add(LoopTime.class, LoopTime::new);
-        all.add(NodeConditions.class, context -> new NodeConditions(context, joins, version, all::examine))
-                .answers(NodeConditions::answer);
-        all.get(NodeLifecycle.class);
-        all.get(NodePresence.class);
-        all.get(NodeConditions.class);
-        if (!node.setup().voters().names().isEmpty()) {
-            all.get(NodeLeases.class);
+    /** Features are called in this order. */
+    enum Id {
+        LOG(ActivityLog.class),
+        LINKS(LinkFeature.class),
+        PRESENCE(NodePresence.class),
+        SHARED_STATE(NodeSharedState.class),
+        STATE(NodeState.class),
+        INTERCEPTION(Interception.class),
+        REQUESTS(Requests.class),
+        SERVICES(NodeServices.class),
+        TOPICS(NodeTopics.class),
+        PARTITIONS(NodePartitions.class),
+        ENTITIES(NodeEntities.class),
+        STATE_FETCHES(StateFetches.class),
+        LEASES(NodeLeases.class),
+        COOLDOWNS(NodeCooldowns.class),
+        LIFECYCLE(NodeLifecycle.class),
+        ARRIVAL(NodeArrival.class),
+        POOL(NodePool.class),
+        LOSSES(Losses.class),
+        TIME(LoopTime.class),
+        CONDITIONS(NodeConditions.class),
+        SHUTDOWN(NodeShutdown.class);
+
+        final Class<? extends Feature> type;
+
+        Id(Class<? extends Feature> type) {
+            this.type = type;
         }
-        return all;
     }
 
-    private static Links links(NodeLoop loop, NodeSetup setup, Connection.Dialer dialer, Features all) {
+    Feature make(Id id, Features all) {
+        return switch (id) {
+            case LOG -> new ActivityLog(context);
+            case LINKS -> new LinkFeature(links());
+            case PRESENCE -> new NodePresence(context, joins);
+            case SHARED_STATE -> new NodeSharedState(context, store);
+            case STATE -> new NodeState(context, stats);
+            case INTERCEPTION -> new Interception(context);
+            case REQUESTS -> requests();
+            case SERVICES -> new NodeServices(context, checks.get());
+            case TOPICS -> new NodeTopics(context);
+            case PARTITIONS -> new NodePartitions(context);
+            case ENTITIES -> new NodeEntities(context);
+            case STATE_FETCHES -> new StateFetches(context);
+            case LEASES -> new NodeLeases(context);
+            case COOLDOWNS -> new NodeCooldowns(context);
+            case LIFECYCLE -> context.lifecycle();
+            case ARRIVAL -> new NodeArrival(context, joins);
+            case POOL -> new NodePool(context, joins);
+            case LOSSES -> new Losses(context);
+            case TIME -> new LoopTime(context);
+            case CONDITIONS -> new NodeConditions(context, joins, version, all::examine);
+            case SHUTDOWN -> new NodeShutdown(context, all::handing, onLeave);
+        };
+    }
+
+    /** Registers the requests that every member answers, even one that does not use the feature itself. */
+    private Requests requests() {
+        Requests requests = new Requests(context);
+        context.feature(NodePresence.class).answer(requests::register);
+        NodeSharedState.answer(context, requests);
+        NodePartitions.assist(context, requests);
+        NodeArrival.answer(context, requests);
+        NodeConditions.answer(context, requests);
+        return requests;
+    }
+
+    private Links links() {
+        NodeSetup setup = context.setup();
         return new Links(
-                loop,
+                context.loop(),
                 setup.name(),
-                HeapBudget.forLinks(setup.messages(), loop.maxHeapBytes()),
+                HeapBudget.forLinks(setup.messages(), context.loop().maxHeapBytes()),
                 setup.config().streamTimeoutNanos(),
                 dialer,
-                all::receiver);
+                this::receiver);
+    }
+
+    /** The first frame of a kind starts its feature. */
+    private Links.Receiver receiver(Kind kind) {
+        return switch (kind) {
+            case CALL, BULK_CALL, MESSAGE -> context.feature(Requests.class);
+            case TOPIC -> context.feature(NodeTopics.class).receiver();
+            case LEASE -> context.feature(NodeLeases.class).receiver();
+        };
     }
 
     /** Links are part of every feature's context, so they do not know {@link Feature} themselves. */

@@ -3,136 +3,75 @@ package dev.hearsay.node;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.FeatureList.Id;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
-import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
-import dev.hearsay.node.link.Frame;
-import dev.hearsay.node.link.Links;
-import dev.hearsay.node.request.Requests;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a node's features on first use, and calls those that have started, in the order in which they were added. A
+ * Starts a node's features on first use, and calls those that have started, in the order of the {@link FeatureList}. A
  * member that never uses topics thus pays nothing for them. The first use is a look-up, a frame or a fact.
  */
 final class Features implements Feature {
-    private final FeatureContext context;
-    private final List<Slot<?>> slots = new ArrayList<>();
+    private static final Id[] IDS = Id.values();
+
+    private final FeatureList list;
+    private final AtomicReferenceArray<@Nullable Feature> started = new AtomicReferenceArray<>(IDS.length);
     private volatile Feature[] running = {};
 
-    /** A feature that the node can have. */
-    final class Slot<F extends Feature> {
-        private final Class<F> type;
-        private final Function<FeatureContext, F> factory;
-        private boolean startsOnFact;
-        private List<Frame.Kind> kinds = List.of();
-        private @Nullable Function<F, Links.Receiver> receiver;
-        private BiConsumer<FeatureContext, Requests> handlers = (context, requests) -> {};
-        private volatile @Nullable F feature;
-
-        private Slot(Class<F> type, Function<FeatureContext, F> factory) {
-            this.type = type;
-            this.factory = factory;
-        }
-
-        /** Starts the feature with the first fact of shared state, so that it misses none. */
-        Slot<F> startsOnFact() {
-            startsOnFact = true;
-            return this;
-        }
-
-        /** Gives the feature the frames of these kinds. The first one starts it. */
-        Slot<F> receives(Function<F, Links.Receiver> part, Frame.Kind... frames) {
-            receiver = part;
-            kinds = List.of(frames);
-            return this;
-        }
-
-        /** Registers handlers of requests that every member answers, even one that does not use the feature itself. */
-        Slot<F> answers(BiConsumer<FeatureContext, Requests> registration) {
-            handlers = registration;
-            return this;
-        }
-
-        private F get() {
-            F started = feature;
-            return started != null ? started : start();
-        }
-
-        private F start() {
-            synchronized (slots) {
-                if (feature == null) {
-                    F made = factory.apply(context);
-                    // It hears the loop before any other thread can find it.
-                    running = slots.stream()
-                            .map(slot -> slot == this ? made : slot.feature)
-                            .filter(Objects::nonNull)
-                            .toArray(Feature[]::new);
-                    feature = made;
-                }
-                return feature;
-            }
-        }
-
-        private Links.Receiver receiver() {
-            return Objects.requireNonNull(receiver).apply(get());
-        }
-    }
-
-    Features(FeatureContext context) {
-        this.context = context;
-    }
-
-    /** Adds a feature, before the node begins. */
-    <F extends Feature> Slot<F> add(Class<F> type, Function<FeatureContext, F> factory) {
-        Slot<F> slot = new Slot<>(type, factory);
-        slots.add(slot);
-        return slot;
+    Features(FeatureList list) {
+        this.list = list;
     }
 
     /** Returns the feature that is or implements the type, and starts it if needed. Any thread. */
     <F> F get(Class<F> type) {
-        return type.cast(slot(type).get());
+        return type.cast(get(idOf(type)));
     }
 
     /** Returns a feature, or null if it has not started. Any thread. */
     <F> @Nullable F started(Class<F> type) {
-        return type.cast(slot(type).feature);
+        return type.cast(started.get(idOf(type).ordinal()));
     }
 
-    private Slot<?> slot(Class<?> type) {
-        for (Slot<?> slot : slots) {
-            if (type.isAssignableFrom(slot.type)) {
-                return slot;
+    private static Id idOf(Class<?> type) {
+        for (Id id : IDS) {
+            if (type.isAssignableFrom(id.type)) {
+                return id;
             }
         }
         throw new UnsupportedOperationException("this cluster has no feature " + type.getName());
     }
 
-    /** Returns the receiver of a kind of frames. */
-    Links.Receiver receiver(Frame.Kind kind) {
-        return slots.stream()
-                .filter(slot -> slot.kinds.contains(kind))
-                .findFirst()
-                .orElseThrow()
-                .receiver();
+    private Feature get(Id id) {
+        Feature feature = started.get(id.ordinal());
+        return feature != null ? feature : start(id);
     }
 
-    /** Registers what all features {@linkplain Slot#answers answer}, and returns the requests. */
-    Requests withHandlers(Requests requests) {
-        slots.forEach(slot -> slot.handlers.accept(context, requests));
-        return requests;
+    private synchronized Feature start(Id id) {
+        Feature feature = started.get(id.ordinal());
+        if (feature == null) {
+            feature = list.make(id, this);
+            List<Feature> all = new ArrayList<>();
+            for (Id each : IDS) {
+                Feature next = each == id ? feature : started.get(each.ordinal());
+                if (next != null) {
+                    all.add(next);
+                }
+            }
+            // It hears the loop before any other thread can find it.
+            running = all.toArray(new Feature[0]);
+            started.set(id.ordinal(), feature);
+        }
+        return feature;
     }
 
     @Override
@@ -144,8 +83,9 @@ final class Features implements Feature {
 
     @Override
     public void onFact(EntryId fact) {
-        for (Slot<?> slot : slots) {
-            Feature feature = slot.startsOnFact ? slot.get() : slot.feature;
+        for (Id id : IDS) {
+            // Services start with the first fact, so that they miss none.
+            Feature feature = id == Id.SERVICES ? get(id) : started.get(id.ordinal());
             if (feature != null) {
                 feature.onFact(fact);
             }

@@ -2,6 +2,7 @@ package dev.hearsay.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
@@ -13,6 +14,7 @@ import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
@@ -27,6 +29,7 @@ import dev.hearsay.node.callback.FallbackExecutor;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RejectedCalls;
+import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
@@ -34,9 +37,11 @@ import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.join.SourceRunner;
+import dev.hearsay.node.lease.NodeLeases;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.log.ActivityLog;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
@@ -126,10 +131,16 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.serf = new SerfLayer(context, listenerDropped);
         this.joins = new Joins(setup, driver, promises, lifecycle, this::resolve, this::callSeedSource);
 
-        this.features = FeatureList.of(
-                context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
+        this.features = new Features(new FeatureList(
+                context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version, this::onLeave));
+        // These run without a first use.
+        features.get(NodeLifecycle.class);
+        features.get(NodePresence.class);
+        features.get(NodeConditions.class);
+        if (!setup.voters().names().isEmpty()) {
+            features.get(NodeLeases.class);
+        }
         this.state = features.get(NodeSharedState.class);
-        features.add(NodeShutdown.class, node -> new NodeShutdown(node, features::handing, this::onLeave));
         this.shutdown = features.get(NodeShutdown.class);
         features.get(Losses.class);
     }
@@ -297,7 +308,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
     /** Hands out a reading at once and then each second. The reader runs on the loop, and must not block. */
     public final Subscription readEachSecond(Consumer<Reading> reader) {
-        Readings readings = new Readings(driver, state, reader);
+        Readings readings = new Readings(driver, features.get(State.class), reader);
         command(readings::begin);
         return readings;
     }

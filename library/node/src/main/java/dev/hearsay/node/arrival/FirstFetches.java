@@ -2,7 +2,6 @@ package dev.hearsay.node.arrival;
 
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.arrival.Evidence.Fetch;
-import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.NodeSharedState;
@@ -37,8 +36,7 @@ final class FirstFetches {
 
     private void fetch(Member source) {
         if (context.lifecycle().isSearching()) {
-            var unused = Promises.outcome(context.feature(NodeSharedState.class).caughtUp(source.name()))
-                    .whenComplete((none, failure) -> context.loop().command(() -> end(source, failure == null)));
+            context.whenDone(context.feature(NodeSharedState.class).caughtUp(source.name()), (none, failure) -> end(source, failure == null));
         }
     }
 

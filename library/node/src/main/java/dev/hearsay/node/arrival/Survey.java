@@ -149,18 +149,15 @@ final class Survey {
 
     private void ask(Member member) {
         if (pending.add(member.name())) {
-            var unused = EarlierReleases.ask(
-                            type -> Promises.outcome(context.request(member.name(), type, new byte[0])))
-                    .whenComplete((status, failure) -> loop.command(() -> {
-                        if (failure == null) {
-                            onStatus(member, status);
-                        } else {
-                            record(
-                                    member,
-                                    new Status(Kind.UNKNOWN, 0),
-                                    Promises.cause(failure) instanceof RequestTimeoutException);
-                        }
-                    }));
+            var answer = EarlierReleases.ask(type -> Promises.outcome(context.request(member.name(), type, new byte[0])));
+            context.whenDone(answer, (status, failure) -> {
+                if (failure == null) {
+                    onStatus(member, status);
+                } else {
+                    boolean timedOut = Promises.cause(failure) instanceof RequestTimeoutException;
+                    record(member, new Status(Kind.UNKNOWN, 0), timedOut);
+                }
+            });
         }
     }
 

@@ -14,6 +14,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** All that a {@link Feature} may use of its node. Any thread may call these methods, unless one says otherwise. */
@@ -52,6 +53,12 @@ public interface FeatureContext {
 
     /** Sends a request, as {@link dev.hearsay.api.Cluster#request} does. */
     <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload);
+
+    /** Gives a future's value or failure to the action in a later turn of the loop, unless the node has stopped by then. */
+    default <T> void whenDone(CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
+        var unused = Promises.outcome(future)
+                .whenComplete((value, failure) -> loop().command(() -> action.accept(value, failure)));
+    }
 
     /** Handles requests as {@link dev.hearsay.api.Cluster#onRequestAsync} does, but on the loop, and also during a leave. */
     <Q, R> Subscription onRequest(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler);

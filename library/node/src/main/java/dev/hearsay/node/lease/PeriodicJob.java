@@ -166,14 +166,13 @@ final class PeriodicJob implements Contender {
     }
 
     private <T> void await(CompletableFuture<T> step, Consumer<T> next) {
-        var unused = Promises.outcome(step)
-                .whenComplete((value, failure) -> context.loop().command(() -> {
-                    if (failure == null) {
-                        next.accept(value);
-                    } else {
-                        giveUp(Promises.cause(failure));
-                    }
-                }));
+        context.whenDone(step, (value, failure) -> {
+            if (failure == null) {
+                next.accept(value);
+            } else {
+                giveUp(Promises.cause(failure));
+            }
+        });
     }
 
     @Override

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 
-/** What the writes of a {@link ConfirmedState} wait for. */
+/** What the writes of a {@link NodeState} wait for. */
 record Confirmation(Quorum quorum, Duration timeout) {
     Confirmation {
         requireNonNull(timeout, "timeout is null");

@@ -49,7 +49,7 @@ final class EarlierCooldowns {
             return;
         }
         byte[] message = new CooldownMessage(Status.KEPT, id, state.entries().get(id)).encode();
-        exchange.onLoop(context.request(request.member(), REQUEST, message), (reply, failure) -> {
+        context.whenDone(context.request(request.member(), REQUEST, message), (reply, failure) -> {
             if (failure == null) {
                 then.accept(translate(CooldownMessage.decode(reply)));
             } else if (lacksHandler(request.member(), failure)) {
@@ -62,7 +62,7 @@ final class EarlierCooldowns {
 
     /** A comparison sends the member a new cooldown too, but without a receipt. */
     private void compare(String member, EntryId id, Consumer<ConfirmReply> then) {
-        exchange.onLoop(
+        context.whenDone(
                 state.caughtUp(member),
                 (done, failure) -> then.accept(ConfirmReply.of(
                         failure == null ? Standing.CONFIRMED : Standing.REFUSED,

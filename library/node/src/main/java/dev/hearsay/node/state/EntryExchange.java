@@ -5,12 +5,10 @@ import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +45,7 @@ final class EntryExchange {
             answer(request, reply -> context.loop().command(() -> then.accept(reply)));
             return;
         }
-        onLoop(context.request(receiver, REQUEST, ConfirmCodec.encode(request)), (reply, failure) -> {
+        context.whenDone(context.request(receiver, REQUEST, ConfirmCodec.encode(request)), (reply, failure) -> {
             if (failure == null) {
                 ConfirmReply decoded = ConfirmCodec.decodeReply(reply);
                 // A forwarder does this too, and so repairs the list of a member that the writer cannot reach.
@@ -61,11 +59,6 @@ final class EntryExchange {
                 then.accept(ConfirmReply.of(Standing.UNREACHABLE));
             }
         });
-    }
-
-    <T> void onLoop(CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> then) {
-        var unused = Promises.outcome(future)
-                .whenComplete((value, failure) -> context.loop().command(() -> then.accept(value, failure)));
     }
 
     /** Answers or forwards a member's request. */

@@ -20,10 +20,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,23 +38,21 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     private final FeatureContext context;
     private final NodeSharedState state;
+    private final Supplier<Map<String, String>> stats;
     private final AtomicBoolean importing;
     private final boolean forced;
 
-    NodeBackup(FeatureContext context, NodeSharedState state, AtomicBoolean importing) {
-        this(context, state, importing, false);
-    }
-
-    private NodeBackup(FeatureContext context, NodeSharedState state, AtomicBoolean importing, boolean forced) {
-        this.importing = importing;
-        this.forced = forced;
+    NodeBackup(FeatureContext context, NodeSharedState state, Supplier<Map<String, String>> stats, AtomicBoolean importing, boolean forced) {
         this.context = context;
         this.state = state;
+        this.stats = stats;
+        this.importing = importing;
+        this.forced = forced;
     }
 
     @Override
     public StateBackup forced() {
-        return new NodeBackup(context, state, importing, true);
+        return new NodeBackup(context, state, stats, importing, true);
     }
 
     @Override
@@ -128,7 +128,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         if (!config().enabled()) {
             throw new IllegalStateException("this member takes no part in shared state");
         }
-        if ("1".equals(state.stats().get("fetching"))) {
+        if ("1".equals(stats.get().get("fetching"))) {
             throw new BackupNotNow("this member is still fetching the shared state: try again when it has caught up");
         }
     }

@@ -2,22 +2,15 @@ package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.Cluster.Subscription;
-import dev.hearsay.api.Codec;
 import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.Propagation;
-import dev.hearsay.api.QuarantinedEntry;
 import dev.hearsay.api.State;
-import dev.hearsay.api.StateBackup;
-import dev.hearsay.api.StateListener;
-import dev.hearsay.api.StateView;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
-import dev.hearsay.core.state.Quarantine;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
@@ -29,17 +22,12 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.HeapBudget;
-import dev.hearsay.node.runtime.NodeLoop;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,17 +35,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's shared state, as its application sees it. Reads use the entries that the last turn has published. A write
+ * A node's shared state, behind the {@link NodeState} that its application sees. Reads use the entries that the last turn has published. A write
  * goes to the core on the loop, and completes when the store has it.
  */
-public final class NodeSharedState implements State, Feature {
-    private static final String FIGURES = "hearsay.state_";
-
+public final class NodeSharedState implements Feature {
     private final FeatureContext context;
     private final HeapBudget budget;
     private final StateConfig config;
-    private final Supplier<Map<String, String>> nodeStats;
-    private final AtomicBoolean importing = new AtomicBoolean();
     private final WritePace pace;
     private final StateWriter writer;
     private final PublishedEntries entries = new PublishedEntries();
@@ -100,14 +84,11 @@ public final class NodeSharedState implements State, Feature {
      * Makes an empty state. {@link #begin} starts it.
      *
      * @param store null for none
-     * @param nodeStats gives the figures of the whole node
      */
-    public NodeSharedState(
-            FeatureContext context, @Nullable StateStore store, Supplier<Map<String, String>> nodeStats) {
+    public NodeSharedState(FeatureContext context, @Nullable StateStore store) {
         this.context = context;
         this.budget = context.loop().budget();
         this.config = context.setup().state();
-        this.nodeStats = nodeStats;
         this.clock = new ClusterClock(context.loop());
         this.store = store;
         this.watchers = new StateWatchers(context);
@@ -359,73 +340,14 @@ public final class NodeSharedState implements State, Feature {
         return clock.factMillis();
     }
 
-    @Override
-    public State confirmedBy(int members, Duration timeout) {
-        return confirmed(new Quorum.Others(members, false), timeout);
+    /** Returns the writer whose writes wait for the confirmation. */
+    StateWriter writer(Confirmation confirmation) {
+        return writer.confirming((written, outcome) -> confirmQueue().add(confirmation, written, outcome));
     }
 
-    @Override
-    public State confirmedByAll(Duration timeout) {
-        return confirmed(new Quorum.Others(0, true), timeout);
-    }
-
-    /** Returns the view whose writes wait for the quorum. */
-    State confirmed(Quorum.Others quorum, Duration timeout) {
-        Confirmation confirmation = new Confirmation(quorum, timeout);
-        if (quorum.copies() == 0 && !quorum.all()) {
-            return this;
-        }
-        return new ConfirmedState(
-                this,
-                quorum,
-                timeout,
-                writer.confirming((written, outcome) -> confirmQueue().add(confirmation, written, outcome)));
-    }
-
-    @Override
-    public CompletableFuture<Void> fact(String key, byte[] value) {
-        return writer.fact(key, value);
-    }
-
-    @Override
-    public CompletableFuture<Void> removeFact(String key) {
-        return writer.removeFact(key);
-    }
-
-    @Override
-    public <V> MemberValue<V> memberValue(String key, Codec<V> codec) {
-        return new SharedTypes.TypedFact<>(this, writer, key, codec);
-    }
-
-    @Override
-    public <V> SharedMap<V> map(String name, Codec<V> codec) {
-        return new SharedTypes.TypedMap<>(this, writer, name, codec);
-    }
-
-    @Override
-    public <E> SharedSet<E> set(String name, Codec<E> codec) {
-        return new SharedTypes.TypedSet<>(this, writer, name, codec);
-    }
-
-    @Override
-    public SharedCounter counter(String name) {
-        return new SharedTypes.TypedCounter(this, writer, name);
-    }
-
-    @Override
-    public <V> SharedRegister<V> register(String name, Codec<V> codec) {
-        return new SharedTypes.TypedRegister<>(this, writer, name, codec);
-    }
-
-    @Override
-    public StateView snapshot() {
-        // Never waits for a deferred join: the cache, for one, reads while its member is starting.
+    /** Never waits for a deferred join: the cache, for one, reads while its member is starting. */
+    EntriesView snapshot() {
         return entries.view(poolMillis(), factMillis());
-    }
-
-    @Override
-    public StateBackup backup() {
-        return new NodeBackup(context, this, importing);
     }
 
     /** Returns all entries as of the end of the last turn. */
@@ -452,24 +374,7 @@ public final class NodeSharedState implements State, Feature {
     /** Returns the published values at this moment. */
     EntriesView view() {
         context.lifecycle().beforeRead();
-        return entries.view(poolMillis(), factMillis());
-    }
-
-    @Override
-    public Subscription watch(StateListener listener) {
-        requireNonNull(listener, "listener is null");
-        return watchers.add(change -> true, listener);
-    }
-
-    @Override
-    public Subscription watchWithContents(StateListener listener) {
-        requireNonNull(listener, "listener is null");
-        return watchers.addWithContents(Map::values, change -> true, listener);
-    }
-
-    @Override
-    public List<MemberFact> liveFacts(String prefix) {
-        return liveFacts(LiveFacts.Keys.startingWith(prefix));
+        return snapshot();
     }
 
     List<MemberFact> liveFacts(LiveFacts.Keys keys) {
@@ -477,53 +382,22 @@ public final class NodeSharedState implements State, Feature {
         return liveFacts.read(keys);
     }
 
-    @Override
-    public Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
-        return liveFacts.watch(LiveFacts.Keys.startingWith(prefix), requireNonNull(listener, "listener is null"));
-    }
-
-    @Override
+    /** See {@link State#caughtUp()}. */
     public CompletableFuture<Void> caughtUp() {
         return sync.caughtUp();
     }
 
-    @Override
+    /** See {@link State#caughtUp(String)}. */
     public CompletableFuture<Void> caughtUp(String member) {
         return sync.caughtUp(requireNonNull(member, "member is null"));
     }
 
-    @Override
-    public Propagation propagation() {
+    Propagation propagation() {
         return delays.snapshot();
     }
 
-    @Override
-    public StateConfig config() {
+    StateConfig config() {
         return config;
-    }
-
-    @Override
-    public CompletableFuture<List<QuarantinedEntry>> quarantine() {
-        CompletableFuture<List<QuarantinedEntry>> promise = context.promises().make();
-        List<QuarantinedEntry> kept = new ArrayList<>();
-        NodeLoop.Input read =
-                (node, now, out) -> node.state().quarantine().kept().forEach(each -> kept.add(shown(each)));
-        context.loop().command(() -> {
-            if (context.promises().attempt(promise, read)) {
-                context.promises().complete(promise, List.copyOf(kept));
-            }
-        });
-        return promise;
-    }
-
-    private static QuarantinedEntry shown(Quarantine.Quarantined what) {
-        Entry entry = what.entry();
-        return new QuarantinedEntry(
-                StateKind.text(entry.id().kind()),
-                entry.id().collection(),
-                entry.id().key(),
-                Instant.ofEpochMilli(HybridClock.millis(entry.time())),
-                what.reason().text());
     }
 
     /** Returns the figures of the store and the listeners, by name. */
@@ -542,17 +416,6 @@ public final class NodeSharedState implements State, Feature {
         if (store != null) {
             store.figures().forEach((name, value) -> figures.put("state_" + name, value));
         }
-        return figures;
-    }
-
-    @Override
-    public Map<String, String> stats() {
-        Map<String, String> figures = new TreeMap<>();
-        nodeStats.get().forEach((name, value) -> {
-            if (name.startsWith(FIGURES)) {
-                figures.put(name.substring(FIGURES.length()), value);
-            }
-        });
         return figures;
     }
 

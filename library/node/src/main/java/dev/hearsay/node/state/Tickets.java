@@ -253,8 +253,7 @@ final class Tickets {
             RequestType<byte[], byte[]> type,
             byte[] payload,
             BiConsumer<byte[], @Nullable Throwable> then) {
-        var unused = Promises.outcome(context.request(member, type, payload))
-                .whenComplete((reply, failure) -> context.loop().command(() -> then.accept(reply, failure)));
+        context.whenDone(context.request(member, type, payload), then);
     }
 
     /** The requests go on after the wait, because a late ticket still serves the shares that are first used later. */
