@@ -24,11 +24,7 @@ final class LoopTime implements NodeTime, Feature {
     public CompletableFuture<Void> after(Duration delay) {
         NodeLoop loop = context.loop();
         CompletableFuture<Void> due = context.promises().make();
-        loop.execute(() -> {
-            if (!loop.stopped()) {
-                loop.schedule(() -> context.promises().complete(due, null), delay.toNanos());
-            }
-        });
+        loop.command(() -> loop.schedule(() -> context.promises().complete(due, null), delay.toNanos()));
         return due;
     }
 }

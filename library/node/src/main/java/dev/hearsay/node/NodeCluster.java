@@ -132,7 +132,14 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.joins = new Joins(setup, driver, promises, lifecycle, this::resolve, this::callSeedSource);
 
         this.features = new Features(new FeatureList(
-                context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version, this::onLeave));
+                context,
+                joins,
+                this::dial,
+                this::checkRunner,
+                parts.store(),
+                this::stats,
+                this::version,
+                this::onLeave));
         // These run without a first use.
         features.get(NodeLifecycle.class);
         features.get(NodePresence.class);

@@ -36,7 +36,9 @@ final class FirstFetches {
 
     private void fetch(Member source) {
         if (context.lifecycle().isSearching()) {
-            context.whenDone(context.feature(NodeSharedState.class).caughtUp(source.name()), (none, failure) -> end(source, failure == null));
+            context.whenDone(
+                    context.feature(NodeSharedState.class).caughtUp(source.name()),
+                    (none, failure) -> end(source, failure == null));
         }
     }
 

@@ -149,7 +149,8 @@ final class Survey {
 
     private void ask(Member member) {
         if (pending.add(member.name())) {
-            var answer = EarlierReleases.ask(type -> Promises.outcome(context.request(member.name(), type, new byte[0])));
+            var answer =
+                    EarlierReleases.ask(type -> Promises.outcome(context.request(member.name(), type, new byte[0])));
             context.whenDone(answer, (status, failure) -> {
                 if (failure == null) {
                     onStatus(member, status);

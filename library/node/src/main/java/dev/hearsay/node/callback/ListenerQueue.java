@@ -8,7 +8,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.ToLongFunction;
 
 /**
  * Brings events to one listener: one at a time, in order, on the executor.
@@ -52,25 +51,12 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
         void onDropped();
     }
 
-    /**
-     * Makes a queue that drops the oldest events without telling the listener, for whom only the latest matter.
-     *
-     * @param weigh what an event weighs
-     * @param maxWeight of all that wait
-     * @param dropped counts the events that never reach it
-     * @param onClose runs when the subscription ends
-     */
-    public ListenerQueue(
-            Consumer<? super E> listener,
-            ToLongFunction<? super E> weigh,
-            long maxWeight,
-            Callbacks callbacks,
-            AtomicLong dropped,
-            Runnable onClose) {
-        this(listener, gap -> {}, new DropOldest<>(weigh, () -> maxWeight), callbacks, dropped, onClose);
+    /** Makes a queue that keeps only the latest {@code maxEvents}, and drops older ones without telling the listener. */
+    public ListenerQueue(Consumer<? super E> listener, int maxEvents, Callbacks callbacks, Runnable onClose) {
+        this(listener, gap -> {}, new DropOldest<>(event -> 1, () -> maxEvents), callbacks, new AtomicLong(), onClose);
     }
 
-    /** Makes a queue that tells {@code onGap} how many events the buffer has displaced, at the latest after the last event. */
+    /** Makes a queue that tells {@code onGap} how many events the buffer has displaced, at the latest after the last event, and adds them to {@code dropped}. */
     public ListenerQueue(
             Consumer<? super E> listener,
             LongConsumer onGap,

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -91,12 +90,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     @Override
     public synchronized Subscription watch(Consumer<? super Phase> listener) {
         ListenerQueue<Phase> queue = new ListenerQueue<>(
-                requireNonNull(listener, "listener is null"),
-                each -> 1,
-                MAX_WAITING,
-                context.callbacks(),
-                new AtomicLong(),
-                () -> {});
+                requireNonNull(listener, "listener is null"), MAX_WAITING, context.callbacks(), () -> {});
         watchers.add(queue);
         queue.offer(phase);
         return () -> {

@@ -7,7 +7,6 @@ import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Asks the voters for a lease's holder each second, and tells a listener of changes. On the loop, except for closing. */
@@ -23,7 +22,7 @@ final class HolderWatch implements Subscription {
     HolderWatch(FeatureContext context, Consumer<Consumer<LeaseStatus>> survey, Consumer<Optional<Holder>> listener) {
         this.loop = context.loop();
         this.survey = survey;
-        this.queue = new ListenerQueue<>(listener, change -> 1, 1, context.callbacks(), new AtomicLong(), () -> {});
+        this.queue = new ListenerQueue<>(listener, 1, context.callbacks(), () -> {});
     }
 
     void ask() {

@@ -36,7 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -83,12 +82,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public Subscription lead(String name, Job job) {
-        return lead(name, Voter.TERM, job);
-    }
-
-    private Subscription lead(String name, long term, Job job) {
-        checkLease(name);
-        return enter(new Leader(context, name, body(job), bid(name, term)));
+        return withTerm(TERM).lead(name, job);
     }
 
     @Override
@@ -179,7 +173,8 @@ public final class NodeLeases implements Leases, HandsOver {
         return new WithTerm() {
             @Override
             public Subscription lead(String name, Job job) {
-                return NodeLeases.this.lead(name, nanos, job);
+                checkLease(name);
+                return enter(new Leader(context, name, body(job), bid(name, nanos)));
             }
 
             @Override
@@ -383,8 +378,7 @@ public final class NodeLeases implements Leases, HandsOver {
     @Override
     public Subscription onClaimsChanged(Runnable listener) {
         requireNonNull(listener, "listener is null");
-        ListenerQueue<String> queue = new ListenerQueue<>(
-                change -> listener.run(), change -> 1, 1, context.callbacks(), new AtomicLong(), () -> {});
+        ListenerQueue<String> queue = new ListenerQueue<>(change -> listener.run(), 1, context.callbacks(), () -> {});
         listeners.add(queue);
         return () -> {
             listeners.remove(queue);

@@ -4,7 +4,6 @@ import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,8 +73,7 @@ final class CallRunner {
 
     private final class Worker implements ListenerQueue.Awaited {
         /** Holds at most one turn. It shares the thread with other listeners, and repeats a rejected task. */
-        final ListenerQueue<Worker> turns =
-                new ListenerQueue<>(Worker::runCall, turn -> 1, 1, callbacks, new AtomicLong(), () -> {});
+        final ListenerQueue<Worker> turns = new ListenerQueue<>(Worker::runCall, 1, callbacks, () -> {});
 
         private void runCall() {
             Call call = begin(this);

@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -377,13 +376,8 @@ final class LivePartitions implements Partitions {
         private PartitionMap told = map;
 
         Watch(Consumer<? super PartitionChange> listener) {
-            this.queue = new ListenerQueue<>(
-                    next -> tell(listener, next),
-                    next -> 1,
-                    1,
-                    host.callbacks(),
-                    new AtomicLong(),
-                    () -> watches.remove(this));
+            this.queue =
+                    new ListenerQueue<>(next -> tell(listener, next), 1, host.callbacks(), () -> watches.remove(this));
         }
 
         private void tell(Consumer<? super PartitionChange> listener, PartitionMap next) {

@@ -12,6 +12,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.query.Question;
 import dev.hearsay.core.query.Replies;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.DropOldest;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
@@ -73,8 +74,8 @@ final class ClusterKeys implements Keys {
         this.answerBytes = setup.serf().answerBytes();
         this.requests = new ListenerQueue<>(
                 this::carryOut,
-                any -> 1,
-                Replies.MAX_WAITING,
+                gap -> {},
+                new DropOldest<>(any -> 1, () -> Replies.MAX_WAITING),
                 new Callbacks(setup.fallback(), setup.callbacks().failures()),
                 dropped,
                 () -> {});

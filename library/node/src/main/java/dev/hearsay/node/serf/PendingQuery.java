@@ -5,6 +5,7 @@ import dev.hearsay.api.QueryResult;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.DropOldest;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
@@ -45,7 +46,12 @@ final class PendingQuery {
         this.result = result;
         this.silent = listener == QueryListener.SILENT;
         this.queue = new ListenerQueue<>(
-                told -> told.accept(listener), told -> 1, MAX_PENDING, callbacks, dropped, () -> {});
+                told -> told.accept(listener),
+                gap -> {},
+                new DropOldest<>(told -> 1, () -> MAX_PENDING),
+                callbacks,
+                dropped,
+                () -> {});
     }
 
     void acked(Event.QueryAcked ack) {

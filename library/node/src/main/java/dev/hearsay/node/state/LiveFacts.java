@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -129,8 +128,7 @@ final class LiveFacts {
         Watcher(Keys keys, Consumer<List<MemberFact>> listener) {
             this.keys = keys;
             this.listener = listener;
-            this.queue = new ListenerQueue<>(
-                    any -> deliver(), any -> 1, 1, context.callbacks(), new AtomicLong(), () -> watchers.remove(this));
+            this.queue = new ListenerQueue<>(any -> deliver(), 1, context.callbacks(), () -> watchers.remove(this));
         }
 
         void wake() {

@@ -42,7 +42,12 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     private final AtomicBoolean importing;
     private final boolean forced;
 
-    NodeBackup(FeatureContext context, NodeSharedState state, Supplier<Map<String, String>> stats, AtomicBoolean importing, boolean forced) {
+    NodeBackup(
+            FeatureContext context,
+            NodeSharedState state,
+            Supplier<Map<String, String>> stats,
+            AtomicBoolean importing,
+            boolean forced) {
         this.context = context;
         this.state = state;
         this.stats = stats;

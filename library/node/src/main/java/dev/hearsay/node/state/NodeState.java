@@ -22,10 +22,8 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -183,16 +181,10 @@ public final class NodeState implements State, Feature {
 
     @Override
     public CompletableFuture<List<QuarantinedEntry>> quarantine() {
-        CompletableFuture<List<QuarantinedEntry>> promise = context.promises().make();
-        List<QuarantinedEntry> kept = new ArrayList<>();
-        NodeLoop.Input read =
-                (node, now, out) -> node.state().quarantine().kept().forEach(each -> kept.add(shown(each)));
-        context.loop().command(() -> {
-            if (context.promises().attempt(promise, read)) {
-                context.promises().complete(promise, List.copyOf(kept));
-            }
-        });
-        return promise;
+        return context.promises()
+                .ask((node, now) -> node.state().quarantine().kept().stream()
+                        .map(NodeState::shown)
+                        .toList());
     }
 
     private static QuarantinedEntry shown(Quarantine.Quarantined what) {

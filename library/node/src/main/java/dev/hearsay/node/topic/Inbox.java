@@ -11,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** What waits for one listener. When it is full, the oldest messages become gaps. Thread-safe. */
@@ -53,7 +52,7 @@ public final class Inbox {
         this.listener = listener;
         this.counters = counters;
         this.maxBytes = maxBytes;
-        this.calls = new ListenerQueue<>(wake -> deliverOne(), wake -> 1, 1, callbacks, new AtomicLong(), () -> {});
+        this.calls = new ListenerQueue<>(wake -> deliverOne(), 1, callbacks, () -> {});
     }
 
     void messages(StreamId stream, long first, Batch batch) {
