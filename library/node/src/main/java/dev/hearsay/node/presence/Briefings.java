@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /** Tells newcomers who is absent: when they join, before they become ready, and again when this member stops. On the loop. */
 final class Briefings {
@@ -79,16 +78,18 @@ final class Briefings {
     }
 
     private CompletableFuture<Void> tell(List<String> members, Duration timeout) {
-        Map<Boolean, List<Absentee>> byReplaced =
-                absences.all().stream().collect(Collectors.partitioningBy(each -> absences.isReplaced(each.name())));
+        List<Absentee> all = absences.all();
         List<CompletableFuture<?>> replies = new ArrayList<>();
-        byReplaced.forEach((replaced, absentees) -> {
+        for (boolean replaced : List.of(false, true)) {
+            List<Absentee> absentees = all.stream()
+                    .filter(each -> absences.isReplaced(each.name()) == replaced)
+                    .toList();
             if (!absentees.isEmpty()) {
                 var request = (replaced ? Absentee.REPLACED : Absentee.REQUEST).withTimeout(timeout);
                 byte[] payload = Absentee.encode(absentees);
                 members.forEach(member -> replies.add(Promises.outcome(context.request(member, request, payload))));
             }
-        });
+        }
         return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
                 .exceptionally(failure -> null);
     }
