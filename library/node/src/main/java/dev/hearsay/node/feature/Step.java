@@ -1,5 +1,6 @@
 package dev.hearsay.node.feature;
 
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -11,7 +12,7 @@ public record Step(
     public static final Step DONE = until(() -> true);
 
     public static Step until(BooleanSupplier isDone) {
-        return new Step(isDone, () -> false, () -> {}, Map.of());
+        return new Step(isDone, () -> false, () -> {}, Collections.emptyMap());
     }
 
     /** Lets the step overrun the default deadline while the condition holds. The application's timeouts still apply. */
@@ -26,7 +27,8 @@ public record Step(
 
     /** Counts a loss, also after the step's end. If several steps name the same kind, the first one counts it. */
     public Step losing(Loss kind, IntSupplier count) {
-        Map<Loss, IntSupplier> all = new EnumMap<>(Map.of(kind, count));
+        Map<Loss, IntSupplier> all = new EnumMap<>(Loss.class);
+        all.put(kind, count);
         all.putAll(losses);
         return new Step(isDone, mayEndLate, abandon, all);
     }
