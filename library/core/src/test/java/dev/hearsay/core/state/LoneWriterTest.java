@@ -63,7 +63,7 @@ class LoneWriterTest {
     }
 
     private void assertUnreplicatedWritesMatchTable() {
-        assertEquals(state.entries().size(), state.unconfirmedWrites());
+        assertEquals(state.entries().size(), state.handoff().unconfirmedWrites());
         assertEquals(Set.copyOf(state.entries().values()), Set.copyOf(state.unreplicated()));
     }
 }
