@@ -185,10 +185,12 @@ final class EntityHost<E> {
                 }
                 return;
             }
-            if (turn.job != null && failure == null) {
-                turn.job.reply().complete(reply);
-            } else if (turn.job != null) {
-                turn.job.reply().completeExceptionally(failure);
+            if (turn.job != null) {
+                if (failure == null) {
+                    turn.job.reply().complete(reply);
+                } else {
+                    turn.job.reply().completeExceptionally(failure);
+                }
             }
             wakeWorkers();
         }
