@@ -10,5 +10,10 @@ import java.util.concurrent.CompletionStage;
  * @param <Q> the type of the payload
  * @param <R> the type of the reply
  */
-@FunctionalInterface
-public interface QueuingHandler<Q, R> extends KeyHandler<Q, CompletionStage<R>> {}
+public interface QueuingHandler<Q, R> extends KeyHandler<Q, CompletionStage<R>> {
+    /**
+     * Returns whether another handler may be waiting for this request. A partition still takes such a request while its
+     * release waits for handlers, or the release and that handler could wait for each other. On the loop.
+     */
+    boolean isNested(byte[] payload);
+}

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.KeyRequest;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.EntityThread;
 import dev.hearsay.node.callback.Promises;
@@ -55,12 +56,7 @@ final class EntityHost<E> {
 
     Partitions start(Partitions.Builder builder, Collection<Job.Handler<E, ?, ?>> handlers) {
         for (Job.Handler<E, ?, ?> handler : handlers) {
-            QueuingHandler<byte[], byte[]> queuing = request -> {
-                CompletableFuture<byte[]> reply = table.add(handler, request);
-                wakeWorkers();
-                return reply;
-            };
-            builder.onRequestAsync(RequestType.of(handler.type().name()), queuing);
+            builder.onRequestAsync(RequestType.of(handler.type().name()), new Admission(handler));
         }
         Partitions partitions = builder.concurrency(PARTITION_CONCURRENCY)
                 .onRequest(EXPIRE, request -> {
@@ -71,6 +67,26 @@ final class EntityHost<E> {
                 .build();
         started.complete(partitions);
         return partitions;
+    }
+
+    private final class Admission implements QueuingHandler<byte[], byte[]> {
+        private final Job.Handler<E, ?, ?> handler;
+
+        Admission(Job.Handler<E, ?, ?> handler) {
+            this.handler = handler;
+        }
+
+        @Override
+        public CompletionStage<byte[]> handle(KeyRequest<byte[]> request) {
+            CompletableFuture<byte[]> reply = table.add(handler, request);
+            wakeWorkers();
+            return reply;
+        }
+
+        @Override
+        public boolean isNested(byte[] payload) {
+            return payload.length > 0 && Envelope.isNested(payload);
+        }
     }
 
     /** Partitions wait for the replies themselves, up to the request timeout. So this blocks only for a slower turn. */

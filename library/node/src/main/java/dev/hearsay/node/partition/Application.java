@@ -56,6 +56,9 @@ final class Application {
 
         int unanswered;
 
+        /** Those of the unanswered requests that came after the release had begun. */
+        int late;
+
         /** The pause after the last failed load; 0 before the first failure. */
         long retryNanos;
 
@@ -213,8 +216,11 @@ final class Application {
         }
         CompletableFuture<CompletableFuture<byte[]>> begun = new CompletableFuture<>();
         CompletableFuture<byte[]> reply = begun.thenCompose(stage -> stage);
+        int late = held.state == null ? 0 : 1;
         held.unanswered++;
+        held.late += late;
         var unused = host.onLoop(reply).whenComplete((bytes, failure) -> {
+            held.late -= late;
             if (--held.unanswered == 0 && held.state != null) {
                 held.drained.complete(null);
             }
@@ -238,6 +244,12 @@ final class Application {
         waitingRequests.incrementAndGet();
         submit(Call.Kind.REQUEST, partition, call, otherwise);
         return reply;
+    }
+
+    /** Returns whether a release waits for requests from before its start. Later ones must not prolong it for ever. */
+    boolean awaitsEarlierHandlers(int partition) {
+        Work held = work.get(partition);
+        return held != null && held.state != null && !held.drained.isDone() && held.unanswered > held.late;
     }
 
     private static CompletableFuture<byte[]> answer(Work held, Supplier<CompletableFuture<byte[]>> handler) {

@@ -161,13 +161,14 @@ final class HandoverDriver implements HandoverOutbox {
     CompletableFuture<byte[]> onRequest(Request<byte[]> request) {
         KeyCall call = KeyCall.decode(request.payload());
         int partition = machine.map().partition(call.key());
-        if (!machine.holds(partition)) {
+        KeyCall.Handler<?, ?> handler = settings.handlers().get(call.name());
+        boolean nested = handler != null && handler.isNested(call);
+        if (!machine.holds(partition) && !(nested && application.awaitsEarlierHandlers(partition))) {
             input(() -> machine.hurry(partition));
             application.hurry(partition);
             return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(
                     machine.likelyHolder(partition).orElse("")));
         }
-        KeyCall.Handler<?, ?> handler = settings.handlers().get(call.name());
         return handler == null
                 ? CompletableFuture.completedFuture(KeyCall.Outcome.NO_HANDLER.reply(""))
                 : application.serve(partition, request, () -> handler.handle(call, partition, request));

@@ -9,6 +9,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.KeyHandler;
 import dev.hearsay.api.partition.KeyRequest;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.callback.QueuingHandler;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Map;
@@ -45,6 +46,10 @@ record KeyCall(String key, String name, byte[] payload) {
 
     /** The application's handler of one name. */
     record Handler<Q, R>(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> code) {
+        boolean isNested(KeyCall call) {
+            return code instanceof QueuingHandler<?, ?> queuing && queuing.isNested(call.payload);
+        }
+
         /** Runs on the application's executor, and completes with the reply's bytes or fails with a {@link Refusal}. Never throws. */
         CompletableFuture<byte[]> handle(KeyCall call, int partition, Request<?> carrier) {
             CompletableFuture<R> result = new CompletableFuture<>();

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
@@ -184,6 +185,22 @@ class EntityMovesTest {
             assertFalse(round > 300, "the shutdown waits");
         }
         replies.forEach(CompletableFuture::join);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 2)
+    void handlerMayWaitForAKeyOfItsOwnPartitionDuringAMove(SimulatedClustersBuilder builder) {
+        begin(builder);
+        String key = house.keyOf(1);
+        PartitionMap map = clusters.cluster(0).partitions().build().map();
+        String neighbor = keys(100_000)
+                .filter(other -> !other.equals(key) && map.partition(other) == map.partition(key))
+                .findFirst()
+                .orElseThrow();
+        house.duringLoad = () -> clusters.sleep(ofSeconds(3));
+        CompletableFuture<Long> reply = house.on(0).request(key, ASK, neighbor);
+        clusters.run(ofMillis(100));
+        var unused = clusters.terminate(1);
+        assertEquals(0, clusters.await(reply, ofSeconds(7)));
     }
 
     @SimulatedTest(nodes = 2, seeds = 2)
