@@ -1,5 +1,8 @@
 package dev.hearsay.bench.sharding;
 
+import static dev.hearsay.bench.sharding.Callers.nowMillis;
+
+import dev.hearsay.bench.sharding.Callers.Call;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayDeque;
@@ -7,11 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -22,23 +21,17 @@ final class CartTrial {
     private static final int CARTS = 4096;
     private static final int SLOW_CART = 0;
     private static final int MEMBERS = 3;
-    private static final int CALLERS = 64;
     private static final int STEADY_RATE = 60;
     private static final int FIRST_PORT = 8000;
     private static final int LEAST_MILLIS = 5;
     private static final int MOST_MILLIS = 20;
-
-    private record Call(int cart, long millis, boolean failed) {}
-
-    private interface Operation {
-        void run() throws IOException, InterruptedException;
-    }
 
     private final String system;
     private final Carts carts;
     private final PrintStream out;
     private final Deque<CartMember> members = new ArrayDeque<>();
     private final AtomicIntegerArray acknowledged = new AtomicIntegerArray(CARTS);
+    private final Callers callers = new Callers(this::call);
 
     private CartTrial(String system, PrintStream out) throws ReflectiveOperationException {
         this.system = system;
@@ -86,27 +79,16 @@ final class CartTrial {
     }
 
     private void rate() {
-        var unusedWarmUp = callsPerSecond(3_000);
-        double rate = callsPerSecond(8_000);
-        double allowed = Math.min(CALLERS, MEMBERS * Carts.CONCURRENCY) * 2_000.0 / (LEAST_MILLIS + MOST_MILLIS);
+        var unusedWarmUp = callers.callsPerSecond(3_000);
+        double rate = callers.callsPerSecond(8_000);
+        double allowed = Math.min(Callers.COUNT, MEMBERS * Carts.CONCURRENCY) * 2_000.0 / (LEAST_MILLIS + MOST_MILLIS);
         print(
-                "requests a second, " + CALLERS + " callers (share of what the waits allow)",
+                "requests a second, " + Callers.COUNT + " callers (share of what the waits allow)",
                 String.format(Locale.ROOT, "%.0f (%.2f)", rate, rate / allowed));
     }
 
-    private double callsPerSecond(long millis) {
-        List<CompletableFuture<Call>> calls = new ArrayList<>();
-        Semaphore callers = new Semaphore(CALLERS);
-        long began = nowMillis();
-        while (nowMillis() - began < millis) {
-            callers.acquireUninterruptibly();
-            calls.add(call().whenComplete((call, failure) -> callers.release()));
-        }
-        return calls.stream().filter(call -> !call.join().failed).count() * 1_000.0 / (nowMillis() - began);
-    }
-
     private void slowKey() throws IOException, InterruptedException {
-        List<Call> calls = underSteadyLoad(() -> {
+        List<Call> calls = callers.underSteadyLoad(STEADY_RATE, () -> {
             for (int i = 0; i < 3; i++) {
                 carts.add(SLOW_CART, 2_000).join();
                 Thread.sleep(2_000);
@@ -116,7 +98,7 @@ final class CartTrial {
     }
 
     private void rollingUpdate() throws IOException, InterruptedException {
-        List<Call> calls = underSteadyLoad(() -> {
+        List<Call> calls = callers.underSteadyLoad(STEADY_RATE, () -> {
             for (int i = 0; i < MEMBERS; i++) {
                 CartMember old = members.getFirst();
                 members.add(CartMember.start(system, old.port() + MEMBERS, seeds(old.port())));
@@ -132,29 +114,16 @@ final class CartTrial {
 
     private void kill() throws IOException, InterruptedException {
         List<String> owners = IntStream.range(0, CARTS).mapToObj(carts::owner).toList();
-        List<Call> calls = underSteadyLoad(() -> {
+        List<Call> calls = callers.underSteadyLoad(STEADY_RATE, () -> {
             members.removeLast().process().destroyForcibly();
             Thread.sleep(8_000);
         });
         int lost = countLostItems();
         List<Call> unmoved = calls.stream()
-                .filter(call -> owners.get(call.cart).equals(carts.owner(call.cart)))
+                .filter(call -> owners.get(call.cart()).equals(carts.owner(call.cart())))
                 .toList();
         print("`kill -9`, keys that did not move", describe(unmoved));
         print("`kill -9`, all keys", describe(calls) + ", " + lost + " items lost from memory");
-    }
-
-    private List<Call> underSteadyLoad(Operation operation) throws IOException, InterruptedException {
-        Queue<CompletableFuture<Call>> calls = new ConcurrentLinkedQueue<>();
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        var load =
-                timer.scheduleAtFixedRate(() -> calls.add(call()), 0, 1_000_000 / STEADY_RATE, TimeUnit.MICROSECONDS);
-        operation.run();
-        timer.shutdown();
-        if (!timer.awaitTermination(1, TimeUnit.MINUTES) || !load.isCancelled()) {
-            throw new IllegalStateException("the caller has blocked or thrown");
-        }
-        return calls.stream().map(CompletableFuture::join).toList();
     }
 
     private CompletableFuture<Call> call() {
@@ -199,9 +168,5 @@ final class CartTrial {
 
     private void print(String name, String value) {
         out.println(name + "\t" + value);
-    }
-
-    private static long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 }

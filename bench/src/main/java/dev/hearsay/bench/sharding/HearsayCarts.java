@@ -21,7 +21,7 @@ public final class HearsayCarts implements Carts {
     private static final Codec<Integer> NUMBER = Codec.of(
             number -> ByteBuffer.allocate(Integer.BYTES).putInt(number).array(),
             bytes -> ByteBuffer.wrap(bytes).getInt());
-    private static final RequestType<Integer, Integer> ADD = RequestType.of("add", NUMBER, NUMBER);
+    static final RequestType<Integer, Integer> ADD = RequestType.of("add", NUMBER, NUMBER);
     private static final int STATE_BYTES = 1000;
 
     private final Map<Integer, Map<Integer, Integer>> held = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ public final class HearsayCarts implements Carts {
         return cluster::close;
     }
 
-    private static Hearsay.Builder member(int port, List<String> seeds) {
+    static Hearsay.Builder member(int port, List<String> seeds) {
         return Hearsay.builder().name("carts-" + port).bind("127.0.0.1", port).seeds(seeds.toArray(String[]::new));
     }
 

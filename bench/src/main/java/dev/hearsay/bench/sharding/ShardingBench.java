@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** Runs a {@link CartTrial} for each system, in a network with loopback only, and prints one table. */
 public final class ShardingBench {
     private static final List<String> SYSTEMS = List.of("hearsay", "hazelcast");
+    private static final List<String> OURS = List.of("hearsay", "entities");
 
     /** Hazelcast asks for these, to reach its best performance. */
     private static final List<String> HAZELCAST_OPTIONS = List.of(
@@ -68,7 +69,7 @@ public final class ShardingBench {
                 "-Dconcurrency=" + Carts.CONCURRENCY,
                 "-cp",
                 System.getProperty("java.class.path")
-                        + (system.equals("hearsay") ? "" : ":bench/peers/target/classes:bench/peers/target/lib/*"),
+                        + (OURS.contains(system) ? "" : ":bench/peers/target/classes:bench/peers/target/lib/*"),
                 main.getName(),
                 system));
         if (system.equals("hazelcast")) {
@@ -78,12 +79,15 @@ public final class ShardingBench {
     }
 
     static Carts carts(String system) throws ReflectiveOperationException {
-        return system.equals("hearsay")
-                ? new HearsayCarts()
-                : Class.forName("dev.hearsay.peers.HazelcastCarts")
+        return switch (system) {
+            case "hearsay" -> new HearsayCarts();
+            case "entities" -> new HearsayEntityCarts();
+            default ->
+                Class.forName("dev.hearsay.peers." + (system.equals("pekko") ? "PekkoCarts" : "HazelcastCarts"))
                         .asSubclass(Carts.class)
                         .getConstructor()
                         .newInstance();
+        };
     }
 
     /** Sends a child process's log to standard error, and returns the stream that its parent reads. */
