@@ -3,7 +3,6 @@ package dev.hearsay.node;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.node.FeatureList.Id;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.HandsOver;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * member that never uses topics thus pays nothing for them. The first use is a look-up, a frame or a fact.
  */
 final class Features implements Feature {
-    private static final Id[] IDS = Id.values();
+    private static final FeatureList.Id[] IDS = FeatureList.Id.values();
 
     private final FeatureList list;
     private final AtomicReferenceArray<@Nullable Feature> started = new AtomicReferenceArray<>(IDS.length);
@@ -42,8 +41,8 @@ final class Features implements Feature {
         return type.cast(started.get(idOf(type).ordinal()));
     }
 
-    private static Id idOf(Class<?> type) {
-        for (Id id : IDS) {
+    private static FeatureList.Id idOf(Class<?> type) {
+        for (FeatureList.Id id : IDS) {
             if (type.isAssignableFrom(id.type)) {
                 return id;
             }
@@ -51,17 +50,17 @@ final class Features implements Feature {
         throw new UnsupportedOperationException("this cluster has no feature " + type.getName());
     }
 
-    private Feature get(Id id) {
+    private Feature get(FeatureList.Id id) {
         Feature feature = started.get(id.ordinal());
         return feature != null ? feature : start(id);
     }
 
-    private synchronized Feature start(Id id) {
+    private synchronized Feature start(FeatureList.Id id) {
         Feature feature = started.get(id.ordinal());
         if (feature == null) {
             feature = list.make(id, this);
             List<Feature> all = new ArrayList<>();
-            for (Id each : IDS) {
+            for (FeatureList.Id each : IDS) {
                 Feature next = each == id ? feature : started.get(each.ordinal());
                 if (next != null) {
                     all.add(next);
@@ -83,9 +82,9 @@ final class Features implements Feature {
 
     @Override
     public void onFact(EntryId fact) {
-        for (Id id : IDS) {
+        for (FeatureList.Id id : IDS) {
             // Services start with the first fact, so that they miss none.
-            Feature feature = id == Id.SERVICES ? get(id) : started.get(id.ordinal());
+            Feature feature = id == FeatureList.Id.SERVICES ? get(id) : started.get(id.ordinal());
             if (feature != null) {
                 feature.onFact(fact);
             }

@@ -30,7 +30,10 @@ class FailoverCostTest {
                 takeovers(delay, 30),
                 outage(delay, clusters -> clusters.crash(4)),
                 outage(delay, clusters -> clusters.powerOff(4)));
-        assertTrue(Files.readAllLines(Path.of("../../docs/reference/partitions.md")).contains(row), "measured " + row);
+        assertTrue(
+                Files.readAllLines(Path.of("../../docs/reference/partitions.md"))
+                        .contains(row),
+                "measured " + row);
     }
 
     /** Returns in how many runs another member began to work on a partition of the paused one. */
