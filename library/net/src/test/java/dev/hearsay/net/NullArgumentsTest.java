@@ -29,6 +29,7 @@ import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView;
+import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
@@ -141,6 +142,7 @@ class NullArgumentsTest {
         samples.put(MessageConfig.class, MessageConfig.DEFAULTS);
         samples.put(RequestType.class, RequestType.of("r", Codec.TEXT, Codec.TEXT));
         samples.put(RequestHandler.class, (RequestHandler<?, ?>) request -> null);
+        samples.put(Entities.Loader.class, (Entities.Loader<?>) key -> key);
         samples.put(Seeds.class, Seeds.of());
         samples.put(Lifecycle.class, Lifecycle.of(cluster));
         samples.put(GracefulLeave.class, cluster.gracefulLeave());

@@ -87,7 +87,7 @@ final class HandoverDriver implements HandoverOutbox {
 
     /** See {@link PartitionHandover#unsettled}. Any thread. */
     int unsettled() {
-        return unsettled;
+        return settings.withoutData() ? 0 : unsettled;
     }
 
     String obstacle() {

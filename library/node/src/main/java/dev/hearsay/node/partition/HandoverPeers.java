@@ -76,6 +76,11 @@ final class HandoverPeers {
         return presence(name).answers();
     }
 
+    /** Returns whether one of these members answers, and is not running in this view. */
+    boolean lacksAnyOf(List<ClusterMember> listed) {
+        return listed.stream().anyMatch(member -> Presence.of(member).answers() && !isRunning(member.name()));
+    }
+
     private boolean isFailed(String name) {
         return members.containsKey(name) && presence(name) == Presence.SILENT;
     }

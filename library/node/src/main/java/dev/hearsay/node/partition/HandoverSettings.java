@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The application's side of a handover; see {@link dev.hearsay.api.partition.Partitions.Builder}.
  *
+ * @param withoutData whether {@code onRelease} never returns a state, so that an unfinished release loses nothing
  * @param handlers of requests to keys, by name
  */
 record HandoverSettings(
         String name,
         BiConsumer<Integer, byte[]> onAcquire,
         IntFunction<byte[]> onRelease,
+        boolean withoutData,
         @Nullable BinaryOperator<byte[]> onConflict,
         boolean amongService,
         Map<String, KeyCall.Handler<?, ?>> handlers,

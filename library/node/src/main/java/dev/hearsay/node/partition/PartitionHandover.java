@@ -164,6 +164,8 @@ final class PartitionHandover {
         }
         List<String> silent = peers.in(HandoverPeers.State.SILENT);
         boolean changed = stage != arrival || next.version() != map.version() || clock.isIdle();
+        // Any member shows the end of an isolation. The one that has held the partitions meanwhile may be gone.
+        boolean returns = cutOff && (peers.lacksAnyOf(members) || !map.members().containsAll(next.members()));
         peers.follow(next, members, clock.nanos());
         moves.follow(self, map, next, clock.nanos());
         boolean entersEmptyMap = peers.inMap(self)
@@ -174,7 +176,6 @@ final class PartitionHandover {
             // work.
             members.forEach(member -> peers.add(member.name()));
         }
-        boolean returns = cutOff && !map.members().containsAll(next.members());
         map = next;
         arrival = stage;
         if (returns) {

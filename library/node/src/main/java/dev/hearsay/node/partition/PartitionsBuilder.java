@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ final class PartitionsBuilder implements Partitions.Builder {
     private int concurrency = 1;
     private @Nullable Integer loadConcurrency;
     private boolean handsOver;
+    private boolean withoutData;
     private boolean amongHolders;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
@@ -116,6 +118,14 @@ final class PartitionsBuilder implements Partitions.Builder {
     public Partitions.Builder onRelease(IntFunction<byte[]> action) {
         onRelease = requireNonNull(action, "action is null");
         handsOver = true;
+        withoutData = false;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder onReleaseWithoutData(IntConsumer action) {
+        Partitions.Builder.super.onReleaseWithoutData(action);
+        withoutData = true;
         return this;
     }
 
@@ -215,6 +225,7 @@ final class PartitionsBuilder implements Partitions.Builder {
                         name,
                         onAcquire,
                         onRelease,
+                        withoutData,
                         onConflict,
                         service != null,
                         new TreeMap<>(handlers),

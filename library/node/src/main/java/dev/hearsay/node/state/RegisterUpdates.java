@@ -40,6 +40,10 @@ final class RegisterUpdates {
         this.context = context;
     }
 
+    boolean isBusy(String register) {
+        return last.containsKey(register);
+    }
+
     /** Runs the update on this thread if none is under way, and otherwise later on the application's executor. */
     <V> CompletableFuture<V> add(String register, Update<V> update) {
         Promises promises = context.promises();

@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The typed views of shared state. They read what the node has published, and post writes to its loop. */
@@ -298,8 +299,7 @@ final class SharedTypes {
             requireNonNull(context, "context is null");
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return writer.write(
-                    () -> replacement(RegisterContext.decode(context), content, timeToLive), StateWriter::nothing);
+            return afterUpdates(() -> replacement(RegisterContext.decode(context), content, timeToLive));
         }
 
         @Override
@@ -325,13 +325,26 @@ final class SharedTypes {
         public CompletableFuture<Void> set(V value, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return writer.write(
-                    () -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)), StateWriter::nothing);
+            return afterUpdates(() -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)));
         }
 
         @Override
         public CompletableFuture<Void> clear() {
-            return writer.write(() -> new Write.RegisterClear(KeyText.name(name)), StateWriter::nothing);
+            return afterUpdates(() -> new Write.RegisterClear(KeyText.name(name)));
+        }
+
+        /** Keeps a write from overtaking the updates that were called before it. */
+        private CompletableFuture<Void> afterUpdates(Supplier<Write> write) {
+            if (!state.updates().isBusy(name)) {
+                return writer.write(write, StateWriter::nothing);
+            }
+            return state.updates()
+                    .add(
+                            name,
+                            applied -> writer.write(write, (entries, shared, now) -> {
+                                applied.run();
+                                return null;
+                            }));
         }
     }
 

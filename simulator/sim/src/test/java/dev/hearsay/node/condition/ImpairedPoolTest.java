@@ -82,8 +82,8 @@ class ImpairedPoolTest {
         for (int i = 0; i < 500; i++) {
             pool.await(map(writer).remove("k" + i), MINUTE);
         }
-        assertTrue(refusal(pool).contains("Room returns in about 2 minutes"));
-        pool.run(MINUTE.multipliedBy(10));
+        assertTrue(refusal(pool).contains("Room returns in about 61 minutes"));
+        pool.run(MINUTE.multipliedBy(70));
         write(pool, 500, 501);
         assertFalse(conditions(writer).contains("state_full"));
     }

@@ -173,6 +173,32 @@ class EntityMovesTest {
         keys(20).forEach(key -> assertEquals(4, house.read(1, key)));
     }
 
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void isolatedOwnerReloadsEvenIfItReturnsToNoOtherOwner(SimulatedClustersBuilder builder) {
+        house = new AuctionHouse(builder);
+        clusters = house.clusters;
+        house.start(1, settings -> settings);
+        house.start(2, settings -> settings);
+        clusters.run(ofSeconds(5));
+        String key = house.keyOf(2);
+        assertEquals(0, house.read(2, key));
+
+        clusters.isolate(2).run(ofSeconds(45));
+        assertEquals(1, house.on(1).request(key, RAISE, 0L).join());
+        clusters.crash(1).run(ofSeconds(5)).heal().run(ofSeconds(45));
+
+        assertEquals(1, house.read(2, key));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void handlerThatHangsInAShutdownIsNoLossOfData(SimulatedClustersBuilder builder) {
+        begin(builder);
+        var unused = house.on(0).request(house.keyOf(1), AuctionHouse.LATER, "");
+        clusters.run(ofSeconds(1));
+
+        assertFalse(clusters.await(clusters.cluster(1).shutdown(), ofSeconds(30)).lostData());
+    }
+
     @SimulatedTest(nodes = 3, seeds = 3)
     void handlersThatWaitForOtherKeysSurviveAShutdown(SimulatedClustersBuilder builder) {
         begin(builder);

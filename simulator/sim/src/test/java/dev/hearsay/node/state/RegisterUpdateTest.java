@@ -12,6 +12,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -37,6 +38,26 @@ class RegisterUpdateTest {
     @AfterEach
     void close() {
         sim.close();
+    }
+
+    @Test
+    void setAndClearDoNotOvertakeEarlierUpdates() {
+        var register = sim.cluster(0).state().register("r", NUMBER);
+        Runnable threeUpdates = () -> {
+            for (int number : List.of(1, 2, 3)) {
+                var unused = register.update(values -> number);
+            }
+        };
+
+        threeUpdates.run();
+        sim.await(register.set(9), Duration.ofSeconds(1));
+        sim.run(Duration.ofSeconds(1));
+        assertEquals(List.of(9), register.values());
+
+        threeUpdates.run();
+        sim.await(register.clear(), Duration.ofSeconds(1));
+        sim.run(Duration.ofSeconds(1));
+        assertEquals(List.of(), register.values());
     }
 
     @Test
