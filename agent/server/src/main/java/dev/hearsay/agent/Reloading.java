@@ -66,6 +66,14 @@ final class Reloading {
                 .filter(warning -> !current.get().warnings().contains(warning))
                 .forEach(LOG::warn);
         List<String> refusals = new ArrayList<>();
+        // First, because only the member can tell whether the tags fit.
+        boolean newTags = !cluster.self().tags().equals(read.tags());
+        if (newTags) {
+            changeTags(read.tags(), refusals);
+        }
+        if (!refusals.isEmpty()) {
+            return refusals;
+        }
         AgentSettings before = current.get();
         current.reload(read);
         AgentSettings now = current.get();
@@ -87,9 +95,8 @@ final class Reloading {
             changes.add("event handlers, now " + scripts.size());
         }
         handlers.update(scripts, now.time(Setting.HANDLER_TIMEOUT));
-        if (!cluster.self().tags().equals(now.tags())) {
-            changes.add("tags, now " + now.tags());
-            changeTags(now.tags(), refusals);
+        if (newTags) {
+            changes.add("tags, now " + read.tags());
         }
         if (before.has(Setting.SERVICES) || now.has(Setting.SERVICES)) {
             List<Registration> offered = cluster.services().registrations();

@@ -11,6 +11,7 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.core.state.merge.DeltaMutator;
 import dev.hearsay.node.callback.Promises;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,14 @@ import org.jspecify.annotations.Nullable;
 final class StateWriter {
     /** A slice of many puts is one turn of the loop, and takes as much of the backlog as a long value. */
     private static final int SLICE_BYTES = 64 << 10;
+
+    /** The heap that a write takes while it waits for the loop, besides its content. */
+    private static final int POSTED_OVERHEAD_BYTES = 400;
+
+    /** Such writes may take this part of the heap. A thread that never waits for its futures is faster than the loop. */
+    private static final int POSTED_HEAP_DIVISOR = 4;
+
+    private static final long RETRY_MILLIS = 100;
 
     /**
      * Computes what a write's caller gets.
@@ -65,6 +75,9 @@ final class StateWriter {
     /** The bytes of all writes that wait for the store. */
     private final BufferPool.Account unsavedBytes;
 
+    /** The bytes of all single writes that wait for the loop. */
+    private final AtomicLong postedBytes;
+
     StateWriter(FeatureContext context, @Nullable StateStore store, WritePace pace) {
         this(
                 context,
@@ -72,7 +85,8 @@ final class StateWriter {
                 pace,
                 null,
                 new AtomicLong(),
-                BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE));
+                BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE),
+                new AtomicLong());
     }
 
     private StateWriter(
@@ -81,7 +95,8 @@ final class StateWriter {
             WritePace pace,
             @Nullable Confirmer confirmer,
             AtomicLong unconfirmed,
-            BufferPool.Account unsavedBytes) {
+            BufferPool.Account unsavedBytes,
+            AtomicLong postedBytes) {
         this.context = context;
         this.config = context.setup().state();
         this.store = store;
@@ -89,11 +104,12 @@ final class StateWriter {
         this.confirmer = confirmer;
         this.unconfirmed = unconfirmed;
         this.unsavedBytes = unsavedBytes;
+        this.postedBytes = postedBytes;
     }
 
     /** Returns a writer whose writes also wait for confirmation. */
     StateWriter confirming(Confirmer by) {
-        return new StateWriter(context, store, pace, by, unconfirmed, unsavedBytes);
+        return new StateWriter(context, store, pace, by, unconfirmed, unsavedBytes, postedBytes);
     }
 
     void addFigures(Map<String, Long> figures) {
@@ -134,27 +150,45 @@ final class StateWriter {
      * @param write makes it, or throws {@link IllegalArgumentException}, which fails the future
      */
     <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
-        return post(() -> List.of(List.of(write.get())).iterator(), result);
+        return post(promise -> {
+            Write made = write.get();
+            return counted(made, new Call<>(List.of(List.of(made)).iterator(), result, promise));
+        });
+    }
+
+    /** Counts a write until the loop runs its call, or throws {@link StateOverrun}. */
+    private Runnable counted(Write write, Runnable call) {
+        long waiting = postedBytes.get();
+        if (waiting > context.loop().maxHeapBytes() / POSTED_HEAP_DIVISOR) {
+            throw new StateOverrun(
+                    "writes of " + waiting + " bytes wait for the event loop: wait for their futures", RETRY_MILLIS);
+        }
+        int bytes = POSTED_OVERHEAD_BYTES + write.contentBytes();
+        postedBytes.addAndGet(bytes);
+        return () -> {
+            postedBytes.addAndGet(-bytes);
+            call.run();
+        };
     }
 
     /** Checks all puts, and then writes them slice by slice, like a writer that waits. Otherwise as {@link #write}. */
     CompletableFuture<Void> putAll(Supplier<List<Write.MapPut>> puts) {
-        return post(() -> checkedSlices(puts.get()).iterator(), StateWriter::nothing);
+        return post(promise -> new Call<>(checkedSlices(puts.get()).iterator(), StateWriter::nothing, promise));
     }
 
     /** Clears a collection slice by slice, as {@link #putAll} fills one. */
     CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
-        return post(deletions::get, StateWriter::nothing);
+        return post(promise -> new Call<>(deletions.get(), StateWriter::nothing, promise));
     }
 
-    private <T> CompletableFuture<T> post(Supplier<Iterator<List<Write>>> slices, Result<T> result) {
+    private <T> CompletableFuture<T> post(Function<CompletableFuture<T>, Runnable> call) {
         if (confirmer != null) {
             context.lifecycle().beginJoin();
         }
         CompletableFuture<T> promise = context.promises().makeForWrite();
         try {
-            context.loop().command(new Call<>(slices.get(), result, promise));
-        } catch (IllegalArgumentException e) {
+            context.loop().command(call.apply(promise));
+        } catch (IllegalArgumentException | StateOverrun e) {
             context.promises().fail(promise, e);
         }
         return promise;
