@@ -88,11 +88,14 @@ public abstract class ClusterFacade implements Cluster {
 
     @Override
     public <E> Entities.Builder<E> entities(String name, Entities.Loader<E> loader) {
+        requireNonNull(name, "name is null");
+        requireNonNull(loader, "loader is null");
         return entities().builder(name, loader);
     }
 
     @Override
     public Entities<?> entities(String name) {
+        requireNonNull(name, "name is null");
         return entities().sender(name);
     }
 

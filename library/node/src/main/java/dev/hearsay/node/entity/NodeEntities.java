@@ -1,7 +1,6 @@
 package dev.hearsay.node.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.partition.Partitions;
@@ -32,9 +31,7 @@ public final class NodeEntities implements Feature {
 
     /** See {@link dev.hearsay.api.Cluster#entities(String, Entities.Loader)}. */
     public <E> Entities.Builder<E> builder(String name, Entities.Loader<E> loader) {
-        Partitions.Builder partitions = partitions(name);
-        requireNonNull(loader, "loader is null");
-        return new EntitiesBuilder<>(context, this, partitions, new EntityReports(context, name, figures), loader);
+        return new EntitiesBuilder<>(context, this, partitions(name), new EntityReports(context, name, figures), loader);
     }
 
     /** See {@link dev.hearsay.api.Cluster#entities(String)}. */
@@ -43,7 +40,7 @@ public final class NodeEntities implements Feature {
     }
 
     private Partitions.Builder partitions(String name) {
-        int bytes = requireNonNull(name, "name is null").getBytes(UTF_8).length;
+        int bytes = name.getBytes(UTF_8).length;
         if (bytes == 0 || bytes > Entities.MAX_NAME_BYTES) {
             throw new IllegalArgumentException(
                     "name has " + bytes + " bytes: must have 1 to " + Entities.MAX_NAME_BYTES);

@@ -204,6 +204,7 @@ class SharedCollectionsTest {
         start(SimulatedClusters.of(2).seed(1));
         var pending = map(0).putAll(values(2500, 20_000));
         pool.await(() -> map(0).size() > 0, ofSeconds(1));
+        pool.cluster(0).gracefulLeave().timeout(ofSeconds(1));
         pool.cluster(0).close();
         assertTrue(assertThrows(CompletionException.class, () -> await(pending))
                 .toString()

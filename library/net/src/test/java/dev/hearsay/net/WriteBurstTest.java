@@ -1,0 +1,44 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.core.state.StateOverrun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class WriteBurstTest {
+    private static final String SURVIVED = "each write has succeeded or was refused, and the next one works";
+
+    @Test
+    void writerThatNeverWaitsIsRefusedBeforeTheHeapIsFull() throws Exception {
+        String output = Child.run("true", Writer.class);
+        assertTrue(output.contains(SURVIVED), output);
+    }
+
+    /** Writes 600 MB to a member in a heap of 128 MB. */
+    public static final class Writer {
+        private Writer() {}
+
+        public static void main(String[] args) {
+            try (Cluster member = Hearsay.builder().bind("127.0.0.1", 0).start()) {
+                var map = member.state().map("m", Codec.BYTES);
+                List<CompletableFuture<Boolean>> outcomes = new ArrayList<>();
+                for (int i = 0; i < 30_000; i++) {
+                    outcomes.add(map.put("k" + i % 100, new byte[20_000])
+                            .handle((done, failure) -> failure == null || failure instanceof StateOverrun));
+                }
+                if (outcomes.stream().allMatch(CompletableFuture::join)) {
+                    map.put("last", new byte[1]).join();
+                    System.out.println(SURVIVED);
+                }
+            }
+        }
+    }
+}
