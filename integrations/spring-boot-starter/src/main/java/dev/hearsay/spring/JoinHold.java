@@ -151,6 +151,12 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
         if (Thread.currentThread().equals(starting) && !waited && beginJoin().isEmpty()) {
             waited = true;
             Waiting.join(beans.getBean(FirstJoin.class).start());
+            Lifecycle lifecycle = held;
+            if (lifecycle != null && lifecycle.phase().arriving()) {
+                log.warn(
+                        "A bean reads shared state or services before the member is ready, and may find nothing: {}. To wait beyond hearsay.join-timeout, call cluster.ready().join() before the read",
+                        lifecycle.reason());
+            }
         }
     }
 
