@@ -25,11 +25,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -225,6 +228,15 @@ class BeforeJoinTest {
                         .rootCause()
                         .hasMessageContaining("seed source 'registry'")
                         .hasMessageContaining("ApplicationRunner"));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aReadThatOutlastsTheJoinTimeoutWarns(CapturedOutput output) {
+        running.close();
+        var alone = seeded.withPropertyValues("hearsay.join-timeout=50ms", "hearsay.bootstrap=majority");
+        inConstructor(alone, cluster -> flags(cluster).size())
+                .run(context -> assertThat(output).contains("before the member is ready", "cluster.ready().join()"));
     }
 
     @Test
