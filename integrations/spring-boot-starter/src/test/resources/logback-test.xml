@@ -5,6 +5,7 @@
   <logger name="dev.hearsay.node.arrival" level="WARN"/>
   <root level="ERROR"><appender-ref ref="console"/></root>
   <logger name="dev.hearsay.spring.HearsayLockProvider" level="WARN"/>
+  <logger name="dev.hearsay.spring.JoinHold" level="WARN"/>
   <logger name="dev.hearsay.spring.LockNames" level="WARN"/>
   <logger name="dev.hearsay.spring.join.FirstJoin" level="WARN"/>
 </configuration>
