@@ -316,8 +316,8 @@ public interface State {
          * Gives the {@link #values} to the function, and replaces exactly those with its result. A value that the function
          * has not seen stays beside the result. Completes with the result.
          *
-         * <p>The function runs at most once, and should not block. This process's updates of a register run one after the
-         * other, each on the result of the last: on the calling thread, or on the application's executor if one has to wait.
+         * <p>The function runs at most once, and should not block. This process's writes of a register apply in the order of the
+         * calls, so the function gets the result of the last. It runs on the calling thread, or on the application's executor if it has to wait.
          * If the function throws or returns null, the future fails and nothing is written. It fails with
          * {@link dev.hearsay.core.state.StateOverrun} if 65,536 updates are waiting.
          */

@@ -97,7 +97,7 @@ final class CheckReader {
         if (beforeWarning > 0 && beforeWarning < threshold("failures_before_critical")) {
             throw fields.mistake(
                     "failures_before_warning",
-                    "it is not supported, and the check would pass until it is critical: remove it, or lower failures_before_critical");
+                    "it is not supported: the check would pass until it is critical. Remove it, or lower failures_before_critical");
         }
         fields.refuseOthers(KNOWN, HARMLESS, UNSUPPORTED);
         ServiceDefinitions.refuseTenancy(fields);

@@ -36,15 +36,34 @@ final class RegisterUpdates {
     /** By register: completes when readers see the last update, or it has failed. */
     private final Map<String, CompletableFuture<Void>> last = new ConcurrentHashMap<>();
 
+    /** The same for the last write that had no update to wait for. */
+    private final Map<String, CompletableFuture<Void>> lastWrite = new ConcurrentHashMap<>();
+
     RegisterUpdates(FeatureContext context) {
         this.context = context;
     }
 
-    boolean isBusy(String register) {
-        return last.containsKey(register);
+    /** Starts a write that reads nothing, such as a set, in the order of the calls. Such writes do not wait for each other. */
+    CompletableFuture<Void> write(String register, Update<Void> write) {
+        if (last.containsKey(register)) {
+            return add(register, write);
+        }
+        CompletableFuture<Void> visible = new CompletableFuture<>();
+        lastWrite.put(register, visible);
+        var unusedCleanup = visible.thenRun(() -> lastWrite.remove(register, visible));
+        Runnable applied = () -> context.loop().command(() -> visible.complete(null));
+        CompletableFuture<Void> written = write.run(applied);
+        var unused = Promises.outcome(written).whenComplete((done, failure) -> {
+            if (context.loop().stopped()) {
+                visible.complete(null);
+            } else if (failure != null) {
+                applied.run();
+            }
+        });
+        return written;
     }
 
-    /** Runs the update on this thread if none is under way, and otherwise later on the application's executor. */
+    /** Runs the update on this thread if no write of the register is under way, and otherwise later on the application's executor. */
     <V> CompletableFuture<V> add(String register, Update<V> update) {
         Promises promises = context.promises();
         CompletableFuture<V> promise = promises.make();
@@ -58,7 +77,8 @@ final class RegisterUpdates {
         RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
         CompletableFuture<Void> visible = new CompletableFuture<>();
         waiting.incrementAndGet();
-        CompletableFuture<Void> before = last.put(register, visible);
+        CompletableFuture<Void> lastUpdate = last.put(register, visible);
+        CompletableFuture<Void> before = lastUpdate != null ? lastUpdate : lastWrite.get(register);
         var unusedCleanup = visible.thenRun(() -> {
             last.remove(register, visible);
             waiting.decrementAndGet();

@@ -299,7 +299,7 @@ final class SharedTypes {
             requireNonNull(context, "context is null");
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return afterUpdates(() -> replacement(RegisterContext.decode(context), content, timeToLive));
+            return inOrder(() -> replacement(RegisterContext.decode(context), content, timeToLive));
         }
 
         @Override
@@ -325,21 +325,17 @@ final class SharedTypes {
         public CompletableFuture<Void> set(V value, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return afterUpdates(() -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)));
+            return inOrder(() -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)));
         }
 
         @Override
         public CompletableFuture<Void> clear() {
-            return afterUpdates(() -> new Write.RegisterClear(KeyText.name(name)));
+            return inOrder(() -> new Write.RegisterClear(KeyText.name(name)));
         }
 
-        /** Keeps a write from overtaking the updates that were called before it. */
-        private CompletableFuture<Void> afterUpdates(Supplier<Write> write) {
-            if (!state.updates().isBusy(name)) {
-                return writer.write(write, StateWriter::nothing);
-            }
+        private CompletableFuture<Void> inOrder(Supplier<Write> write) {
             return state.updates()
-                    .add(
+                    .write(
                             name,
                             applied -> writer.write(write, (entries, shared, now) -> {
                                 applied.run();

@@ -61,6 +61,20 @@ class RegisterUpdateTest {
     }
 
     @Test
+    void updateReadsWhatAnEarlierSetOrClearHasLeft() {
+        var register = sim.cluster(0).state().register("r", Codec.TEXT);
+        sim.await(register.set("old"), Duration.ofSeconds(1));
+
+        var unusedSet = register.set("new");
+        sim.await(register.update(values -> String.join("", values) + "+x"), Duration.ofSeconds(1));
+        assertEquals(List.of("new+x"), register.values());
+
+        var unusedClear = register.clear();
+        sim.await(register.update(values -> String.join("", values) + "+y"), Duration.ofSeconds(1));
+        assertEquals(List.of("+y"), register.values());
+    }
+
+    @Test
     void membersThatReadMergeAndWriteLoseNoUpdate() {
         Random random = new Random(1);
         for (int i = 0; i < 900; i++) {
