@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.metrics.ClusterMetrics;
 import dev.hearsay.api.partition.Partitions;
@@ -102,6 +103,13 @@ class AlertsFireTest {
                 simulate(pool -> {
                     pool.await(Leases.of(pool.cluster(0)).hold("job"), MINUTE);
                     pool.isolate(0);
+                });
+            case "WorkSkipped" ->
+                simulate(pool -> {
+                    State state = pool.cluster(0).state();
+                    pool.await(state.map("m", Codec.TEXT).put("k", "no number"), MINUTE);
+                    Codec<Long> numbers = Codec.of(number -> new byte[0], bytes -> Long.valueOf(Codec.TEXT.decode(bytes)));
+                    assertEquals(Map.of(), state.map("m", numbers).all());
                 });
             case "StateNearlyFull" -> simulate(pool -> write(pool, 80));
             case "StateFull" -> simulate(pool -> write(pool, 101));

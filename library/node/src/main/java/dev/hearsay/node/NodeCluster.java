@@ -489,6 +489,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         }
 
         @Override
+        public boolean isNameTaken() {
+            return joins.isNameTaken();
+        }
+
+        @Override
         public CompletableFuture<Void> askSeeds(long nanos) {
             return joins.askOnce(nanos);
         }

@@ -7,11 +7,9 @@ import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
-import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Requests;
-import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -87,11 +85,6 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     @Override
     public void waits(BootstrapWaits next) {
         waits = next;
-    }
-
-    /** Returns whether the member has never joined, because a live member has its name. */
-    public boolean isNameTaken() {
-        return !context.lifecycle().hasArrived() && SeedOutcome.has(joins.outcomes(), SeedAnswer.NAME_TAKEN);
     }
 
     /** See {@link Joins#withdraw}. */

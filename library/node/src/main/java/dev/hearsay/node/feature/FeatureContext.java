@@ -75,6 +75,9 @@ public interface FeatureContext {
     /** Returns whether a join is under way, so that the node may not have met the cluster yet. */
     boolean joining();
 
+    /** On the loop: returns whether the member has never joined, because a live member has its name. */
+    boolean isNameTaken();
+
     /**
      * Returns whether there may be a cluster which the member has not met. Other members prove nothing while this one
      * searches, because they may be starting too. A member that stops before its join stays apart.

@@ -177,6 +177,11 @@ public final class Joins {
                 .toList();
     }
 
+    /** On the loop: returns whether the member has never joined, because a live member has its name. */
+    public boolean isNameTaken() {
+        return !lifecycle.hasArrived() && SeedOutcome.has(outcomes(), SeedAnswer.NAME_TAKEN);
+    }
+
     /** On the loop: returns the outcomes of the last whole round, or of single joins if the member has no seeds. */
     public List<SeedOutcome> completeOutcomes() {
         return search.hasSeeds() ? search.lastRound() : outcomes();

@@ -3,6 +3,7 @@ package dev.hearsay.node.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
@@ -137,6 +138,10 @@ final class HandoverDriver implements HandoverOutbox {
 
     CompletableFuture<byte[]> onInventory(Request<byte[]> request) {
         Inventory asked = codec().decode(request.payload());
+        if (host.context().isNameTaken()) {
+            // The asker takes this process for the name's holder, and would acquire that member's partitions.
+            return CompletableFuture.failedFuture(new Refusal("name_taken", "another member has this name"));
+        }
         String sender = asked.senderOr(request.from());
         routes.onAsked(sender, request.from());
         CompletableFuture<byte[]> reply = new CompletableFuture<>();

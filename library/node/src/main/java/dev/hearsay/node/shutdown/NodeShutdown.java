@@ -196,10 +196,9 @@ public final class NodeShutdown implements GracefulLeave, Feature {
 
     private void sayGoodbye() {
         onLeave.run();
-        NodeArrival arrival = context.feature(NodeArrival.class);
-        if (arrival.isNameTaken()) {
+        if (context.isNameTaken()) {
             // A leave message has only a name, so the others would remove that name's holder.
-            arrival.withdraw(this::onLeft);
+            context.feature(NodeArrival.class).withdraw(this::onLeft);
         } else {
             loop.redialStalled();
             loop.turn((node, now, out) -> node.leave(now, out));

@@ -56,7 +56,7 @@ public final class NodeSharedState implements Feature {
     private final ReplicationWatch replication;
     private final ClusterClock clock;
     private final DelayHistogram delays = new DelayHistogram();
-    private final RecentEntries recent = new RecentEntries();
+    private final RecentEntries recent;
     private final @Nullable StateStore store;
 
     /** On the loop, like the fields below. */
@@ -87,6 +87,7 @@ public final class NodeSharedState implements Feature {
      */
     public NodeSharedState(FeatureContext context, @Nullable StateStore store) {
         this.context = context;
+        this.recent = new RecentEntries(context.loop().nanoTime());
         this.budget = context.loop().budget();
         this.config = context.setup().state();
         this.clock = new ClusterClock(context.loop());
@@ -207,7 +208,8 @@ public final class NodeSharedState implements Feature {
 
     private void noteIfRecent(Entry entry) {
         // A stored entry may be the last copy of a confirmed write, however old it is.
-        if (!begun || (sync.hasSynced() && !context.lifecycle().phase().arriving())) {
+        boolean settled = sync.hasSynced() || !recent.isYoung(context.loop().nanoTime());
+        if (!begun || (settled && !context.lifecycle().phase().arriving())) {
             recent.end();
         } else {
             recent.onChanged(entry, poolMillis());

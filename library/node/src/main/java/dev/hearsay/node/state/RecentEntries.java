@@ -19,12 +19,23 @@ final class RecentEntries {
     /** Takes under half a second at 10 Mbit/s. With more, the member counts with its whole state. */
     private static final int MAX_BYTES = 512 << 10;
 
+    /** A guess at the longest start of an application. */
+    private static final long YOUTH_NANOS = 60_000_000_000L;
+
+    private final long createdAt;
     private final NavigableMap<EntryId, Entry> entries = new TreeMap<>();
     private long sum;
     private long bytes;
     private boolean complete = true;
 
-    RecentEntries() {}
+    RecentEntries(long nanoTime) {
+        createdAt = nanoTime;
+    }
+
+    /** Returns whether a member that is ready on its own may still get its seeds as a part of its start. */
+    boolean isYoung(long nanoTime) {
+        return nanoTime - createdAt < YOUTH_NANOS;
+    }
 
     /** Returns whether the list has all such entries. */
     boolean isComplete() {
