@@ -3,7 +3,9 @@ package dev.hearsay.agent;
 import static dev.hearsay.agent.StorePool.THIS_BUILD;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.hearsay.net.Await;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,13 +87,24 @@ class EarlierReleaseTest {
             pool.awaitCount(5);
 
             String backup = folder.resolve("state.backup").toString();
-            pool.agent(2).type("state", "export", backup);
+            awaitSuccess(pool.agent(2), "state", "export", backup);
             pool.killAll();
             pool.emptyDisk(3);
             pool.start(3, EARLIER, 0);
-            pool.agent(3).type("state", "import", backup);
+            awaitSuccess(pool.agent(3), "state", "import", backup);
             pool.awaitCount(5);
         }
+    }
+
+    /** An agent that has just started refuses to export and to import. */
+    private static void awaitSuccess(AgentProcess agent, String... command) {
+        Await.until(String.join(" ", command) + " succeeds", Duration.ofMinutes(1), () -> {
+            String output = agent.type(command);
+            if (output.contains("[exit")) {
+                throw new IllegalStateException(output);
+            }
+            return true;
+        });
     }
 
     @Test
