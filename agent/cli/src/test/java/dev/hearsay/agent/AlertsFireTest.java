@@ -108,7 +108,8 @@ class AlertsFireTest {
                 simulate(pool -> {
                     State state = pool.cluster(0).state();
                     pool.await(state.map("m", Codec.TEXT).put("k", "no number"), MINUTE);
-                    Codec<Long> numbers = Codec.of(number -> new byte[0], bytes -> Long.valueOf(Codec.TEXT.decode(bytes)));
+                    Codec<Long> numbers =
+                            Codec.of(number -> new byte[0], bytes -> Long.valueOf(Codec.TEXT.decode(bytes)));
                     assertEquals(Map.of(), state.map("m", numbers).all());
                 });
             case "StateNearlyFull" -> simulate(pool -> write(pool, 80));

@@ -31,7 +31,8 @@ public final class NodeEntities implements Feature {
 
     /** See {@link dev.hearsay.api.Cluster#entities(String, Entities.Loader)}. */
     public <E> Entities.Builder<E> builder(String name, Entities.Loader<E> loader) {
-        return new EntitiesBuilder<>(context, this, partitions(name), new EntityReports(context, name, figures), loader);
+        return new EntitiesBuilder<>(
+                context, this, partitions(name), new EntityReports(context, name, figures), loader);
     }
 
     /** See {@link dev.hearsay.api.Cluster#entities(String)}. */

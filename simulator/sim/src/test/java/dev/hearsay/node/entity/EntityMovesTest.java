@@ -196,7 +196,8 @@ class EntityMovesTest {
         var unused = house.on(0).request(house.keyOf(1), AuctionHouse.LATER, "");
         clusters.run(ofSeconds(1));
 
-        assertFalse(clusters.await(clusters.cluster(1).shutdown(), ofSeconds(30)).lostData());
+        assertFalse(
+                clusters.await(clusters.cluster(1).shutdown(), ofSeconds(30)).lostData());
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)
