@@ -162,7 +162,7 @@ class LabPageTest {
     @ValueSource(strings = {"detectors", "counter"})
     void theTourLeadsToAViewThatShowsProgressAndSpeaksRussian(String view) throws IOException {
         browser.size(1366, 768).open(server.page("tour.html?lang=ru"));
-        browser.run("document.querySelector('#doors').scrollIntoView()");
+        browser.run("document.querySelector('#doors').scrollIntoView({behavior: 'instant'})");
         browser.picture("doors-ru").click(".door[href='" + view + ".html']");
         String idle = "return document.querySelector('#working')?.hidden === true";
         browser.until("it has computed", idle).accessible("in Russian").fits().picture(view + "-ru");
