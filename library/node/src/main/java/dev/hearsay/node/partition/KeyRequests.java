@@ -141,7 +141,7 @@ final class KeyRequests {
                     fail(new NoHandlerException(
                             member,
                             "member '" + member + "' has no handler for '" + type.name()
-                                    + "': give one to the builder's onRequest"));
+                                    + "': give one to Partitions.Builder.onRequest, or to that of Entities"));
                 case FAILED ->
                     fail(new HandlerFailedException(
                             member, this + " failed at '" + member + "': " + new String(rest, UTF_8)));
