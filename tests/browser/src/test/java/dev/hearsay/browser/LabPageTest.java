@@ -144,7 +144,7 @@ class LabPageTest {
                     .fits()
                     .picture("lab-laptop-" + example);
             long height = (Long) browser.run("return document.querySelector('.picture').clientHeight");
-            assertTrue(height >= (example.equals("server") ? 280 : 400), example + ": " + height + " px");
+            assertTrue(height >= (example.equals("server") ? 290 : 400), example + ": " + height + " px");
             assertEquals("", browser.run("""
                     const isCut = (select) => {
                       const given = select.offsetWidth;
