@@ -107,14 +107,14 @@
 
     <!-- The versions that several modules share: first what the code uses, then what builds it. A library that one module uses is declared there. -->
     <awaitility.version>4.4.1</awaitility.version>
-    <d3.version>6.6.0</d3.version>
+    <d3.version>7.9.0</d3.version>
     <gson.version>2.15.0</gson.version>
     <!-- A database for the tests of seed tables. -->
-    <h2.version>2.4.240</h2.version>
+    <h2.version>2.6.260</h2.version>
     <jackson.version>2.23.1</jackson.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <json-schema-validator.version>1.5.8</json-schema-validator.version>
+    <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <junit.version>5.14.5</junit.version>
     <logback.version>1.6.10</logback.version>
     <!-- The line of Spring Boot 3.5, the oldest that the library has to run with. -->
@@ -337,9 +337,16 @@
         <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.webjars</groupId>
-        <artifactId>d3js</artifactId>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>d3</artifactId>
         <version>${d3.version}</version>
+        <!-- The bundle contains its modules. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

@@ -158,6 +158,13 @@
                 </filter>
                 <!-- The site serves only these of the WebJars' files. -->
                 <filter>
+                  <artifact>org.webjars.npm:d3</artifact>
+                  <includes>
+                    <include>**/d3.min.js</include>
+                    <include>**/LICENSE</include>
+                  </includes>
+                </filter>
+                <filter>
                   <artifact>org.webjars:highlightjs</artifact>
                   <includes>
                     <include>**/highlight.min.js</include>

@@ -27,8 +27,8 @@
     </dependency>
     <!-- Charts, syntax highlighting and search: webjars.properties lists the files that the site serves. -->
     <dependency>
-      <groupId>org.webjars</groupId>
-      <artifactId>d3js</artifactId>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>d3</artifactId>
     </dependency>
     <dependency>
       <groupId>org.webjars</groupId>

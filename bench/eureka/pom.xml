@@ -24,7 +24,7 @@
       <dependency>
         <groupId>org.springframework.cloud</groupId>
         <artifactId>spring-cloud-dependencies</artifactId>
-        <version>2025.0.0</version>
+        <version>2025.0.1</version>
         <scope>import</scope>
         <type>pom</type>
       </dependency>

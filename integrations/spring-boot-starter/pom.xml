@@ -14,7 +14,7 @@
   <description>Makes a Spring Boot application a member, with discovery and load balancing for Spring Cloud.</description>
 
   <properties>
-    <shedlock.version>7.10.1</shedlock.version>
+    <shedlock.version>7.12.0</shedlock.version>
     <maven.deploy.skip>false</maven.deploy.skip>
     <internal.packages>dev.hearsay.spring.actuator,dev.hearsay.spring.cloud,dev.hearsay.spring.join,dev.hearsay.spring.relay</internal.packages>
   </properties>
@@ -47,7 +47,7 @@
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-loadbalancer</artifactId>
-      <version>4.3.0</version>
+      <version>4.3.3</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -162,7 +162,7 @@
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
-      <version>3.5.6</version>
+      <version>3.5.11</version>
       <scope>test</scope>
     </dependency>
     <dependency>

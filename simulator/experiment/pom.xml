@@ -54,12 +54,12 @@
     <dependency>
       <groupId>org.hipparchus</groupId>
       <artifactId>hipparchus-stat</artifactId>
-      <version>4.0.3</version>
+      <version>4.1</version>
     </dependency>
     <!-- One file of it goes into the report. -->
     <dependency>
-      <groupId>org.webjars</groupId>
-      <artifactId>d3js</artifactId>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>d3</artifactId>
     </dependency>
     <!-- The lab writes scenario files. -->
     <dependency>

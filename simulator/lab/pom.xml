@@ -14,7 +14,7 @@
   <description>The lab's engine: the core and the simulator compiled to JavaScript, with a check that they behave there as on the JVM.</description>
 
   <properties>
-    <teavm.version>0.15.0</teavm.version>
+    <teavm.version>0.16.0</teavm.version>
     <test.jit>${test.jit.optimizing}</test.jit>
   </properties>
 

@@ -18,7 +18,7 @@
   <properties>
     <!-- There is no jar to install. -->
     <maven.install.skip>true</maven.install.skip>
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
   </properties>
 
   <dependencies>
@@ -49,7 +49,7 @@
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
-      <version>4.11.0</version>
+      <version>4.11.1</version>
       <scope>test</scope>
       <exclusions>
         <!-- All browsers; the one that is used is named where it is. -->

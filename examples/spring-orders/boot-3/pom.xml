@@ -18,6 +18,8 @@
   <properties>
     <java.version>17</java.version>
     <hearsay.version>0.8.0-SNAPSHOT</hearsay.version>
+    <!-- Newer than the version that Boot 3.5 manages. -->
+    <netty.version>4.1.142.Final</netty.version>
   </properties>
 
   <dependencyManagement>
@@ -25,7 +27,7 @@
       <dependency>
         <groupId>org.springframework.cloud</groupId>
         <artifactId>spring-cloud-dependencies</artifactId>
-        <version>2025.0.0</version>
+        <version>2025.0.3</version>
         <scope>import</scope>
         <type>pom</type>
       </dependency>
@@ -57,7 +59,7 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>
-      <version>7.10.1</version>
+      <version>7.12.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

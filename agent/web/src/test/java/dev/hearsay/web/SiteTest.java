@@ -128,7 +128,7 @@ class SiteTest {
         pack(Path.of("target", "classes"), jar);
         URL[] path = {
             jar.toUri().toURL(),
-            jarOf("META-INF/resources/webjars/d3js"),
+            jarOf("META-INF/resources/webjars/d3"),
             jarOf("org/commonmark/node"),
             jarOf("org/commonmark/ext/gfm/tables"),
             jarOf("org/commonmark/ext/heading/anchor")

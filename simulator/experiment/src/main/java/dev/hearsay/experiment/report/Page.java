@@ -52,7 +52,7 @@ public final class Page {
             Appendable out, String title, String header, String sections, Object data, String... scripts)
             throws IOException {
         String style = resource("report.css");
-        String d3 = webJar("d3.min.js");
+        String d3 = webJar("dist/d3.min.js");
         StringBuilder script = new StringBuilder();
         for (String name : scripts) {
             script.append(resource(name));
