@@ -7,11 +7,12 @@ import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** What every member of a fleet does. The rate of work is the whole fleet's, and the same at every size. */
+/** What every member of a fleet does. Except for {@link #WRITERS}, the rate of work is the whole fleet's, and the same at every size. */
 enum Use {
     BARE(1000),
     SERVICE(300),
@@ -22,7 +23,9 @@ enum Use {
     PARTITIONS(300),
     LEASE(1000),
     /** Each of the above at once. */
-    ALL(100);
+    ALL(100),
+    /** Every member changes a fact of 8 bytes once a second. */
+    WRITERS(100);
 
     private static final byte[] PAYLOAD = new byte[100];
 
@@ -65,6 +68,18 @@ enum Use {
             case PARTITIONS ->
                 Partitions.of(cluster).onRelease(partition -> PAYLOAD).build();
             case LEASE -> Leases.of(cluster).hold("job");
+            case WRITERS ->
+                sim.scheduler(node)
+                        .scheduleAtFixedRate(
+                                () -> {
+                                    byte[] load = ByteBuffer.allocate(Long.BYTES)
+                                            .putLong(sim.nanoTime(node))
+                                            .array();
+                                    var unusedResult = cluster.state().fact("load", load);
+                                },
+                                0,
+                                1,
+                                TimeUnit.SECONDS);
             case ALL -> {
                 EnumSet.range(BARE, LEASE).forEach(each -> each.start(sim, node));
                 yield cluster;

@@ -10,7 +10,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class FlatCostTest {
     @ParameterizedTest
-    @EnumSource(names = "ALL", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"ALL", "WRITERS"},
+            mode = EnumSource.Mode.EXCLUDE)
     void theMeanMemberSendsAboutAsMuchInALargerFleet(Use use) {
         double small = new Fleet(use, 10, 1, false).rest().bytes().mean();
         double large = new Fleet(use, 40, 1, false).rest().bytes().mean();

@@ -18,6 +18,7 @@ import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.merge.Chunks;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.spread.HotQueue.HotEntry;
+import dev.hearsay.core.state.spread.RoundPace.Round;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.List;
 
@@ -27,9 +28,9 @@ import java.util.List;
  * 2017).
  *
  * <p>Nothing is sent while there is no news. The first round comes a moment after the news, and further rounds after
- * longer pauses. While news keeps coming, each round carries all that has arrived since the last.
+ * longer pauses. While news keeps coming, each round carries all that has arrived since the last, at the {@link RoundPace}.
  *
- * <p>In a small pool, the {@link Relay} takes over writes that come too fast for packets.
+ * <p>In a small pool, a writer mails its entries to all members, and the {@link Relay} takes over writes that come too fast for packets.
  */
 public final class Spreading {
     /** Packets to each member in a round. What does not fit has to wait for the next. */
@@ -39,9 +40,6 @@ public final class Spreading {
      * An entry is pushed until about this share of the members has it. Beyond that, most copies would be duplicates.
      */
     private static final double YOUNG_SHARE = 0.1;
-
-    /** A pool is busy while this many entries arrive in the time for which one is spread. A guess. */
-    private static final int BUSY_ENTRIES = 64;
 
     /**
      * Packets of mail in one round. More would spend the writer's budget on copies that others can pass on. A guess.
@@ -66,6 +64,7 @@ public final class Spreading {
     private final long replica;
     private final long firstDelay;
     private final Relay relay;
+    private final RoundPace pace;
     private final HotQueue hot = new HotQueue();
 
     /**
@@ -83,15 +82,7 @@ public final class Spreading {
     private int number;
 
     private boolean waiting;
-
-    /** Whether the next round has this node's write after a quiet time, which is mailed at once. */
-    private boolean afterQuiet;
-
-    private boolean hadRound;
-    private long lastRound;
-
-    /** About how many entries have come within the last {@link StateConfig#rounds} rounds. */
-    private int recent;
+    private long due;
 
     /** @param firstDelay how long to gather before the first round, in nanoseconds */
     public Spreading(
@@ -105,6 +96,7 @@ public final class Spreading {
         this.requested = requested;
         this.firstDelay = firstDelay;
         this.relay = new Relay(context, partners, sending);
+        this.pace = new RoundPace(config.roundNanos());
     }
 
     /**
@@ -157,7 +149,7 @@ public final class Spreading {
         if (hops == StateFrame.Pushed.OLD || !spreads()) {
             return;
         }
-        boolean quiet = size() == 0 && now - lastRound > config.roundNanos();
+        boolean quiet = size() == 0 && pace.isRested(now);
         boolean own = hops == 0 && entry.writer() == replica;
         boolean wasIdle = relay.isIdle();
         if (own
@@ -170,10 +162,11 @@ public final class Spreading {
             schedule(now, config.roundNanos(), out);
             return;
         }
-        recent = quiet ? 1 : recent + 1;
+        if (!own) {
+            pace.onNews(now);
+        }
         long delay = firstDelay;
         if (quiet && own && mails() && firstDelay > 0 && firstDelay < config.roundNanos()) {
-            afterQuiet = true;
             delay = 0;
         }
         if (hops == StateFrame.Pushed.MAILED && mails() && receipts.size() < HotQueue.MAX_ENTRIES) {
@@ -259,21 +252,20 @@ public final class Spreading {
         waiting = false;
         requested.askAgain(now, out);
         relay.send(now, out);
-        if (size() > 0) {
+        if (size() > 0 && pace.until(nextRound(), now) == 0) {
             if (!receipts.isEmpty()) {
                 dropReplaced();
                 announceReceipts(now, out);
             }
             round(now, out);
         }
-        if (hot.size() > 0 || requested.size() > 0 || !relay.isIdle()) {
+        if (size() > 0 || requested.size() > 0 || !relay.isIdle()) {
             schedule(now, Math.max(config.roundNanos(), sending.budget().untilOpen(now)), out);
         }
     }
 
     private void round(long now, Outbox out) {
-        hadRound = true;
-        lastRound = now;
+        pace.onRound(now);
         List<Member> members = partners.pick(config.fanout());
         if (members.isEmpty()) {
             // The node is alone. Newcomers get everything in an exchange.
@@ -281,8 +273,7 @@ public final class Spreading {
             return;
         }
         List<HotEntry> news = hot.inTurn();
-        boolean mailed = (afterQuiet || recent >= BUSY_ENTRIES) && mails() && mail(news, now, out);
-        afterQuiet = false;
+        boolean mailed = mails() && mail(news, now, out);
         PacketFiller filler = sending.filler();
         int young = switchHops();
         for (HotEntry each : news) {
@@ -300,10 +291,6 @@ public final class Spreading {
         }
         send(filler, members, now, out);
         hot.removeIf(each -> each.rounds() >= config.rounds());
-        // A backlog that began to go by mail keeps the pool busy.
-        if (!mailed || hot.backlog() == 0) {
-            recent -= recent / config.rounds();
-        }
     }
 
     /**
@@ -333,7 +320,7 @@ public final class Spreading {
     }
 
     /**
-     * Sends this node's new writes to all members (direct mail: Demers et al. 1987). In a small, busy pool that is cheaper than having each
+     * Sends this node's new writes to all members (direct mail: Demers et al. 1987). In a small pool that is cheaper than having each
      * member ask for each. The mail of the next rounds announces them, which repairs a loss. The receivers announce them once, to their
      * successors, for members that this node does not reach.
      *
@@ -442,13 +429,26 @@ public final class Spreading {
         return Math.max(1, hops);
     }
 
-    /** Schedules a round after {@code delay}, but no sooner than one pause after the last round. */
+    private Round nextRound() {
+        if (hot.backlog() > 0 || size() * Sending.HASH >= sending.room()) {
+            return Round.URGENT;
+        }
+        return mails() ? Round.REPAIR : Round.GOSSIP;
+    }
+
+    /** Sets the timer to {@code delay}, or later if the pace demands that. A timer that waits out a long pause is replaced. */
     private void schedule(long now, long delay, Outbox out) {
-        if (waiting) {
+        if (waiting && due - now <= config.roundNanos()) {
             return;
         }
-        waiting = true;
-        long paced = hadRound ? lastRound + config.roundNanos() - now : 0;
-        out.schedule(Math.max(delay, paced), new Timer.StateRound(++number));
+        // The timer also repeats requests and sends batches, which do not wait for a long pause.
+        Round round = requested.size() > 0 || !relay.isIdle() ? Round.URGENT : nextRound();
+        long wait = Math.max(delay, pace.until(round, now));
+        wait = waiting ? Math.max(wait, sending.budget().untilOpen(now)) : wait;
+        if (!waiting || wait < due - now) {
+            waiting = true;
+            due = now + wait;
+            out.schedule(wait, new Timer.StateRound(++number));
+        }
     }
 }
