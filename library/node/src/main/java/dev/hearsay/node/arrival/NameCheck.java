@@ -23,6 +23,7 @@ final class NameCheck {
 
     private final NodeLoop loop;
     private final Joins joins;
+    private final Survey survey;
     private final Runnable onEnd;
 
     /** The members that were still starting when this one met them. The survey bounds their number. */
@@ -32,9 +33,10 @@ final class NameCheck {
     private boolean running;
     private @Nullable Long refusedAt;
 
-    NameCheck(NodeLoop loop, Joins joins, Runnable onEnd) {
+    NameCheck(NodeLoop loop, Joins joins, Survey survey, Runnable onEnd) {
         this.loop = loop;
         this.joins = joins;
+        this.survey = survey;
         this.onEnd = onEnd;
     }
 
@@ -52,7 +54,7 @@ final class NameCheck {
                 .map(loop::member)
                 .filter(Objects::nonNull)
                 .toList();
-        if (refusedAt == null && ready.stream().anyMatch(member -> hasAccepted(member, known))) {
+        if (refusedAt == null && ready.stream().anyMatch(this::hasAccepted)) {
             passed = true;
         } else if (!ready.isEmpty() && isDue(known)) {
             running = true;
@@ -60,12 +62,8 @@ final class NameCheck {
         }
     }
 
-    private boolean hasAccepted(Member ready, Evidence known) {
-        String address = ready.address().toString();
-        return !newcomers.contains(ready.name())
-                && known.seeds().stream()
-                        .filter(seed -> seed.tried() && seed.kind() == SeedAnswer.JOINED)
-                        .anyMatch(seed -> seed.result().address().equals(address));
+    private boolean hasAccepted(Member ready) {
+        return survey.hasJoined(ready) && !newcomers.contains(ready.name());
     }
 
     /** A seed that has refused the name is asked again anyway. */

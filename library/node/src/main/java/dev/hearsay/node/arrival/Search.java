@@ -78,7 +78,7 @@ final class Search {
         this.survey = new Survey(context, this::step);
         this.fromReady = new FirstFetches(context, survey, this::step);
         this.merge = new FirstFetches(context, survey, this::step);
-        this.nameCheck = new NameCheck(loop, joins, () -> loop.command(this::step));
+        this.nameCheck = new NameCheck(loop, joins, survey, () -> loop.command(this::step));
         this.waiting = EarlierReleases.announceWaiting(context);
         this.began = loop.nanoTime();
         this.askingAt = began;

@@ -71,8 +71,7 @@ final class Survey {
                 .toList();
         List<Member> sharing = others.stream().filter(this::sharesState).toList();
         List<Member> candidates = sharing.isEmpty() ? others : sharing;
-        Stream<Member> first = candidates.stream()
-                .filter(member -> joined.contains(member.address().toString()));
+        Stream<Member> first = candidates.stream().filter(this::hasJoined);
         sample = Stream.concat(first, candidates.stream().sorted(Comparator.comparingLong(this::rank)))
                 .distinct()
                 .limit(MAX_MEMBERS)
@@ -89,6 +88,11 @@ final class Survey {
     private boolean sharesState(Member member) {
         return context.setup().state().enabled()
                 && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE);
+    }
+
+    /** Returns whether this member's own join through that member has succeeded. */
+    boolean hasJoined(Member member) {
+        return joined.contains(member.address().toString());
     }
 
     List<String> members() {
