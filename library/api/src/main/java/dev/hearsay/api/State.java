@@ -319,7 +319,7 @@ public interface State {
          * <p>The function runs at most once, and should not block. This process's writes of a register apply in the order of the
          * calls, so the function gets the result of the last. It runs on the calling thread, or on the application's executor if it has to wait.
          * If the function throws or returns null, the future fails and nothing is written. It fails with
-         * {@link dev.hearsay.core.state.StateOverrun} if 65,536 updates are waiting.
+         * {@link dev.hearsay.core.state.StateOverrun} if too many updates are waiting: 4 for each MiB of heap, up to 65,536.
          */
         default CompletableFuture<V> update(Function<? super List<V>, ? extends V> function) {
             return update(function, Duration.ZERO);

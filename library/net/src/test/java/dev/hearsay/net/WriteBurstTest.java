@@ -22,6 +22,36 @@ class WriteBurstTest {
         assertTrue(output.contains(SURVIVED), output);
     }
 
+    @Test
+    void updaterThatNeverWaitsIsRefusedBeforeTheHeapIsFull() throws Exception {
+        String output = Child.run("true", Updater.class);
+        assertTrue(output.contains(SURVIVED), output);
+    }
+
+    /** Makes updates of one register, whose functions capture 600 MB, in a heap of 128 MB. */
+    public static final class Updater {
+        private Updater() {}
+
+        public static void main(String[] args) {
+            try (Cluster member = Hearsay.builder().bind("127.0.0.1", 0).start()) {
+                var register = member.state().register("r", Codec.BYTES);
+                List<CompletableFuture<Boolean>> outcomes = new ArrayList<>();
+                for (int i = 0; i < 10_000; i++) {
+                    byte[] value = new byte[60_000];
+                    outcomes.add(register.update(values -> value)
+                            .handle((done, failure) -> failure == null || failure instanceof StateOverrun));
+                }
+                if (outcomes.stream().allMatch(CompletableFuture::join)) {
+                    member.state()
+                            .map("m", Codec.BYTES)
+                            .put("last", new byte[1])
+                            .join();
+                    System.out.println(SURVIVED);
+                }
+            }
+        }
+    }
+
     /** Writes 600 MB to a member in a heap of 128 MB. */
     public static final class Writer {
         private Writer() {}

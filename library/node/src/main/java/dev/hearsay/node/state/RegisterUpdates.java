@@ -14,8 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * would otherwise leave as many concurrent values. Any thread.
  */
 final class RegisterUpdates {
-    /** So many updates may wait, for all registers. As many writes may wait for the disk. */
+    /** So many updates may wait in a large heap, for all registers. As many writes may wait for the disk. */
     private static final int MAX_WAITING = 1 << 16;
+
+    /**
+     * The heap for each update that may wait. What a function has captured cannot be measured, so this assumes a value of
+     * 64 KiB, and gives all updates a quarter of the heap.
+     */
+    private static final int HEAP_BYTES_PER_UPDATE = 256 << 10;
 
     private static final long RETRY_MILLIS = 1_000;
 
@@ -30,14 +36,19 @@ final class RegisterUpdates {
         CompletableFuture<V> run(Runnable applied);
     }
 
+    /**
+     * A write that is under way.
+     *
+     * @param visible completes when readers see the write, or it has failed
+     * @param posted whether the write went to the loop at once, so that a later one cannot overtake it
+     */
+    private record Pending(CompletableFuture<Void> visible, boolean posted) {}
+
     private final FeatureContext context;
     private final AtomicInteger waiting = new AtomicInteger();
 
-    /** By register: completes when readers see the last update, or it has failed. */
-    private final Map<String, CompletableFuture<Void>> last = new ConcurrentHashMap<>();
-
-    /** The same for the last write that had no update to wait for. */
-    private final Map<String, CompletableFuture<Void>> lastWrite = new ConcurrentHashMap<>();
+    /** The last write of each register. */
+    private final Map<String, Pending> last = new ConcurrentHashMap<>();
 
     RegisterUpdates(FeatureContext context) {
         this.context = context;
@@ -45,12 +56,12 @@ final class RegisterUpdates {
 
     /** Starts a write that reads nothing, such as a set, in the order of the calls. Such writes do not wait for each other. */
     CompletableFuture<Void> write(String register, Update<Void> write) {
-        if (last.containsKey(register)) {
+        CompletableFuture<Void> visible = new CompletableFuture<>();
+        Pending mine = new Pending(visible, true);
+        if (!last.merge(register, mine, (before, next) -> before.posted ? next : before).posted) {
             return add(register, write);
         }
-        CompletableFuture<Void> visible = new CompletableFuture<>();
-        lastWrite.put(register, visible);
-        var unusedCleanup = visible.thenRun(() -> lastWrite.remove(register, visible));
+        var unusedCleanup = visible.thenRun(() -> last.remove(register, mine));
         Runnable applied = () -> context.loop().command(() -> visible.complete(null));
         CompletableFuture<Void> written = write.run(applied);
         var unused = Promises.outcome(written).whenComplete((done, failure) -> {
@@ -67,27 +78,28 @@ final class RegisterUpdates {
     <V> CompletableFuture<V> add(String register, Update<V> update) {
         Promises promises = context.promises();
         CompletableFuture<V> promise = promises.make();
-        if (waiting.get() >= MAX_WAITING) {
+        long limit = Math.min(MAX_WAITING, context.loop().maxHeapBytes() / HEAP_BYTES_PER_UPDATE);
+        if (waiting.get() >= limit) {
             fail(
                     promise,
                     new StateOverrun(
-                            MAX_WAITING + " updates of registers are waiting: wait for their futures", RETRY_MILLIS));
+                            limit + " updates of registers are waiting: wait for their futures", RETRY_MILLIS));
             return promise;
         }
         RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
         CompletableFuture<Void> visible = new CompletableFuture<>();
         waiting.incrementAndGet();
-        CompletableFuture<Void> lastUpdate = last.put(register, visible);
-        CompletableFuture<Void> before = lastUpdate != null ? lastUpdate : lastWrite.get(register);
+        Pending mine = new Pending(visible, false);
+        Pending before = last.put(register, mine);
         var unusedCleanup = visible.thenRun(() -> {
-            last.remove(register, visible);
+            last.remove(register, mine);
             waiting.decrementAndGet();
             work.close();
         });
         if (before == null) {
             run(update, promise, visible);
         } else {
-            var unused = before.thenRun(() -> promises.run(() -> run(update, promise, visible)));
+            var unused = before.visible.thenRun(() -> promises.run(() -> run(update, promise, visible)));
         }
         return promise;
     }
