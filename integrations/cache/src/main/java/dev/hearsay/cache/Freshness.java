@@ -46,9 +46,6 @@ final class Freshness {
 
     private long accusedNanos;
 
-    /** The peers that this instance never met, and that others await as suspect or failed. They count as silent. */
-    private Set<String> awaitedByOthers = Set.of();
-
     private volatile Verdict verdict;
 
     Freshness(Group group, LocalCaches caches) {
@@ -151,21 +148,12 @@ final class Freshness {
         }
         accusers = accusing;
         accusedNanos = now;
-        shareWaits(failed);
-        judge();
-    }
-
-    private void shareWaits(Set<Integer> failed) {
-        Set<String> next = new LinkedHashSet<>();
         peers.forEach((name, peer) -> {
-            if (peer.isUnmet() && failed.contains(name.hashCode())) {
-                next.add(name);
-            } else if (awaitedByOthers.contains(name)) {
-                // This covers the peer's invalidations since the last periodic clear.
-                caches.clear(ClearCause.SILENCE, name);
+            if (caughtUp && peer.isUnmet() && failed.contains(name.hashCode())) {
+                peer.awaitSince(now - group.unlistedSilenceNanos(name));
             }
         });
-        awaitedByOthers = next;
+        judge();
     }
 
     /** The member's process was found dead by a check that began at that time. */
@@ -306,9 +294,6 @@ final class Freshness {
         for (Map.Entry<String, Peer> each : peers.entrySet()) {
             oldest = Math.max(oldest, each.getValue().inTransitNanos(now));
             if (!each.getValue().awaited()) {
-                if (awaitedByOthers.contains(each.getKey())) {
-                    silent.add(each.getKey());
-                }
                 continue;
             }
             long age = now - each.getValue().confirmedNanos();

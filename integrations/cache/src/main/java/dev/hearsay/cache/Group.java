@@ -5,6 +5,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView;
+import dev.hearsay.api.internal.UnlistedMembers;
 import dev.hearsay.core.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,11 @@ record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos
         return first.isEmpty() || !first.get(0).key().equals(wanted)
                 ? null
                 : first.get(0).value().toArray();
+    }
+
+    /** Returns for how long a member that failed before this one joined has been silent; 0 if that is unknown. */
+    long unlistedSilenceNanos(String member) {
+        return cluster.feature(UnlistedMembers.class).silenceOf(member).toNanos();
     }
 
     /** Returns whether this member has caught up with the pool; true if a wrapper of its cluster hides the life cycle. */

@@ -44,7 +44,7 @@ final class Peer {
     private long heardNanos;
     /** Whether invalidations after the last heartbeat may be missing, and the caches were not cleared for them. */
     private boolean open;
-    /** Whether the member list has ever shown the peer as live. */
+    /** Whether the member list has ever shown the peer as live, or a collector as awaited. */
     private boolean met;
     /** A position that was confirmed before its heartbeat has arrived. */
     private @Nullable Confirmation pending;
@@ -103,6 +103,14 @@ final class Peer {
     /** Returns whether the peer may be running, but is known only from a heartbeat in the state. */
     boolean isUnmet() {
         return !met && !awaited() && last != null && !last.retired();
+    }
+
+    /** Begins the wait for an {@linkplain #isUnmet unmet} peer, which other instances have awaited since that time. */
+    void awaitSince(long nanos) {
+        met = true;
+        wait = Wait.REPORTS;
+        confirmedNanos = nanos;
+        heardNanos = nanos;
     }
 
     boolean isInSession(long session) {

@@ -87,6 +87,34 @@ class UnlistedSendersTest {
         assertTrue(app.keepsValues(0));
     }
 
+    @Test
+    void readerKeepsWaitingAfterTheOlderInstancesHaveLeft() {
+        Instances app = readerJoinsDuringASplit();
+        stop(app.sim, 1);
+        stop(app.sim, 2);
+        assertBoundHolds(app, 3);
+        app.sim.run(ofSeconds(30));
+        assertTrue(app.keepsValues(0));
+    }
+
+    @Test
+    void forcedLeaveEndsTheWaitForAnUnlistedInstance() {
+        Instances app = readerJoinsDuringASplit();
+        var unused = app.sim.cluster(1).forceLeave("n3", false);
+        app.sim.run(ofSeconds(3));
+        assertTrue(app.keepsValues(0));
+    }
+
+    private static Instances readerJoinsDuringASplit() {
+        Instances app = new Instances(4, SEED);
+        stop(app.sim, 0);
+        app.sim.isolate(3).run(ofSeconds(20)).await(app.sim.restart(0).join("n1"), ofSeconds(5));
+        open(app, 0);
+        app.sim.run(ofSeconds(3));
+        assertEquals(List.of("n3"), app.caches.get(0).silentMembers());
+        return app;
+    }
+
     @ParameterizedTest(name = "{0} s into the split")
     @ValueSource(ints = {2, 4, 7, 10, 15, 30})
     void boundHoldsWhetherTheOtherSideIsAliveSuspectOrFailed(int seconds) {

@@ -38,7 +38,8 @@ public interface Pool {
 
     /**
      * Finds out whether a failed member's process has ended, by dialing its last address. Completes with true if its machine
-     * refuses the connection. Anything else proves nothing, and gives false after 2 s: the member may be paused or cut off.
+     * refuses the connection, or if the member is unlisted and has left. Anything else proves nothing, and gives false
+     * after 2 s: the member may be paused or cut off.
      * It fails with {@link IllegalStateException} when the member closes.
      */
     default CompletableFuture<Boolean> isGone(String member) {

@@ -80,6 +80,11 @@ final class NodePool implements Pool, Feature {
             };
             context.loop().schedule(giveUp, REFUSAL_NANOS);
             presence.dial(member, 0);
+            context.loop().turn((node, now, out) -> {
+                if (node.hasUnlistedLeft(member)) {
+                    context.promises().complete(result, true);
+                }
+            });
         });
         return result;
     }

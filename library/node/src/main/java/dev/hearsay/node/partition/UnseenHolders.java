@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /**
  * The possible holders that this member knows only from its peers. A joining member does not learn of failed
  * members, and the peer that has named one may leave. So each report is kept until the holder's failover delay ends.
+ *
+ * <p>The node's absentees cannot stand in for these reports. They arrive apart from a survey's answers, lack the running
+ * successors of a peer that has left, and include members that never held a partition or whose process has ended.
  */
 final class UnseenHolders {
     /** Stands for the reporters that have gone. A later process with the same name must not retract their reports. */

@@ -197,6 +197,14 @@ final class Absences {
         return absence == null ? null : absence.address;
     }
 
+    /** Returns when each unlisted member fell silent. Older members remember one for {@code reapFailedAfter} from then. */
+    Map<String, Long> unlistedSince() {
+        Map<String, Long> since = new TreeMap<>();
+        long remembered = context.setup().config().reapFailedAfterNanos();
+        unlisted.forEach((name, absence) -> since.put(name, absence.until - remembered));
+        return since;
+    }
+
     /** Returns whether the member has failed, and the cluster does not expect the member back. */
     boolean isReplaced(String name) {
         Member member = loop.member(name);

@@ -1,5 +1,6 @@
 package dev.hearsay.node.presence;
 
+import dev.hearsay.api.internal.UnlistedMembers;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
@@ -11,7 +12,9 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +25,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Gives each member its {@link Presence}, and dials members to find out more. On the loop, unless stated otherwise. */
-public final class NodePresence implements Feature {
+public final class NodePresence implements Feature, UnlistedMembers {
     /** The dials of one member since it last answered pings. */
     private static final class Dials {
         long lastAt;
@@ -36,6 +39,7 @@ public final class NodePresence implements Feature {
     private final Map<String, Dials> dials = new TreeMap<>();
     private final List<Consumer<String>> subscribers = new CopyOnWriteArrayList<>();
     private volatile long missingCount;
+    private volatile Map<String, Long> unlistedSince = Collections.emptyMap();
 
     /** Starts nothing. Any thread. */
     public NodePresence(FeatureContext context, Joins joins) {
@@ -81,6 +85,13 @@ public final class NodePresence implements Feature {
     /** Returns the {@link #absentees} that this member knows only from older members. */
     public List<String> unlistedAbsentees() {
         return absentees().stream().filter(name -> loop.member(name) == null).toList();
+    }
+
+    /** Any thread. */
+    @Override
+    public Duration silenceOf(String member) {
+        Long since = unlistedSince.get(member);
+        return since == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, loop.nanoTime() - since));
     }
 
     /** Returns whether a member that shares state misses pings, even one that is unlisted or counts as replaced. */
@@ -155,7 +166,10 @@ public final class NodePresence implements Feature {
 
     private CompletableFuture<byte[]> learn(byte[] payload, boolean replaced) {
         List<Absentee> absentees = Absentee.decode(payload);
-        loop.command(() -> absences.learn(absentees, replaced));
+        loop.command(() -> {
+            absences.learn(absentees, replaced);
+            unlistedSince = absences.unlistedSince();
+        });
         return CompletableFuture.completedFuture(new byte[0]);
     }
 
@@ -173,6 +187,7 @@ public final class NodePresence implements Feature {
         if (!changes.isEmpty()) {
             absences.onEvents(changes);
             missingCount = absences.missing().size();
+            unlistedSince = absences.unlistedSince();
             changes.forEach(briefings::onEvent);
         }
     }

@@ -1,0 +1,9 @@
+package dev.hearsay.api.internal;
+
+import java.time.Duration;
+
+/** What older members have said about those that failed before this member joined. Thread-safe. */
+public interface UnlistedMembers {
+    /** Returns how long ago the member was suspected or declared failed; zero if no older member has named it. */
+    Duration silenceOf(String member);
+}
