@@ -138,8 +138,9 @@ public interface Leases {
 
     /**
      * Runs the job once per period in the whole cluster, at one of the ready members that have made this call. The first run
-     * starts at once. Each later run starts one period after the start of the previous one, also across restarts, and never
-     * while the previous one holds the lease. Missed periods are not made up.
+     * starts at once. Later runs are due at intervals of one period, also across restarts, and never start while the previous
+     * one holds the lease. A run that is late by 5 s or by half a period begins a new schedule, and a shorter delay does not
+     * postpone the next run. Missed periods are not made up.
      *
      * <p>The job runs on the application's executor, under the lease of that name, and is interrupted if the lease is lost.
      * A run is recorded as a {@linkplain Cooldowns cooldown} before it starts, so a run that throws, crashes or is interrupted is

@@ -26,13 +26,19 @@ import org.slf4j.LoggerFactory;
  * <p>A member bids for the lease only while its own copy of the cooldown has expired, so nothing is sent between runs. That
  * copy may be stale, so the holder asks the voters, and records the next cooldown with them before the job starts. From then
  * on no other member will do this period's run, which is why resigning does not interrupt it.
- * A claim and the live members can take the place of the lease and the voters. On the loop.
+ * A claim and the live members can take the place of the lease and the voters.
+ *
+ * <p>These steps take three round trips. A period therefore begins where the previous cooldown has ended, or the delays would
+ * add up. Only a run that is much later begins a new schedule, so that the next run does not follow on its heels. On the loop.
  */
 final class PeriodicJob implements Contender {
     private static final Logger log = LoggerFactory.getLogger(PeriodicJob.class);
 
     /** How soon a deleted cooldown or a corrected clock is noticed, and a failed attempt is repeated. */
     private static final long CHECK_MILLIS = 1_000;
+
+    /** A run keeps the schedule if it is less late than this, and than half a period. A guess: five slow round trips. */
+    private static final long MAX_LATE_MILLIS = 5_000;
 
     private final FeatureContext context;
     private final String name;
@@ -109,9 +115,20 @@ final class PeriodicJob implements Contender {
             if (active || resigned || !run.holdsGrant()) {
                 release();
             } else {
-                await(cooldowns.start(name, period), recorded -> start(run));
+                await(cooldowns.start(name, this::restOfPeriod), recorded -> start(run));
             }
         });
+    }
+
+    /** Returns how long a cooldown must last that starts at this moment. */
+    private Duration restOfPeriod() {
+        Entry previous = context.entries().get(cooldown);
+        if (previous == null || previous.expires() == 0) {
+            return period;
+        }
+        long lateMillis = context.poolMillis() - previous.expires();
+        boolean onSchedule = lateMillis >= 0 && lateMillis < Math.min(MAX_LATE_MILLIS, period.toMillis() / 2);
+        return onSchedule ? period.minusMillis(lateMillis) : period;
     }
 
     private void start(JobRun run) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -65,7 +66,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     }
 
     @Override
-    public CompletableFuture<Void> start(String name, Duration time) {
+    public CompletableFuture<Void> start(String name, Supplier<Duration> time) {
         if (!state.config().enabled()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("this member takes no part in shared state"));
@@ -80,13 +81,13 @@ public final class NodeCooldowns implements CooldownStore, Feature {
         return result;
     }
 
-    private void writeAndConfirm(String name, Duration time, CompletableFuture<Void> result) {
+    private void writeAndConfirm(String name, Supplier<Duration> time, CompletableFuture<Void> result) {
         EntryId id = id(name);
         boolean isNew = state.value(id) == null;
         // On the loop. A write that the disk has refused is among them, as it still spreads.
         List<Entry> written = new ArrayList<>();
         CompletableFuture<Boolean> stored =
-                state.writer().write(() -> write(id, time), (entries, core, now) -> written.addAll(entries));
+                state.writer().write(() -> write(id, time.get()), (entries, core, now) -> written.addAll(entries));
         var unused = Promises.outcome(stored).whenComplete((done, failure) -> {
             if (isNew && (failure != null || result.isCancelled())) {
                 context.loop().command(() -> written.forEach(this::takeBack));

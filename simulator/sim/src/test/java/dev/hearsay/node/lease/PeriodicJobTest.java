@@ -14,6 +14,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link Leases#every} in virtual time. */
@@ -78,6 +80,42 @@ class PeriodicJobTest {
         startAndAwaitFirstRun();
         clusters.run(period.multipliedBy(5).plusMillis(800));
         assertRunsApart(6, period, ofMillis(150));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void roundTripsDoNotAddUp(boolean onClaims) {
+        period = ofSeconds(5);
+        clusters = builder.network(Network.fixed(ofMillis(100))).start();
+        for (int node = 0; node < 3; node++) {
+            int member = node;
+            if (onClaims) {
+                Leases.WithClaims claims = clusters.cluster(node).leases().withClaims();
+                claims.every("report", period, claim -> runs.add(new Run(member, clusters.now())));
+            } else {
+                schedule(node);
+            }
+        }
+        clusters.await(() -> !runs.isEmpty(), PATIENCE);
+        clusters.run(period.multipliedBy(100).plusSeconds(3));
+        assertEquals(101, runs.size());
+        for (int i = 1; i < runs.size(); i++) {
+            assertEquals(i, runs.get(i).start.minus(runs.get(0).start).dividedBy(period), runs::toString);
+        }
+    }
+
+    /** The bounds are half of the first period, and 5 s of the second. */
+    @ParameterizedTest
+    @CsvSource({"4, 1, true", "4, 3, false", "3600, 4, true", "3600, 6, false"})
+    void onlyASlightlyLateRunKeepsTheSchedule(int periodSeconds, int lateSeconds, boolean keepsSchedule) {
+        period = ofSeconds(periodSeconds);
+        startAndAwaitFirstRun().forEach(Subscription::close);
+        clusters.run(period.plusSeconds(lateSeconds));
+        schedule(0);
+        clusters.await(() -> runs.size() == 3, period.plusSeconds(1));
+        Duration expected = period.multipliedBy(2).plusSeconds(keepsSchedule ? 0 : lateSeconds);
+        Duration third = runs.get(2).start.minus(runs.get(0).start);
+        assertEquals(expected.toMillis(), third.toMillis(), 150);
     }
 
     @Test
