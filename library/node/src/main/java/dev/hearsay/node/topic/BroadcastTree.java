@@ -316,7 +316,7 @@ final class BroadcastTree {
     }
 
     /** A retired stream concerns those that may have missed its end. Telling later subscribers would keep it for ever. */
-    private boolean concerns(String member) {
+    boolean concerns(String member) {
         return log.started() && !closed && (!retired || topic.subscribedDuring(member, this));
     }
 

@@ -406,16 +406,22 @@ final class LocalTopic {
         }
     }
 
-    /** Drops old messages, and repeats unconfirmed announcements. One stream repeats all, which keeps the links open. */
-    void sweep() {
-        boolean first = true;
+    /**
+     * Drops old messages, and repeats unconfirmed announcements. One reminder keeps a link open, so a neighbor that has
+     * caught up gets one only if it is not among the {@code reminded} members of this sweep.
+     */
+    void sweep(Set<String> reminded) {
         for (BroadcastTree tree : trees()) {
             if (ended(tree) && tree.quietNanos() > ENDED_HISTORY_NANOS) {
                 tree.retire();
             } else {
                 tree.log().expire(context.now() - REPAIR_NANOS);
-                neighbors().forEach(first ? tree::remind : tree::remindIfBehind);
-                first = false;
+                for (String member : neighbors()) {
+                    tree.remindIfBehind(member);
+                    if (tree.concerns(member) && reminded.add(member)) {
+                        tree.remind(member);
+                    }
+                }
             }
         }
     }

@@ -294,7 +294,8 @@ public final class Topics implements Links.Receiver {
     private void sweep() {
         sweeping = false;
         topics.trim();
-        topics.all().forEach(LocalTopic::sweep);
+        Set<String> reminded = new LinkedHashSet<>();
+        topics.all().forEach(topic -> topic.sweep(reminded));
         // A publish that has timed out no longer has room of its own.
         evict();
         scheduleSweep();
