@@ -41,7 +41,8 @@ class ClaimJobsTest {
 
     private void assertOneRunInEachPeriod() {
         for (int i = 1; i < runs.size(); i++) {
-            long late = runs.get(i).minus(runs.get(0)).minus(PERIOD.multipliedBy(i)).toMillis();
+            long late =
+                    runs.get(i).minus(runs.get(0)).minus(PERIOD.multipliedBy(i)).toMillis();
             assertTrue(late > -50 && late < 2_000, "the run at " + runs.get(i) + " is " + late + " ms late");
         }
         assertTrue(clusters.now().minus(runs.get(runs.size() - 1)).toMillis() < PERIOD.toMillis() + 50);

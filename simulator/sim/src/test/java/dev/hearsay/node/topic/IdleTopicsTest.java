@@ -40,7 +40,8 @@ class IdleTopicsTest {
 
     @Test
     void idleTopicsCostOneReminderForEachLink() {
-        List<Long> before = IntStream.range(0, MEMBERS).mapToObj(this::linkBytes).toList();
+        List<Long> before =
+                IntStream.range(0, MEMBERS).mapToObj(this::linkBytes).toList();
         clusters.run(ofMinutes(5));
         for (int member = 0; member < MEMBERS; member++) {
             // Ten sweeps, three links, and less than 100 bytes each for a reminder and for an answer.
@@ -74,7 +75,8 @@ class IdleTopicsTest {
     }
 
     private void subscribe(int member, int history) {
-        IntStream.range(0, TOPICS).forEach(user -> topic(member, user).subscribe(history, message -> received[member]++));
+        IntStream.range(0, TOPICS)
+                .forEach(user -> topic(member, user).subscribe(history, message -> received[member]++));
     }
 
     private void publishToEach() {
