@@ -42,10 +42,15 @@ public final class LoopbackAgent {
 
     /** A program of this class path in a JVM as small as a member needs. */
     public static List<String> java(String mainClass, String... arguments) {
+        return java(64, mainClass, arguments);
+    }
+
+    /** A program of this class path in a JVM with that much heap. */
+    public static List<String> java(int heapMegabytes, String mainClass, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
-                "-Xmx64m",
+                "-Xmx" + heapMegabytes + "m",
                 "-cp",
                 System.getProperty("java.class.path"),
                 mainClass));

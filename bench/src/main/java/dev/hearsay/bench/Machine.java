@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** What the operating system and the JVM tell of themselves. */
 public final class Machine {
@@ -59,6 +60,15 @@ public final class Machine {
 
     /** Datagrams of whomever that found the receiver's buffer full; 0 where that is not known. */
     public static long datagramsOverflowed() throws IOException {
+        return udpCounter("RcvbufErrors");
+    }
+
+    /** Datagrams sent by whomever; 0 where that is not known. */
+    public static long datagramsSent() throws IOException {
+        return udpCounter("OutDatagrams");
+    }
+
+    private static long udpCounter(String name) throws IOException {
         List<String> udp = lines("/proc/net/snmp").stream()
                 .filter(l -> l.startsWith("Udp:"))
                 .toList();
@@ -66,8 +76,28 @@ public final class Machine {
             return 0;
         }
         List<String> names = List.of(udp.get(0).split(" "));
-        int at = names.indexOf("RcvbufErrors");
+        int at = names.indexOf(name);
         return at < 0 ? 0 : Long.parseLong(udp.get(1).split(" ")[at]);
+    }
+
+    /** Sends a signal. Java can only kill. Other signals take the shell, whose start adds a few milliseconds. */
+    public static void signal(String name, Process process) throws IOException, InterruptedException {
+        if (name.equals("KILL")) {
+            process.toHandle().destroyForcibly();
+        } else {
+            signal(name, List.of(process.toHandle()));
+        }
+    }
+
+    public static void signal(String name, List<ProcessHandle> processes) throws IOException, InterruptedException {
+        if (processes.isEmpty()) {
+            return;
+        }
+        String ids = processes.stream().map(process -> " " + process.pid()).collect(Collectors.joining());
+        int code = new ProcessBuilder("sh", "-c", "kill -" + name + ids).start().waitFor();
+        if (code != 0) {
+            throw new IOException("kill -" + name + " exits with " + code);
+        }
     }
 
     private static List<String> lines(String file) throws IOException {

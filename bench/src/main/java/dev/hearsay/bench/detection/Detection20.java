@@ -1,5 +1,6 @@
 package dev.hearsay.bench.detection;
 
+import dev.hearsay.bench.Machine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,10 +89,10 @@ public final class Detection20 {
     private void stop(String victim, int host) throws Exception {
         Process process = join(victim, host);
         long stopped = System.nanoTime();
-        Pool.signal("STOP", process);
+        Machine.signal("STOP", process);
         add(STOPPED, pool.views.await(pool.watchers, victim, false, BOUND_SECONDS) - stopped);
         long resumed = System.nanoTime();
-        Pool.signal("CONT", process);
+        Machine.signal("CONT", process);
         add(RESUMED, pool.views.await(pool.watchers, victim, true, BOUND_SECONDS) - resumed);
         process.destroyForcibly();
         pool.views.await(pool.watchers, victim, false, BOUND_SECONDS);

@@ -1,5 +1,6 @@
 package dev.hearsay.bench.detection;
 
+import dev.hearsay.bench.Machine;
 import dev.hearsay.bench.detection.Trial.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,9 +82,9 @@ public final class Peers {
                 .filter(other -> !other.equals(trial))
                 .flatMap(IsolatedTrial::members)
                 .toList();
-        Pool.signal("STOP", others);
+        Machine.signal("STOP", others);
         trial.take(Step.NEWS);
-        Pool.signal("CONT", others);
+        Machine.signal("CONT", others);
         TimeUnit.MILLISECONDS.sleep(RESUME_MILLIS);
     }
 

@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,26 +42,6 @@ abstract class Pool implements AutoCloseable {
         Set<String> others = new HashSet<>(watchers);
         others.remove(member);
         return others;
-    }
-
-    /** Java can only kill. Other signals take the shell, whose start is part of what is measured: a few milliseconds. */
-    static void signal(String name, Process process) throws IOException, InterruptedException {
-        if (name.equals("KILL")) {
-            process.toHandle().destroyForcibly();
-        } else {
-            signal(name, List.of(process.toHandle()));
-        }
-    }
-
-    static void signal(String name, List<ProcessHandle> processes) throws IOException, InterruptedException {
-        if (processes.isEmpty()) {
-            return;
-        }
-        String ids = processes.stream().map(process -> " " + process.pid()).collect(Collectors.joining());
-        int code = new ProcessBuilder("sh", "-c", "kill -" + name + ids).start().waitFor();
-        if (code != 0) {
-            throw new IOException("kill -" + name + " exits with " + code);
-        }
     }
 
     /** Sends one word from the first member to all; {@link Views#await} tells when a watcher has heard it, as if it were alive. */

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 
 /** The median and the range of some measurements. */
-record Spread(double median, double least, double most) {
+public record Spread(double median, double least, double most) {
     /** There must be at least one value. */
-    static Spread of(List<Double> values) {
+    public static Spread of(List<Double> values) {
         double[] sorted =
                 values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         int n = sorted.length;
@@ -14,7 +14,7 @@ record Spread(double median, double least, double most) {
     }
 
     /** About three digits. */
-    static String number(double value) {
+    public static String number(double value) {
         return String.format(Locale.ROOT, value < 10 ? "%.2f" : value < 100 ? "%.1f" : "%,.0f", value);
     }
 

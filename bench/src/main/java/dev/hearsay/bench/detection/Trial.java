@@ -90,7 +90,7 @@ public final class Trial {
     private void silence(Figure figure, String signal) throws Exception {
         Process process = Objects.requireNonNull(victim, "nobody has joined");
         long begun = System.nanoTime();
-        Pool.signal(signal, process);
+        Machine.signal(signal, process);
         print(figure, (pool.views.await(pool.watchers, "n" + victims, false, BOUND_SECONDS) - begun) / 1e9);
         process.destroyForcibly().waitFor();
     }

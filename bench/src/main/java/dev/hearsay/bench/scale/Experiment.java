@@ -1,0 +1,152 @@
+package dev.hearsay.bench.scale;
+
+import dev.hearsay.bench.scale.Testbed.Fault;
+import dev.hearsay.bench.scale.Testbed.News;
+import dev.hearsay.bench.scale.Testbed.Total;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** A cold start, a rest, events, writes, killed processes and a hung one. It fails if any member misses any of them. */
+final class Experiment {
+    private static final int NEWS = 7;
+    private static final int KILLS = 3;
+    static final int VICTIMS = KILLS + 1;
+
+    /** Longer than the 30 s in which a new member compares its list more often. */
+    private static final Duration SETTLING = Duration.ofSeconds(35);
+
+    private static final Duration REST = Duration.ofSeconds(15);
+
+    /** The time for one piece of news, in which its gossip ends. */
+    private static final Duration NEWS_INTERVAL = Duration.ofSeconds(1);
+
+    /** How long a victim lives once all list it. */
+    private static final Duration VICTIM_LIFE = Duration.ofSeconds(4);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final Testbed testbed;
+    private final int size;
+    private final Map<Figure, List<Double>> figures = new EnumMap<>(Figure.class);
+
+    private Experiment(Testbed testbed, int size) {
+        this.testbed = testbed;
+        this.size = size;
+    }
+
+    /** Returns the samples of each figure that the testbed has. */
+    static Map<Figure, List<Double>> run(Testbed testbed, int size) throws Exception {
+        Experiment experiment = new Experiment(testbed, size);
+        experiment.run();
+        return experiment.figures;
+    }
+
+    private void run() throws Exception {
+        coldStart();
+        testbed.pass(SETTLING);
+        double restingDatagrams = rest();
+        news(News.EVENT, Figure.EVENT_MILLIS, Figure.EVENT_DATAGRAMS, restingDatagrams);
+        if (testbed.isHearsay()) {
+            news(News.WRITE, Figure.WRITE_MILLIS, Figure.WRITE_DATAGRAMS, restingDatagrams);
+        }
+        for (int kill = 0; kill < KILLS; kill++) {
+            fault(size + kill, Fault.KILL, Figure.KILL_SECONDS);
+        }
+        fault(size + KILLS, Fault.STOP, Figure.HANG_SECONDS);
+        if (testbed.isHearsay()) {
+            add(Figure.FALSE_SUSPICIONS, testbed.seen(Sightings.FALSE_SUSPICION).members());
+        }
+        add(Figure.FALSE_FAILURES, testbed.seen(Sightings.FALSE_FAILURE).members());
+        add(Figure.PAUSES, perMember(Total.PAUSES));
+    }
+
+    private void coldStart() throws Exception {
+        long began = testbed.now();
+        testbed.start();
+        if (!await(testbed::isComplete)) {
+            throw new IllegalStateException("some members do not list all others");
+        }
+        add(Figure.START_SECONDS, secondsSince(began));
+        add(Figure.START_PAYLOAD, perMember(Total.PAYLOAD_BYTES) / 1000);
+    }
+
+    /** Returns the datagrams that a member sends in a second. */
+    private double rest() throws Exception {
+        // Asking the members for their payload costs them CPU time, so it lies outside the other measurements.
+        double payload = perMember(Total.PAYLOAD_BYTES);
+        long began = testbed.now();
+        double cpu = perMember(Total.CPU_NANOS);
+        double bytes = perMember(Total.WIRE_BYTES);
+        double datagrams = perMember(Total.DATAGRAMS);
+        testbed.pass(REST);
+        double seconds = secondsSince(began);
+        double rate = (perMember(Total.DATAGRAMS) - datagrams) / seconds;
+        add(Figure.REST_DATAGRAMS, rate);
+        add(Figure.REST_BYTES, (perMember(Total.WIRE_BYTES) - bytes) / seconds);
+        add(Figure.REST_CPU, (perMember(Total.CPU_NANOS) - cpu) / seconds / 1e6);
+        add(Figure.REST_PAYLOAD, (perMember(Total.PAYLOAD_BYTES) - payload) / secondsSince(began));
+        return rate;
+    }
+
+    private void news(News news, Figure delay, Figure cost, double restingDatagrams) throws Exception {
+        long began = testbed.now();
+        double before = perMember(Total.DATAGRAMS);
+        for (int i = 0; i < NEWS; i++) {
+            String name = news.name() + i;
+            long sent = testbed.send(news, (7 + 31 * i) % size, name);
+            testbed.pass(NEWS_INTERVAL);
+            add(delay, (awaitAll(name) - sent) / 1e6);
+        }
+        add(cost, (perMember(Total.DATAGRAMS) - before - restingDatagrams * secondsSince(began)) / NEWS);
+    }
+
+    private void fault(int victim, Fault fault, Figure delay) throws Exception {
+        testbed.startVictim(victim);
+        awaitAll(Sightings.joined(Testbed.name(victim)));
+        testbed.pass(VICTIM_LIFE);
+        long began = testbed.now();
+        testbed.hit(fault);
+        add(delay, (awaitAll(Sightings.failed(Testbed.name(victim))) - began) / 1e9);
+    }
+
+    /** Returns when the last member saw that. */
+    private long awaitAll(String what) throws Exception {
+        if (!await(() -> testbed.seen(what).members() == size)) {
+            throw new IllegalStateException(
+                    "only " + testbed.seen(what).members() + " of " + size + " members have seen " + what);
+        }
+        return testbed.seen(what).last();
+    }
+
+    private boolean await(Callable<Boolean> condition) throws Exception {
+        long deadline = testbed.now() + PATIENCE.toNanos();
+        while (!condition.call()) {
+            if (testbed.now() - deadline > 0) {
+                return false;
+            }
+            testbed.pass(POLL_INTERVAL);
+        }
+        return true;
+    }
+
+    private double perMember(Total total) throws Exception {
+        return testbed.total(total) / size;
+    }
+
+    private double secondsSince(long time) {
+        return (testbed.now() - time) / 1e9;
+    }
+
+    private void add(Figure figure, double value) {
+        if (!Double.isNaN(value)) {
+            figures.computeIfAbsent(figure, any -> new ArrayList<>()).add(value);
+            System.out.printf(Locale.ROOT, "  %-44s %10.2f%n", figure.title, value);
+        }
+    }
+}

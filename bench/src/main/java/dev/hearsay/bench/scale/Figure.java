@@ -1,0 +1,38 @@
+package dev.hearsay.bench.scale;
+
+/**
+ * What the {@link Experiment} measures, in the order of its table. Costs are those of the mean member. A figure that
+ * does not depend on the machine's speed has a bound for {@value #BOUNDED_MEMBERS} members, about a third above its usual
+ * value.
+ */
+enum Figure {
+    START_SECONDS("cold start: all list all, s"),
+    START_PAYLOAD("cold start: payload, kB", 250),
+    REST_CPU("at rest: CPU, millicores"),
+    REST_PAYLOAD("at rest: payload, B/s", 150),
+    REST_BYTES("at rest: with headers, B/s", 250),
+    REST_DATAGRAMS("at rest: datagrams a second", 2.7),
+    EVENT_MILLIS("an event reaches all, ms"),
+    EVENT_DATAGRAMS("an event: datagrams", 16),
+    WRITE_MILLIS("a write reaches all, ms"),
+    WRITE_DATAGRAMS("a write: datagrams", 22),
+    KILL_SECONDS("all know of kill -9, s"),
+    HANG_SECONDS("all know of a hang, s"),
+    FALSE_SUSPICIONS("members that suspected a healthy one", 0),
+    FALSE_FAILURES("members that declared a healthy one failed", 0),
+    PAUSES("pauses of 250 ms or more");
+
+    static final int BOUNDED_MEMBERS = 200;
+
+    final String title;
+    final double bound;
+
+    Figure(String title) {
+        this(title, Double.POSITIVE_INFINITY);
+    }
+
+    Figure(String title, double bound) {
+        this.title = title;
+        this.bound = bound;
+    }
+}

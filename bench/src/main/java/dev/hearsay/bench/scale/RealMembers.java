@@ -1,0 +1,104 @@
+package dev.hearsay.bench.scale;
+
+import dev.hearsay.bench.LoopbackAgent;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Hearsay's members on real sockets. They share {@value #JVMS} JVMs, because a JVM for each would not fit on one machine. */
+final class RealMembers extends ProcessTestbed {
+    private static final int JVMS = 4;
+    private static final int BASE_HEAP_MB = 96;
+    private static final int HEAP_MB_PER_MEMBER = 3;
+
+    private final int size;
+    private final List<Host> hosts = new ArrayList<>();
+
+    /** The driver's end of a {@link MemberHost}. */
+    private record Host(Process process) {
+        void tell(String command) throws IOException {
+            process.outputWriter(StandardCharsets.UTF_8).append(command + "\n").flush();
+        }
+
+        String answer() throws IOException {
+            String answer = process.inputReader(StandardCharsets.UTF_8).readLine();
+            if (answer == null) {
+                throw new IOException("a process has ended, see " + LOG);
+            }
+            return answer;
+        }
+
+        String ask(String command) throws IOException {
+            tell(command);
+            return answer();
+        }
+    }
+
+    RealMembers(int size) {
+        this.size = size;
+    }
+
+    @Override
+    public void start() throws IOException {
+        for (int first = 0; first < JVMS; first++) {
+            StringBuilder command = new StringBuilder("start");
+            for (int member = first; member < size; member += JVMS) {
+                command.append(' ').append(member);
+            }
+            Host host = startHost(size / JVMS);
+            hosts.add(host);
+            host.tell(command.toString());
+        }
+        for (Host host : hosts) {
+            host.answer();
+        }
+    }
+
+    private Host startHost(int members) throws IOException {
+        int heap = BASE_HEAP_MB + HEAP_MB_PER_MEMBER * members;
+        return new Host(run(LoopbackAgent.java(heap, MemberHost.class.getName(), String.valueOf(size)), ProcessBuilder.Redirect.PIPE));
+    }
+
+    @Override
+    public boolean isComplete() throws IOException {
+        return sum("complete") == size;
+    }
+
+    @Override
+    public double total(Total total) throws IOException {
+        return switch (total) {
+            case PAYLOAD_BYTES -> sum("sum bytes_out stream_bytes_out link_bytes_out");
+            case PAUSES -> sum("sum local_pauses");
+            default -> super.total(total);
+        };
+    }
+
+    private long sum(String question) throws IOException {
+        long sum = 0;
+        for (Host host : hosts) {
+            sum += Long.parseLong(host.ask(question));
+        }
+        return sum;
+    }
+
+    @Override
+    public long send(News news, int member, String name) throws IOException {
+        return Long.parseLong(hosts.get(member % JVMS).ask("send " + news + " " + member + " " + name));
+    }
+
+    @Override
+    public void startVictim(int victim) throws IOException {
+        startHost(1).ask("start " + victim);
+    }
+
+    @Override
+    public Sightings.Tally seen(String what) throws IOException {
+        Sightings.Tally all = Sightings.Tally.NOBODY;
+        for (Host host : hosts) {
+            String[] words = host.ask("seen " + what).split(" ");
+            all = all.plus(new Sightings.Tally(Integer.parseInt(words[0]), Long.parseLong(words[1])));
+        }
+        return all;
+    }
+}

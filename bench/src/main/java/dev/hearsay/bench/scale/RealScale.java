@@ -1,0 +1,96 @@
+package dev.hearsay.bench.scale;
+
+import dev.hearsay.bench.LoopbackAgent;
+import dev.hearsay.bench.NetworkNamespace;
+import dev.hearsay.bench.detection.Spread;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the {@link Experiment} on each testbed in turn, in a network namespace, and prints their figures side by side. */
+public final class RealScale {
+    private static final List<String> TESTBEDS = List.of("real", "simulated", "serf");
+
+    /** The first argument of the process in the namespace. */
+    private static final String ISOLATED = "isolated";
+
+    /** What the simulator needs for 1,000 members. */
+    private static final int HEAP_MB = 3072;
+
+    private RealScale() {}
+
+    /** Takes the number of members and the testbeds, or {@code check}, which exits with 1 if a figure exceeds its bound. */
+    public static void main(String[] args) throws Exception {
+        List<String> words = new ArrayList<>(List.of(args));
+        if (!words.remove(ISOLATED)) {
+            words.add(0, ISOLATED);
+            List<String> command = NetworkNamespace.command();
+            command.addAll(LoopbackAgent.java(HEAP_MB, RealScale.class.getName(), words.toArray(String[]::new)));
+            Process isolated = new ProcessBuilder(command).inheritIO().start();
+            Runtime.getRuntime().addShutdownHook(new Thread(isolated::destroy));
+            System.exit(isolated.waitFor());
+        }
+        // Stopped victims and Serf's agents would outlive this process.
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
+        Files.createDirectories(ProcessTestbed.LOG.getParent());
+        Files.deleteIfExists(ProcessTestbed.LOG);
+        if (words.equals(List.of("check"))) {
+            System.exit(isWithinBounds(measure("real", Figure.BOUNDED_MEMBERS)) ? 0 : 1);
+        }
+        int size =
+                !words.isEmpty() && words.get(0).matches("[1-9][0-9]{1,3}") ? Integer.parseInt(words.remove(0)) : 1000;
+        if (!TESTBEDS.containsAll(words)) {
+            System.err.println("usage: bench/run real-scale [MEMBERS, 10 to 9999] [real|simulated|serf]... | check");
+            System.exit(2);
+        }
+        Map<String, Map<Figure, List<Double>>> columns = new LinkedHashMap<>();
+        for (String name : words.isEmpty() ? List.of("real", "simulated") : words) {
+            columns.put(name, measure(name, size));
+        }
+        print(size, columns);
+    }
+
+    private static Map<Figure, List<Double>> measure(String name, int size) throws Exception {
+        System.out.println(name + ", " + size + " members");
+        try (Testbed testbed = switch (name) {
+            case "real" -> new RealMembers(size);
+            case "simulated" -> new SimulatedMembers(size);
+            default -> new SerfAgents(size);
+        }) {
+            return Experiment.run(testbed, size);
+        }
+    }
+
+    private static boolean isWithinBounds(Map<Figure, List<Double>> figures) {
+        List<String> excesses = new ArrayList<>();
+        figures.forEach((figure, values) -> values.stream()
+                .filter(value -> value > figure.bound)
+                .forEach(value ->
+                        excesses.add(figure.title + ": " + Spread.number(value) + " exceeds " + figure.bound)));
+        System.out.println(excesses.isEmpty() ? "All counts are within their bounds." : String.join("\n", excesses));
+        return excesses.isEmpty();
+    }
+
+    private static void print(int size, Map<String, Map<Figure, List<Double>>> columns) {
+        System.out.println("\n| " + size + " members | " + String.join(" | ", columns.keySet()) + " |");
+        System.out.println("|---|" + "--:|".repeat(columns.size()));
+        for (Figure figure : Figure.values()) {
+            List<String> cells = columns.values().stream()
+                    .map(column -> cell(column.getOrDefault(figure, List.of())))
+                    .toList();
+            System.out.println("| " + figure.title + " | " + String.join(" | ", cells) + " |");
+        }
+    }
+
+    private static String cell(List<Double> values) {
+        return switch (values.size()) {
+            case 0 -> "";
+            case 1 -> Spread.number(values.get(0));
+            default -> Spread.of(values).toString();
+        };
+    }
+}
