@@ -10,19 +10,26 @@ import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Measured local health: a node that was itself away accuses nobody before it has read what waited for it. What Lifeguard
  * leaves on the table, because it only infers local health from missing answers.
  */
 class AwayTest {
+    private static final int MEMBERS = 24;
+    private static final List<Integer> SURVIVORS =
+            IntStream.range(0, MEMBERS).filter(node -> node != 7).boxed().toList();
+
     /**
      * A member is suspected; one of those who heard of it is away while the member refutes, and past the end of the
      * suspicion. Returns how often it gives the member up when it goes on, although the refutation is waiting for it.
      */
     private static long wrongVerdicts(Config config, long seed) {
-        Simulation sim = Simulation.of(24).seed(seed).config(config).start();
+        Simulation sim = Simulation.of(MEMBERS).seed(seed).config(config).start();
         sim.joinAll();
         sim.awaitAgreement(Duration.ofMinutes(5));
         sim.pause(6);
@@ -54,6 +61,50 @@ class AwayTest {
         AtomicLong wrong = new AtomicLong();
         Seeds.each(10, seed -> wrong.addAndGet(wrongVerdicts(blind, seed)));
         assertTrue(wrong.get() > 0, "no wrong verdicts: the other test proves nothing");
+    }
+
+    private static Simulation settled(long seed) {
+        return Simulation.of(MEMBERS).seed(seed).start().joinAll().run(Duration.ofSeconds(15));
+    }
+
+    /** Kills n7, pauses the others for 300 ms after that delay, and returns how many know of the kill a second later. */
+    private static int informedOfKill(long seed, int delayMillis, List<Integer> paused) {
+        Simulation sim = settled(seed);
+        Heard heard = Heard.in(sim);
+        sim.crash(7).run(Duration.ofMillis(delayMillis));
+        paused.forEach(sim::pause);
+        sim.run(Duration.ofMillis(300));
+        paused.forEach(sim::resume);
+        sim.run(Duration.ofSeconds(1));
+        return heard.all(Event.MemberFailed.class).size();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 120, 280})
+    void a_node_that_was_away_at_the_verdict_on_a_killed_process_accepts_it(int delayMillis) {
+        Seeds.each(10, seed -> assertEquals(MEMBERS - 1, informedOfKill(seed, delayMillis, List.of(5))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {120, 200, 280})
+    void a_stall_of_all_nodes_between_the_refusals_does_not_lose_the_verdict(int delayMillis) {
+        Seeds.each(10, seed -> assertEquals(MEMBERS - 1, informedOfKill(seed, delayMillis, SURVIVORS)));
+    }
+
+    /** The second connections begin about 150 ms after the kill, so some refusals wait through the stall. */
+    @ParameterizedTest
+    @ValueSource(longs = {150_400, 150_700, 151_000})
+    void a_refusal_that_waited_through_a_stall_does_not_condemn_a_process_that_was_back_in_time(long delayMicros) {
+        Seeds.each(10, seed -> {
+            Simulation sim = settled(seed);
+            Heard heard = Heard.in(sim);
+            sim.crash(7).run(Duration.ofNanos(delayMicros * 1000));
+            SURVIVORS.forEach(sim::pause);
+            sim.run(Duration.ofMillis(50)).restart(7).join(7, 0).run(Duration.ofMillis(400));
+            SURVIVORS.forEach(sim::resume);
+            sim.run(Duration.ofSeconds(10));
+            assertEquals(List.of(), heard.about(Event.MemberFailed.class));
+        });
     }
 
     @Test

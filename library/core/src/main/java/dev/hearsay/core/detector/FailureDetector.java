@@ -345,7 +345,7 @@ public final class FailureDetector implements Suspicions.Prober {
             long chance = Math.min(probe.pingTime(), roundTrips.least() * (health.score() + 1));
             if (probe.helpersAsked()
                     || now - probe.begun() >= chance
-                    || suspicions.awaitsLastRefusal(probe.target().name(), now)) {
+                    || suspicions.awaitsLastRefusal(probe.target(), now)) {
                 concludeRefused(probe, now, out);
             } else {
                 out.schedule(probe.begun() + chance - now, new Timer.ProbeTimeout(probe.number()));
@@ -403,13 +403,17 @@ public final class FailureDetector implements Suspicions.Prober {
     }
 
     /**
-     * Reports a refusal, unless this node was away. A refusal stays true however late it is read, but the ping's
-     * silence does not.
+     * Reports a refusal. A refusal stays true however late it is read, but the ping's silence does not. So a node that
+     * was away reports only a refusal that confirms earlier evidence.
      */
     private void concludeRefused(Probe probe, long now, Outbox out) {
         probes.end(probe.number());
         long due = probe.helpersAsked() ? now : probe.begun() + probe.pingTime();
-        if (!withheld(due, now, out)) {
+        if (suspicions.expectsRefusal(probe.target(), now) && health.away(due, now, out)) {
+            // The refusal may have waited through the pause, and the process may be back since.
+            probe.refuse(probe.begun());
+            report(probe, true, now, out);
+        } else if (!withheld(due, now, out)) {
             report(probe, true, now, out);
         }
     }

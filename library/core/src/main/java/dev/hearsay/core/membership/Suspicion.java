@@ -127,9 +127,14 @@ final class Suspicion {
         return gone(goneTimeout) && (alone || accusedByAnother(self)) ? evidenceAt : deadline();
     }
 
+    /** Returns whether the member's machine has refused a connection, and no answer has come since. */
+    boolean wasRefused() {
+        return firstRefusal != NEVER;
+    }
+
     /** Returns whether the member's machine has refused connections for that long. */
     boolean gone(long goneTimeout) {
-        return goneTimeout > 0 && firstRefusal != NEVER && lastRefusal - firstRefusal >= goneTimeout;
+        return goneTimeout > 0 && wasRefused() && lastRefusal - firstRefusal >= goneTimeout;
     }
 
     boolean accusedBy(String member) {

@@ -60,7 +60,7 @@ public final class Suspicions {
     /** The current suspicions, by the name of the member. */
     private final Map<String, Suspicion> suspicions = new LinkedHashMap<>();
 
-    /** Deaths of members that were never suspect here, one a member at most. */
+    /** Verdicts that wait for this node's own probe, one a member at most. */
     private final Map<String, Death> unsuspected = new HashMap<>();
 
     /** The members that have not answered since a later process claimed their name. */
@@ -145,13 +145,10 @@ public final class Suspicions {
      * @param waited how long the probe has waited for this incarnation, in nanoseconds; 0 without a probe
      */
     public void onSilence(Member member, long waited, long now, Outbox out) {
-        Death death = unsuspected.remove(member.name());
-        if (death != null
-                && now - death.at < UNSUSPECTED_NANOS
-                && death.news.incarnation() == member.incarnation()
-                && member.claimed() == MemberState.ALIVE) {
-            damping.accused(member.name(), node.name(), now);
-            giveUp(member, death.news, member.leaving() ? MemberState.LEFT : MemberState.DEAD, now, out);
+        Message.Dead verdict = waitingVerdict(member, now);
+        unsuspected.remove(member.name());
+        if (verdict != null && member.claimed() == MemberState.ALIVE) {
+            accept(member, verdict, now, out);
         } else {
             accuse(new Message.Suspect(member.name(), member.incarnation(), node.name()), waited, now, out);
         }
@@ -169,6 +166,11 @@ public final class Suspicions {
      * @param at when the stream was refused
      */
     public void onRefusal(Member member, long at, long now, Outbox out) {
+        Message.Dead verdict = waitingVerdict(member, now);
+        if (verdict != null && config.goneTimeoutNanos() > 0) {
+            accept(member, verdict, now, out);
+            return;
+        }
         onSilence(member, 0, now, out);
         Suspicion suspicion = suspicions.get(member.name());
         if (suspicion == null || config.goneTimeoutNanos() == 0) {
@@ -183,12 +185,28 @@ public final class Suspicions {
     }
 
     /**
-     * Returns whether one more refusal shows that the process is gone. Two pings have timed out by then, so a third
-     * need not.
+     * Returns whether a refusal would only confirm an earlier refusal or another member's verdict. Such a refusal counts
+     * even if this node was away. Otherwise one pause would leave a killed process listed for a whole suspicion.
      */
-    public boolean awaitsLastRefusal(String member, long now) {
-        Suspicion suspicion = suspicions.get(member);
-        return suspicion != null && suspicion.awaitsLastRefusal(config.goneTimeoutNanos(), now);
+    public boolean expectsRefusal(Member member, long now) {
+        return wasRefused(member) || (config.goneTimeoutNanos() > 0 && waitingVerdict(member, now) != null);
+    }
+
+    /**
+     * Returns whether one more refusal shows that the process is gone. Its ping need not time out, because two pings have,
+     * or those of the member whose verdict is waiting.
+     */
+    public boolean awaitsLastRefusal(Member member, long now) {
+        Suspicion suspicion = suspicions.get(member.name());
+        return suspicion != null
+                && expectsRefusal(member, now)
+                && (suspicion.awaitsLastRefusal(config.goneTimeoutNanos(), now)
+                        || (waitingVerdict(member, now) != null && !suspicion.hasAnswered()));
+    }
+
+    private boolean wasRefused(Member member) {
+        Suspicion suspicion = suspicions.get(member.name());
+        return suspicion != null && suspicion.wasRefused();
     }
 
     /**
@@ -389,7 +407,7 @@ public final class Suspicions {
 
     /**
      * Gives the member up if its time is over, or probes it if a planned probe is due. If this node was away itself
-     * until a moment ago, the refutation may be among the packets it has not read yet, so the member gets one more
+     * until a moment ago, the refutation may be among the packets it has not read yet, so a silent member gets one more
      * period.
      */
     public void onTimeout(Timer.SuspicionTimeout timer, long now, Outbox out) {
@@ -399,7 +417,7 @@ public final class Suspicions {
             return;
         }
         if (suspicion.probeDue(now)) {
-            if (health.away(now, now, out)) {
+            if (health.away(now, now, out) && !suspicion.wasRefused()) {
                 suspicion.skipProbe();
             } else {
                 prober.probe(member, now, out);
@@ -410,7 +428,7 @@ public final class Suspicions {
             if (now >= deadline - config.protocolPeriodNanos()) {
                 remind(member, suspicion, now, out);
             }
-        } else if (health.away(suspicion.deadline(), now, out)) {
+        } else if (health.away(suspicion.deadline(), now, out) && now >= suspicion.deadline()) {
             suspicion.repeatLastLook();
             suspicion.notBefore(now + config.protocolPeriodNanos());
             schedule(timer.node(), suspicion, now, out);
@@ -529,7 +547,7 @@ public final class Suspicions {
 
     private boolean mayBeAlive(Member known, long now, Outbox out) {
         return known.claimed() == MemberState.ALIVE
-                || (known.claimed() == MemberState.SUSPECT && health.away(now, now, out));
+                || (known.claimed() == MemberState.SUSPECT && health.away(now, now, out) && !wasRefused(known));
     }
 
     private void probeFirst(Member known, Message.Dead news, long now, Outbox out) {
@@ -540,6 +558,20 @@ public final class Suspicions {
             unsuspected.put(news.node(), new Death(news, now));
             check(known, now, out);
         }
+    }
+
+    /** Returns the verdict on this incarnation that waits for this node's probe; null if there is none. */
+    private Message.@Nullable Dead waitingVerdict(Member member, long now) {
+        Death death = unsuspected.get(member.name());
+        return death != null && now - death.at < UNSUSPECTED_NANOS && death.news.incarnation() == member.incarnation()
+                ? death.news
+                : null;
+    }
+
+    /** Gives a member up on a verdict that this node's probe has confirmed. */
+    private void accept(Member member, Message.Dead verdict, long now, Outbox out) {
+        damping.accused(member.name(), node.name(), now);
+        giveUp(member, verdict, member.leaving() ? MemberState.LEFT : MemberState.DEAD, now, out);
     }
 
     private void giveUp(Member known, Message.Dead news, MemberState next, long now, Outbox out) {
