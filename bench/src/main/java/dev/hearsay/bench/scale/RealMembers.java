@@ -57,7 +57,9 @@ final class RealMembers extends ProcessTestbed {
 
     private Host startHost(int members) throws IOException {
         int heap = BASE_HEAP_MB + HEAP_MB_PER_MEMBER * members;
-        return new Host(run(LoopbackAgent.java(heap, MemberHost.class.getName(), String.valueOf(size)), ProcessBuilder.Redirect.PIPE));
+        return new Host(run(
+                LoopbackAgent.java(heap, MemberHost.class.getName(), String.valueOf(size)),
+                ProcessBuilder.Redirect.PIPE));
     }
 
     @Override
