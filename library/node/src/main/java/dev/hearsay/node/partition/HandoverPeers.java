@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The other members that may hold partitions. A peer's state adds to its {@link Presence} whether the peer runs this
@@ -59,16 +60,21 @@ final class HandoverPeers {
 
     private final String self;
     private final HandoverSettings settings;
+    private final String closedTag;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Map<String, ClusterMember> members = new LinkedHashMap<>();
     private final UnseenHolders unseen = new UnseenHolders();
     private final Outages outages;
     private PartitionMap map;
 
+    /** Of the map; null until a question needs it. */
+    private @Nullable MemberDigest digest;
+
     HandoverPeers(String self, HandoverSettings settings, PartitionMap map, long now) {
         this.self = self;
         this.outages = new Outages(settings.failoverDelay().toNanos(), now);
         this.settings = settings;
+        this.closedTag = NodePartitions.closedTag(settings.name());
         this.map = map;
     }
 
@@ -141,6 +147,23 @@ final class HandoverPeers {
         return Collections.binarySearch(map.members(), name) >= 0;
     }
 
+    MemberDigest digest() {
+        if (digest == null) {
+            digest = MemberDigest.of(map.members());
+        }
+        return digest;
+    }
+
+    /** Returns the running peers, except those that the asker's map is known to have. */
+    List<String> missingFrom(Inventory asked) {
+        List<String> shared = asked.version() == map.version()
+                ? map.members()
+                : asked.digest().shared(map.members());
+        return running().stream()
+                .filter(peer -> Collections.binarySearch(shared, peer) < 0)
+                .toList();
+    }
+
     // ---- transitions
 
     void follow(PartitionMap next, List<ClusterMember> listed, long now) {
@@ -156,6 +179,7 @@ final class HandoverPeers {
             return isRunning(name) ? new Peer(State.UNCONFIRMED) : silent(now);
         });
         map = next;
+        digest = null;
         map.members().forEach(this::add);
         listed.stream().filter(this::handsOver).forEach(member -> add(member.name()));
         unseen.names().forEach(this::add);
@@ -310,6 +334,6 @@ final class HandoverPeers {
 
     private boolean handsOver(ClusterMember member) {
         return member.tags().containsKey(Partitions.LEAVING_TAG)
-                || member.tags().containsKey(NodePartitions.closedTag(settings.name()));
+                || member.tags().containsKey(closedTag);
     }
 }

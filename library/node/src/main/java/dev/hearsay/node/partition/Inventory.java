@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowance in a take, the most bytes of state that the reply may have; 0 for no limit
  * @param holders the possible holders that the receiver may not know: unresponsive members, and the successors of a
  *     sender that has handed over. Empty from releases before 0.6
+ * @param digest in a question, the members of the sender's map, which the reply's peers need not repeat
  */
 record Inventory(
         int keyspace,
@@ -30,7 +31,8 @@ record Inventory(
         boolean settlesConflicts,
         long unmovedNanos,
         int allowance,
-        List<Holder> holders) {
+        List<Holder> holders,
+        MemberDigest digest) {
     static final long UNTOLD = -1;
 
     /**
@@ -88,33 +90,99 @@ record Inventory(
     }
 
     Inventory(PartitionMap map, String sender, List<Item> items) {
-        this(keyspace(map), map.version(), items, List.of(), sender, List.of(), true, Long.MAX_VALUE, 0, List.of());
+        this(
+                keyspace(map),
+                map.version(),
+                items,
+                List.of(),
+                sender,
+                List.of(),
+                true,
+                Long.MAX_VALUE,
+                0,
+                List.of(),
+                MemberDigest.NONE);
     }
 
     /** Returns the reply of a member that has nothing, and so agrees with any map. */
     Inventory emptyReply(String from) {
         return new Inventory(
-                keyspace, version, List.of(), List.of(), from, List.of(), true, Long.MAX_VALUE, 0, List.of());
+                keyspace,
+                version,
+                List.of(),
+                List.of(),
+                from,
+                List.of(),
+                true,
+                Long.MAX_VALUE,
+                0,
+                List.of(),
+                MemberDigest.NONE);
     }
 
     Inventory withItems(List<Item> others) {
         return new Inventory(
-                keyspace, version, others, peers, sender, silent, settlesConflicts, unmovedNanos, allowance, holders);
+                keyspace,
+                version,
+                others,
+                peers,
+                sender,
+                silent,
+                settlesConflicts,
+                unmovedNanos,
+                allowance,
+                holders,
+                digest);
     }
 
     Inventory withUnmoved(long nanos) {
         return new Inventory(
-                keyspace, version, items, peers, sender, silent, settlesConflicts, nanos, allowance, holders);
+                keyspace, version, items, peers, sender, silent, settlesConflicts, nanos, allowance, holders, digest);
     }
 
     Inventory withAllowance(int bytes) {
         return new Inventory(
-                keyspace, version, items, peers, sender, silent, settlesConflicts, unmovedNanos, bytes, holders);
+                keyspace,
+                version,
+                items,
+                peers,
+                sender,
+                silent,
+                settlesConflicts,
+                unmovedNanos,
+                bytes,
+                holders,
+                digest);
     }
 
     Inventory withHolders(List<Holder> members) {
         return new Inventory(
-                keyspace, version, items, peers, sender, silent, settlesConflicts, unmovedNanos, allowance, members);
+                keyspace,
+                version,
+                items,
+                peers,
+                sender,
+                silent,
+                settlesConflicts,
+                unmovedNanos,
+                allowance,
+                members,
+                digest);
+    }
+
+    Inventory withDigest(MemberDigest members) {
+        return new Inventory(
+                keyspace,
+                version,
+                items,
+                peers,
+                sender,
+                silent,
+                settlesConflicts,
+                unmovedNanos,
+                allowance,
+                holders,
+                members);
     }
 
     boolean takesOffers() {

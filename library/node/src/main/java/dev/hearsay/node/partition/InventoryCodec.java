@@ -1,6 +1,7 @@
 package dev.hearsay.node.partition;
 
 import static dev.hearsay.wire.binary.Width.I32;
+import static dev.hearsay.wire.binary.Width.U16;
 import static dev.hearsay.wire.binary.Width.U8;
 
 import dev.hearsay.api.Codec;
@@ -27,6 +28,7 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
     private static final int HISTORIES = 2;
     private static final int MOVES = 3;
     private static final int LIMITS = 4;
+    private static final int DIGEST = 5;
     private static final int ACTIVE = 1;
     private static final int RESERVED = 2;
     private static final int GIVEN = 4;
@@ -49,8 +51,12 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         if (value.takesOffers()) {
             out.u8(MOVES).i64(value.unmovedNanos());
         }
-        if (value.allowance() > 0 || !value.holders().isEmpty()) {
+        boolean hasDigest = !value.digest().equals(MemberDigest.NONE);
+        if (value.allowance() > 0 || !value.holders().isEmpty() || hasDigest) {
             out.u8(LIMITS).i32(value.allowance()).list(I32, value.holders(), holder -> writeHolder(holder, out));
+        }
+        if (hasDigest) {
+            out.u8(DIGEST).list(U16, value.digest().sums(), out::i32);
         }
         return out.toArray();
     }
@@ -93,7 +99,11 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         boolean limits = unmoved != Inventory.UNTOLD && begins(LIMITS, in);
         int allowance = limits ? Math.max(0, in.i32()) : 0;
         List<Holder> holders = limits ? list(in, () -> holder(in)) : List.of();
-        return new Inventory(keyspace, version, items, peers, sender, silent, histories, unmoved, allowance, holders);
+        MemberDigest digest = limits && begins(DIGEST, in)
+                ? new MemberDigest(in.list(U16, PartitionSettings.MAX_COUNT, in::i32))
+                : MemberDigest.NONE;
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, histories, unmoved, allowance, holders, digest);
     }
 
     private static boolean begins(int section, BinaryReader in) {

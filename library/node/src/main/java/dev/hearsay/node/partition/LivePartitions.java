@@ -36,7 +36,7 @@ final class LivePartitions implements Partitions {
     private static final long PAUSE_NANOS_PER_COPY = 10_000;
 
     /** Both the cost of a computation and the rate of changes in a deploy grow with the number of members. */
-    private static final long PAUSE_NANOS_PER_MEMBER = 500_000;
+    static final long PAUSE_NANOS_PER_MEMBER = 500_000;
 
     private static final long MIN_PAUSE_NANOS = 10_000_000;
 

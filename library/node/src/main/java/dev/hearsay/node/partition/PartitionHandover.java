@@ -130,7 +130,10 @@ final class PartitionHandover {
         }
 
         questions.begin(question -> out.ask(
-                question, new Inventory(map, self, question.items()).withHolders(peers.unresponsive(clock.nanos()))));
+                question,
+                new Inventory(map, self, question.items())
+                        .withHolders(peers.unresponsive(clock.nanos()))
+                        .withDigest(peers.digest())));
         transfers.begin(
                 member -> slots.loads() > settings.loadConcurrency() && peers.inMap(member),
                 clock.nanos(),
@@ -213,7 +216,7 @@ final class PartitionHandover {
             peers.endSilence(member, HandoverPeers.State.EXPIRED);
             restart();
         }
-        checks.check(awaitedPeers());
+        checks.check(awaitedPeers(), survey != null);
         checks.reportAbsentOwners(map);
         if (!transfers.sources().isEmpty()) {
             clock.report("states from " + transfers.sources() + " are still on their way, or in onRelease");
@@ -297,7 +300,7 @@ final class PartitionHandover {
         if (map.members().isEmpty() && !slots.isEmpty()) {
             // The states wait for the next member that takes part.
             slots.releaseAll();
-            checks.greet();
+            checks.greet(true);
             return;
         }
         offers.offer(slots.all(), map);
@@ -450,20 +453,18 @@ final class PartitionHandover {
                 items.add(ours);
             }
         }
-        List<String> others = peers.running().stream()
-                .filter(peer -> asked.version() != map.version() || !peers.inMap(peer))
-                .toList();
         return new Inventory(
                 asked.keyspace(),
                 map.version(),
                 items,
-                others,
+                peers.missingFrom(asked),
                 self,
                 silent,
                 true,
                 unmoved,
                 0,
-                peers.unresponsive(clock.nanos()));
+                peers.unresponsive(clock.nanos()),
+                MemberDigest.NONE);
     }
 
     private void accept(Slot slot, Slot.Copy offer) {

@@ -33,7 +33,7 @@ final class PeerChecks {
     }
 
     /** Tries the peers, and sets the timer for the next check. */
-    void check(List<String> awaited) {
+    void check(List<String> awaited, boolean surveying) {
         long now = clock.nanos();
         // A paused process may be killed later, so its machine is asked again.
         awaited.forEach(out::dial);
@@ -43,7 +43,7 @@ final class PeerChecks {
             recheckVerdicts();
             peers.unseenAddresses(now).stream().limit(MAX_CONTACTS).forEach(out::contact);
         }
-        boolean greeted = greet();
+        boolean greeted = greet(surveying);
         checkWithin(greeted || awaitsMember ? CHECK_NANOS : HandoverClock.PATIENCE_NANOS);
     }
 
@@ -68,12 +68,15 @@ final class PeerChecks {
     }
 
     /**
-     * Asks the peers that are not known to run the handover, and those that have just shown another map: a survey that
-     * waits for a paused member would not ask them again. Returns whether there are any.
+     * Asks the peers that are not known to run the handover. Returns whether there are any.
+     *
+     * @param disputed whether to add those that have just shown another map, which a survey that waits for a paused member
+     *     would not ask again. In a deploy that is nearly every peer, so a handover that waits for nothing leaves them alone
      */
-    boolean greet() {
+    boolean greet(boolean disputed) {
         List<String> unknown = peers.running().stream()
-                .filter(member -> !peers.is(member, State.PRESENT) || disputes.isNew(member, clock.nanos()))
+                .filter(member ->
+                        !peers.is(member, State.PRESENT) || (disputed && disputes.isNew(member, clock.nanos())))
                 .toList();
         unknown.forEach(member -> questions.add(Purpose.GREETING, member, List.of()));
         return !unknown.isEmpty();

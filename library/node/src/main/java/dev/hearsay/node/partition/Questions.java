@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /** The inventories that await an answer: at most one for each member and purpose. */
 final class Questions {
     /** A guess: a large pool is asked in few waves, without opening all links at once. */
-    private static final int MAX_IN_FLIGHT = 32;
+    static final int MAX_IN_FLIGHT = 32;
 
     private record Key(Purpose purpose, String member) {}
 

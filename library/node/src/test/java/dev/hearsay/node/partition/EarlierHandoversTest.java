@@ -16,7 +16,8 @@ class EarlierHandoversTest {
     /** Returns the inventory as release 0.{@code minor} sends it. */
     private static Inventory from(int minor, Item item) {
         long unmoved = minor >= 5 ? 7 : Inventory.UNTOLD;
-        return new Inventory(1, 1, List.of(item), List.of(), "a", List.of(), minor >= 4, unmoved, 0, List.of());
+        return new Inventory(
+                1, 1, List.of(item), List.of(), "a", List.of(), minor >= 4, unmoved, 0, List.of(), MemberDigest.NONE);
     }
 
     @ParameterizedTest

@@ -22,7 +22,8 @@ class InventoryTest {
 
     private static final Inventory LATEST = sample(List.of(), "a", 9)
             .withAllowance(256)
-            .withHolders(List.of(new Inventory.Holder("b", Address.ipv4(10, 0, 0, 1, 80), 10)));
+            .withHolders(List.of(new Inventory.Holder("b", Address.ipv4(10, 0, 0, 1, 80), 10)))
+            .withDigest(new MemberDigest(List.of(7, -1)));
 
     /** Its state is 7 ms old. */
     private static Inventory sample(List<Lineage> settled, String sender, long unmoved) {
@@ -37,7 +38,8 @@ class InventoryTest {
                 !sender.isEmpty(),
                 unmoved,
                 0,
-                List.of());
+                List.of(),
+                MemberDigest.NONE);
     }
 
     private static void assertBytes(String hex, Inventory inventory) {
@@ -56,7 +58,7 @@ class InventoryTest {
                 sample(List.of(), "a", 9));
         assertBytes(
                 FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009"
-                        + "04 00000100 00000001 0001 62 04 0a000001 0050 000000000000000a",
+                        + "04 00000100 00000001 0001 62 04 0a000001 0050 000000000000000a 05 0002 00000007 ffffffff",
                 LATEST);
     }
 
@@ -80,6 +82,6 @@ class InventoryTest {
 
     @Test
     void inventoryMayEndOnlyBetweenItsSections() {
-        assertEquals(List.of(43, 51, 64, 73), acceptedCuts(CODEC.encode(LATEST), CODEC::decode));
+        assertEquals(List.of(43, 51, 64, 73, 100), acceptedCuts(CODEC.encode(LATEST), CODEC::decode));
     }
 }
