@@ -191,7 +191,10 @@ final class Search {
                 if (readiness.obstacle() != null || (known.asking() && known.ownWait() == Wait.NONE)) {
                     askingAt = waitingAt;
                 }
-                survey.askNew(joins.underWay());
+                // With a ready member found, only the name check is left.
+                if (!known.has(Kind.READY)) {
+                    survey.askNew(joins.underWay());
+                }
                 lifecycle.arrive(Phase.SEARCHING, readiness.reason(), readiness.obstacle());
             }
             case FETCH_FROM_READY -> {
@@ -199,7 +202,7 @@ final class Search {
                 fetchFrom(known.names(Kind.READY));
             }
             case MERGE -> {
-                survey.askNew(joins.underWay());
+                survey.askAll();
                 lifecycle.arrive(Phase.FETCHING, readiness.reason(), readiness.obstacle());
                 survey.members().forEach(merge::begin);
             }

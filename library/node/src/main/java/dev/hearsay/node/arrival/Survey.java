@@ -1,5 +1,7 @@
 package dev.hearsay.node.arrival;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
@@ -26,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks the members that a newcomer has met for their {@link Status}. It begins with one seed, which is enough in a running
  * cluster, and widens with each answer and with time. On the loop.
+ *
+ * <p>In a large pool, the sample is the seeds and the oldest processes. Those are the most likely to be ready, and later
+ * arrivals do not change them. If many members start together, the oldest ask each other and bootstrap, while the
+ * latecomers ask few and wait.
  */
 final class Survey {
     /** The size of the sample. A newcomer that has found a ready member says so, which makes a miss unlikely. */
@@ -33,6 +39,9 @@ final class Survey {
 
     /** How often one more question may be open. Each costs a link, so haste would overload members that start together. */
     private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A latecomer waits for two starting members, and for twice as many after each such time. A guess. */
+    private static final long DOUBLING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final FeatureContext context;
     private final NodeLoop loop;
@@ -46,6 +55,9 @@ final class Survey {
 
     /** Since when the sample has had members. */
     private long metAt;
+
+    /** Whether the sample is full of processes that are older than this one. */
+    private boolean latecomer;
 
     Survey(FeatureContext context, Runnable onAnswer) {
         this.context = context;
@@ -72,12 +84,23 @@ final class Survey {
         List<Member> sharing = others.stream().filter(this::sharesState).toList();
         List<Member> candidates = sharing.isEmpty() ? others : sharing;
         Stream<Member> first = candidates.stream().filter(this::hasJoined);
-        sample = Stream.concat(first, candidates.stream().sorted(Comparator.comparingLong(this::rank)))
+        Member self = requireNonNull(loop.member(context.name()));
+        Comparator<Member> oldestFirst = oldestFirst(self);
+        List<Member> oldest =
+                candidates.stream().sorted(oldestFirst).limit(MAX_MEMBERS).toList();
+        latecomer = oldest.size() == MAX_MEMBERS && oldestFirst.compare(oldest.get(MAX_MEMBERS - 1), self) < 0;
+        sample = Stream.concat(first, oldest.stream().sorted(Comparator.comparingLong(this::rank)))
                 .distinct()
                 .limit(MAX_MEMBERS)
                 .toList();
         answers.keySet().retainAll(members());
         timedOut.retainAll(members());
+    }
+
+    /** Incarnations begin at a process's start time, and are compared around a circle. */
+    private static Comparator<Member> oldestFirst(Member self) {
+        return Comparator.comparingInt((Member member) -> (int) (member.incarnation() - self.incarnation()))
+                .thenComparing(Member::name);
     }
 
     /** Each newcomer has its own order, so that many do not ask the same members. */
@@ -140,10 +163,28 @@ final class Survey {
     void askNew(boolean joining) {
         long width = (joining && joined.isEmpty() ? 0 : 1) + (loop.nanoTime() - metAt) / WIDEN_NANOS;
         for (Member member : sample) {
-            if (pending.size() < width + answers.size() && !answers.containsKey(member.name())) {
+            if (pending.size() < width + answers.size() && !answers.containsKey(member.name()) && !awaitsEnough()) {
                 ask(member);
             }
         }
+    }
+
+    /** Returns whether this is a latecomer that has found the cluster starting, and has enough members to wait for. */
+    private boolean awaitsEnough() {
+        if (!latecomer) {
+            return false;
+        }
+        List<Evidence.Answer> known = answers();
+        long awaited = known.stream()
+                .filter(answer -> answer.isStarting() || pending.contains(answer.name()))
+                .count();
+        long doublings = Math.min((loop.nanoTime() - metAt) / DOUBLING_NANOS, MAX_MEMBERS);
+        return awaited >= 2L << doublings && known.stream().anyMatch(Evidence.Answer::isStarting);
+    }
+
+    /** Asks all members that have not answered. */
+    void askAll() {
+        sample.stream().filter(member -> !answers.containsKey(member.name())).forEach(this::ask);
     }
 
     /** After a pause: asks again those that have answered. */
