@@ -8,9 +8,10 @@ import java.util.stream.Collectors;
 
 /** Draws the mean member's traffic by the fleet's size, on logarithmic axes. */
 final class FleetChart {
-    /** Okabe and Ito's palette, with gray for its yellow, and a ninth color. */
-    private static final List<String> COLORS =
-            List.of("#000000", "#e69f00", "#56b4e9", "#009e73", "#0072b2", "#d55e00", "#cc79a7", "#777777", "#882255");
+    /** Okabe and Ito's palette, with gray for its yellow, and two more colors. */
+    private static final List<String> COLORS = List.of(
+            "#000000", "#e69f00", "#56b4e9", "#009e73", "#0072b2", "#d55e00", "#cc79a7", "#777777", "#882255",
+            "#999933");
 
     private final Map<String, Map<Integer, Double>> lines = new LinkedHashMap<>();
 

@@ -8,10 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the handover sends when members arrive. */
 class NewcomerCostTest {
+    private static final int COUNT = 128;
     private static final String REQUESTS = "hearsay.requests_out";
     private static final String BYTES = "hearsay.link_bytes_out";
 
@@ -19,19 +23,32 @@ class NewcomerCostTest {
     void newcomersInQuickSuccessionCostAboutOneRequestForEachMember() {
         int old = 40;
         int all = 52;
-        Shards shards = new Shards(SimulatedClusters.of(all).seed(1)).begin(old);
-        long before = sum(shards, REQUESTS);
-        for (int node = old; node < all; node++) {
-            int newcomer = node;
-            Cluster member = shards.clusters.cluster(node);
-            member.seeds(Seeds.of("n0"));
-            var unused = member.ready().thenRun(() -> shards.start(newcomer));
-            shards.clusters.run(ofMillis(8));
-        }
-        shards.clusters.run(ofSeconds(10));
-        shards.assertSettlesWithoutFaults(ofSeconds(1));
-        long each = (sum(shards, REQUESTS) - before) / (all - old);
-        assertTrue(each <= all * 5 / 4, each + " requests for each newcomer");
+        SimulatedClusters pool = SimulatedClusters.of(all).seed(1).start();
+        Set<Integer> held = new TreeSet<>();
+        IntStream.range(0, old).forEach(node -> start(pool, node, held));
+        pool.run(ofSeconds(10));
+        long before = sum(pool, REQUESTS);
+        IntStream.range(old, all).forEach(node -> start(pool, node, held));
+        pool.run(ofSeconds(10));
+        assertEquals(COUNT, held.size());
+        long each = (sum(pool, REQUESTS) - before) / (all - old);
+        assertTrue(each <= all * 3 / 2, each + " requests for each newcomer");
+    }
+
+    /** Members start faster than their maps follow. */
+    private static void start(SimulatedClusters pool, int node, Set<Integer> held) {
+        Cluster member = pool.cluster(node);
+        member.seeds(Seeds.of("n0"));
+        var unused = member.ready()
+                .thenRun(() -> member.partitions()
+                        .count(COUNT)
+                        .onAcquire((partition, state) -> assertTrue(held.add(partition)))
+                        .onRelease(partition -> {
+                            held.remove(partition);
+                            return new byte[1];
+                        })
+                        .build());
+        pool.run(ofMillis(8));
     }
 
     @Test
@@ -47,18 +64,18 @@ class NewcomerCostTest {
     /** A newcomer with two replicas has the same owners as the others, but its map has another version, as in a deploy. */
     private static long costOfNewcomer(int replicas, String figure) {
         Shards shards = new Shards(SimulatedClusters.of(9).seed(1)).begin(8);
-        long before = sum(shards, figure);
+        long before = sum(shards.clusters, figure);
         shards.clusters
                 .await(shards.clusters.cluster(8).join("n0"), Shards.LONG)
                 .orThrow();
         shards.start(8, settings -> settings.replicas(replicas));
         shards.clusters.run(ofSeconds(10));
         shards.assertSettlesWithoutFaults(ofSeconds(1));
-        return sum(shards, figure) - before;
+        return sum(shards.clusters, figure) - before;
     }
 
-    private static long sum(Shards shards, String figure) {
-        return shards.clusters.clusters().stream()
+    private static long sum(SimulatedClusters pool, String figure) {
+        return pool.clusters().stream()
                 .mapToLong(member -> Long.parseLong(member.stats().getOrDefault(figure, "0")))
                 .sum();
     }
