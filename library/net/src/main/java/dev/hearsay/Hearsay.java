@@ -667,10 +667,9 @@ public final class Hearsay {
                         + ": must not be set for a member that takes no part in shared state");
             }
             NodeSettings node = settings(Versions.SERF);
-            Bytes meta = node.voters.announce(
-                    node.name, Tags.encode(tags, NodeSetup.capabilities(node.config, node.state, node.interceptor)));
-            node.meta = Trailer.announceDatacenter(
-                    node.transport == TransportMode.UDP ? meta : Trailer.announceTcp(meta), node.datacenter);
+            Bytes encoded = Tags.encode(tags, NodeSetup.capabilities(node.config, node.state, node.interceptor));
+            node.meta = NodeSetup.meta(
+                    node.name, encoded, node.voters, node.transport != TransportMode.UDP, node.datacenter);
             node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());
             return begin(NetCluster.start(node));
         }

@@ -1,6 +1,7 @@
 package dev.hearsay.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.rpc.RpcClient;
@@ -56,6 +57,27 @@ class AgentFilesTest {
             agent.signal("TERM");
             assertEquals(0, agent.exitCode());
             assertTrue(agent.log().contains("Gracefully shutting down"), agent.log());
+        }
+    }
+
+    @Test
+    void aReloadWithOversizedTagsOrServicesChangesNothing() throws Exception {
+        Path config = Files.writeString(folder.resolve("agent.yaml"), "tags: {version: '1'}\n");
+        try (AgentProcess agent = AgentProcess.startHearsay("a", HOST, "-config-file=" + config)) {
+            Files.writeString(config, "log_level: debug\ntags: {long: " + "x".repeat(600) + "}\n");
+            agent.signal("HUP");
+            said(agent, "Failed to reload configs: the tags take 610 bytes");
+
+            // The higher limit needs a restart.
+            String tags = ("y".repeat(1000) + ",").repeat(70) + "z";
+            Files.writeString(
+                    config,
+                    "tags: {version: '2'}\nstate_max_value: 100000\nservice: {name: web, tags: [" + tags + "]}\n");
+            agent.signal("HUP");
+            said(agent, "Failed to reload configs: service 'web' needs");
+
+            assertEquals("alive {version=1}", agent.view("a"));
+            assertFalse(agent.log().contains("Reloaded:"), agent.log());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.config.Sizes;
 import dev.hearsay.agent.handler.EventHandlers;
 import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.log.AgentLog;
@@ -58,6 +59,8 @@ final class Reloading {
         AgentSettings read;
         try {
             read = source.read();
+            // The files may raise a limit that only a restart changes.
+            Sizes.check(current.get().reloaded(read));
         } catch (ConfigException e) {
             LOG.error("Failed to reload configs: {}. Everything stays as it was", String.join("; ", e.mistakes()));
             return e.mistakes();
@@ -65,15 +68,6 @@ final class Reloading {
         read.warnings().stream()
                 .filter(warning -> !current.get().warnings().contains(warning))
                 .forEach(LOG::warn);
-        List<String> refusals = new ArrayList<>();
-        // First, because only the member can tell whether the tags fit.
-        boolean newTags = !cluster.self().tags().equals(read.tags());
-        if (newTags) {
-            changeTags(read.tags(), refusals);
-        }
-        if (!refusals.isEmpty()) {
-            return refusals;
-        }
         AgentSettings before = current.get();
         current.reload(read);
         AgentSettings now = current.get();
@@ -95,9 +89,11 @@ final class Reloading {
             changes.add("event handlers, now " + scripts.size());
         }
         handlers.update(scripts, now.time(Setting.HANDLER_TIMEOUT));
-        if (newTags) {
-            changes.add("tags, now " + read.tags());
+        if (!cluster.self().tags().equals(now.tags())) {
+            changeTags(now.tags());
+            changes.add("tags, now " + now.tags());
         }
+        List<String> refusals = new ArrayList<>();
         if (before.has(Setting.SERVICES) || now.has(Setting.SERVICES)) {
             List<Registration> offered = cluster.services().registrations();
             for (String refusal : cluster.services().reload(now.services())) {
@@ -113,17 +109,12 @@ final class Reloading {
         return refusals;
     }
 
-    private void changeTags(Map<String, String> tags, List<String> refusals) {
-        try {
-            var unused = cluster.tags(tags).whenComplete((ok, error) -> {
-                if (error != null) {
-                    LOG.error("Failed to update tags: {}", error.getMessage());
-                }
-            });
-        } catch (IllegalArgumentException e) {
-            LOG.error("Failed to update tags: {}", e.getMessage());
-            refusals.add("tags: " + e.getMessage());
-        }
+    private void changeTags(Map<String, String> tags) {
+        var unused = cluster.tags(tags).whenComplete((ok, error) -> {
+            if (error != null) {
+                LOG.error("Failed to update tags: {}", error.getMessage());
+            }
+        });
     }
 
     private void reportIgnored(AgentSettings running, AgentSettings read) {

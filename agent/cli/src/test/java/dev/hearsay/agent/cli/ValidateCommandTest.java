@@ -63,6 +63,19 @@ class ValidateCommandTest {
     }
 
     @Test
+    void oversizedTagsAndServicesAreMistakes() throws IOException {
+        String tags = "tags: {long: " + "x".repeat(600) + "}\n";
+        String service = "service: {name: web, tags: [" + ("y".repeat(1000) + ",").repeat(70) + "z]}\n";
+        assertEquals(1, run("validate", write("a.yaml", tags + service).toString()));
+        String said = err.toString(StandardCharsets.UTF_8);
+        assertTrue(said.contains("Error: the tags take 610 bytes"), said);
+        assertTrue(said.contains("Error: service 'web' needs"), said);
+
+        Path roomy = write("a.yaml", service + "state_max_value: 100000\n");
+        assertEquals(0, run("validate", roomy.toString()));
+    }
+
+    @Test
     void whatIsWrongIsToldWithItsPlaceAndExitsWith1() throws IOException {
         Path good = write("a.yaml", "node_name: a\n");
         Path bad = write("b.json", "{\n\"protocol\": 9}");

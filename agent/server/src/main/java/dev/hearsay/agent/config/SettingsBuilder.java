@@ -121,6 +121,7 @@ final class SettingsBuilder {
         dataDir();
         mistakes.check(this::servicesFile, Setting.SERVICES_FILE);
         mistakes.refuse();
+        Sizes.check(settings);
         if (settings.on(Setting.STATE_SYNC) && !settings.has(Setting.STATE_FILE)) {
             warnings.add("Warning: " + origin(Setting.STATE_SYNC) + " has no effect without -data-dir or -state-file");
         }

@@ -61,7 +61,16 @@ public record NodeSetup(
      * @throws IllegalArgumentException if they do not fit
      */
     public Bytes meta(Map<String, String> tags) {
-        Bytes meta = voters.announce(name, Tags.encode(tags, capabilities(config, state, interceptor)));
+        return meta(name, Tags.encode(tags, capabilities(config, state, interceptor)), voters, tcp, datacenter);
+    }
+
+    /**
+     * Adds a node's settings to its encoded tags.
+     *
+     * @throws IllegalArgumentException if they do not fit
+     */
+    public static Bytes meta(String name, Bytes tags, Voters voters, boolean tcp, String datacenter) {
+        Bytes meta = voters.announce(name, tags);
         return Trailer.announceDatacenter(tcp ? Trailer.announceTcp(meta) : meta, datacenter);
     }
 

@@ -33,9 +33,6 @@ public final class Registry {
     private static final Logger log = LoggerFactory.getLogger(Registry.class);
     private static final long RETRY_NANOS = 250_000_000;
 
-    /** Room in a fact for the check that maintenance adds. */
-    private static final int MAINTENANCE_BYTES = 1024;
-
     private static final CheckState DRAINING = new CheckState(
             "_node_draining",
             "Node Draining",
@@ -212,7 +209,7 @@ public final class Registry {
         return offer(serviceId);
     }
 
-    private static String subject(String serviceId) {
+    static String subject(String serviceId) {
         return serviceId.isEmpty() ? "this member" : "service '" + serviceId + "'";
     }
 
@@ -225,17 +222,7 @@ public final class Registry {
         }
         List<RunningCheck> running =
                 definitions.stream().map(check -> running(serviceId, check)).toList();
-        // A status must never be refused later because of its output.
-        int longest = new Offer(service, running, null).fact().length() + MAINTENANCE_BYTES;
-        for (RunningCheck check : running) {
-            longest += CheckState.MAX_OUTPUT_BYTES
-                    - Bytes.of(check.announced().output()).length();
-        }
-        if (longest > maxFactBytes) {
-            throw new IllegalArgumentException(
-                    subject(serviceId) + " needs " + longest + " bytes with tags, metadata and checks: must be at most "
-                            + maxFactBytes + " (maxValueBytes of the shared state)");
-        }
+        ServiceFact.checkSize(service, definitions, maxFactBytes);
         replace(serviceId, new Offer(service, running, maintenance));
     }
 

@@ -39,7 +39,7 @@ final class RunningCheck {
         this.loop = loop;
         this.runner = runner;
         this.owner = owner;
-        announced = state(serviceId, check.policy().initialStatus(), ttl() ? "no report yet" : "no result yet");
+        announced = state(check, serviceId, check.policy().initialStatus(), ttl() ? "no report yet" : "no result yet");
         latest = announced;
     }
 
@@ -60,7 +60,7 @@ final class RunningCheck {
     void inherit(RunningCheck former) {
         if (former.hasResult && (!ttl() || former.ttl())) {
             hasResult = true;
-            announced = state(latest.serviceId(), former.announced.status(), former.announced.output());
+            announced = state(check, latest.serviceId(), former.announced.status(), former.announced.output());
             latest = announced;
         }
     }
@@ -145,7 +145,7 @@ final class RunningCheck {
 
     private void set(HealthStatus status, String output) {
         boolean changed = status != latest.status();
-        latest = state(latest.serviceId(), status, output);
+        latest = state(check, latest.serviceId(), status, output);
         if (changed) {
             watchCritical();
         }
@@ -165,7 +165,7 @@ final class RunningCheck {
         }
     }
 
-    private CheckState state(String serviceId, HealthStatus status, String output) {
+    static CheckState state(Check check, String serviceId, HealthStatus status, String output) {
         return new CheckState(
                 check.id(), check.name(), serviceId, check.target().type(), status, check.notes(), output);
     }

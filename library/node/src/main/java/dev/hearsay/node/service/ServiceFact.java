@@ -2,14 +2,17 @@ package dev.hearsay.node.service;
 
 import static dev.hearsay.wire.binary.Width.U16;
 
+import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.feature.ReservedFacts;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,30 @@ public record ServiceFact(@Nullable Service service, List<CheckState> checks) {
 
     private static final String PREFIX = ReservedFacts.SERVICE_PREFIX;
     private static final int VERSION = 1;
+
+    /** Room in a fact for the check that maintenance adds. */
+    private static final int MAINTENANCE_BYTES = 1024;
+
+    /**
+     * Throws {@link IllegalArgumentException} unless the fact fits with the longest outputs, because a status must never
+     * be refused later.
+     *
+     * @param service null for the member as a whole
+     */
+    public static void checkSize(@Nullable Service service, Collection<Check> checks, int maxBytes) {
+        String id = service == null ? Services.WHOLE_MEMBER : service.id();
+        List<CheckState> states = checks.stream()
+                .map(check -> RunningCheck.state(check, id, check.policy().initialStatus(), ""))
+                .toList();
+        int longest = new ServiceFact(service, states).encode().length()
+                + MAINTENANCE_BYTES
+                + checks.size() * CheckState.MAX_OUTPUT_BYTES;
+        if (longest > maxBytes) {
+            throw new IllegalArgumentException(Registry.subject(id) + " needs " + longest
+                    + " bytes with tags, metadata and checks: must be at most " + maxBytes
+                    + " (maxValueBytes of the shared state)");
+        }
+    }
 
     static Bytes key(String serviceId) {
         return Bytes.of(PREFIX + serviceId);
