@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * a steady stream of them costs ten writes a second.
  *
  * <p>Only the last change of each id waits, and at most {@value #MAX_WAITING} own writes. After a failure, the writer
- * tries again every {@value #RETRY_MILLIS} ms. What it retains meanwhile is the difference between the state and the
+ * tries again every {@value #RETRY_MILLIS} ms, and sooner if a caller waits.
+ * What it retains meanwhile is the difference between the state and the
  * file, so an entry that comes and goes leaves nothing behind.
  *
  * <p>Any thread. Only {@link #open} waits for the disk.
@@ -48,6 +49,9 @@ public final class StoreWriter implements StateStore {
     static final long PACE_MILLIS = 100;
 
     static final long RETRY_MILLIS = 1_000;
+
+    /** An attempt encodes all unsaved changes, so a failing writer rests this many times as long, even if a caller waits. */
+    private static final int REST_FACTOR = 4;
 
     /** How long the mark of what others have may be out of date while nothing else is written. */
     private static final long MARK_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -113,6 +117,7 @@ public final class StoreWriter implements StateStore {
     private String lastFailure = "the thread that writes it has ended early";
 
     private boolean takesDeletions;
+    private long attemptNanos;
     private boolean compacting = true;
     private boolean untidy;
     private long tidiedAt;
@@ -208,8 +213,9 @@ public final class StoreWriter implements StateStore {
         return why;
     }
 
+    /** A failing store names its own amount, which includes the changes that wait. */
     private synchronized void checkRoom() {
-        if (missingBytes > 0) {
+        if (missingBytes > 0 && !conditions.has(ConditionKind.STORE_FAILING)) {
             conditions.raise(
                     ConditionKind.STORE_NEARLY_FULL,
                     "the disk of the state store " + name + " has little room for more entries",
@@ -442,8 +448,10 @@ public final class StoreWriter implements StateStore {
     private long left(long since) {
         long waited = System.nanoTime() - since;
         if (failing && !closing) {
-            // Whoever makes room by deleting should not wait a second for each step.
-            return takesDeletions && deletionAwaited ? 0 : TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS) - waited;
+            long retry = TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
+            long rest = waiting.isEmpty() ? retry : Math.min(retry, REST_FACTOR * attemptNanos);
+            // Whoever makes room by deleting should not wait at all.
+            return takesDeletions && deletionAwaited ? 0 : rest - waited;
         }
         if (closing || compacting || !waiting.isEmpty()) {
             return 0;
@@ -462,7 +470,8 @@ public final class StoreWriter implements StateStore {
         IOException failure = null;
         IOException ofDeletions = null;
         String missing = checkMissing();
-        boolean markDue = batch.last || System.nanoTime() - markedAt >= MARK_NANOS;
+        long began = System.nanoTime();
+        boolean markDue = batch.last || began - markedAt >= MARK_NANOS;
         try {
             if (failing || !unsaved.isEmpty() || (markDue && batch.marks.synced() != syncedWritten)) {
                 failure = tryWrite(unsaved, batch.marks, missing);
@@ -474,6 +483,7 @@ public final class StoreWriter implements StateStore {
             throw e;
         }
         takesDeletions = ofDeletions == null;
+        attemptNanos = System.nanoTime() - began;
         for (Waiter waiter : batch.waiting) {
             waiter.done.accept(waiter.forDeletions && !batch.deletionReplaced ? ofDeletions : failure);
         }
@@ -520,6 +530,7 @@ public final class StoreWriter implements StateStore {
                 ConditionKind.STORE_FAILING,
                 unsaved.size() + " changes wait, as the disk refuses them (" + lastFailure + ")",
                 "free some space, or repair the disk. The member keeps trying");
+        checkRoom();
         Map<EntryId, Optional<Entry>> deletions = new LinkedHashMap<>();
         unsaved.forEach((id, entry) -> {
             if (isDeletion(entry)) {

@@ -1,7 +1,9 @@
 package dev.hearsay.net.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.StoreOverrun;
@@ -12,8 +14,10 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.net.Await;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +40,12 @@ class StoreWriterTest {
         volatile boolean takesOnlyDeletions;
         volatile boolean mad;
         volatile boolean closed;
+        volatile long missingBytes;
+
+        @Override
+        public long missingBytes() {
+            return missingBytes;
+        }
 
         @Override
         public boolean compact() {
@@ -130,6 +140,40 @@ class StoreWriterTest {
         assertEquals(List.of(Map.of(ID, Optional.of(entry(1)))), disk.written);
         assertEquals(1, writer.figures().get("store_failures"));
         writer.close().get(20, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void aRefusedWriteDoesNotWaitForThePeriodicRetry() {
+        disk.broken = true;
+        disk.allowed.release(1000);
+        writer.start(Thread::new);
+        assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
+            for (int stamp = 1; stamp <= 100; stamp++) {
+                writer.changed(ID, entry(stamp));
+                assertTrue(kept().get() != null);
+            }
+            disk.broken = false;
+            assertEquals(null, kept().get());
+            writer.close().get();
+        });
+    }
+
+    @Test
+    void aFailingStoreHasOneConditionAndSoNamesOneAmount() throws Exception {
+        disk.missingBytes = 1;
+        disk.broken = true;
+        disk.allowed.release(10);
+        StoreWriter tight = new StoreWriter("tight", disk, new Kept(List.of(), Marks.NONE, 0));
+        ConditionList conditions = new ConditionList("test", System::nanoTime);
+        tight.reportTo(conditions, death -> {});
+        assertTrue(conditions.has(ConditionKind.STORE_NEARLY_FULL));
+
+        tight.changed(ID, entry(1));
+        tight.start(Thread::new);
+        tight.close().get(20, TimeUnit.SECONDS);
+
+        assertTrue(conditions.has(ConditionKind.STORE_FAILING));
+        assertFalse(conditions.has(ConditionKind.STORE_NEARLY_FULL));
     }
 
     @Test
