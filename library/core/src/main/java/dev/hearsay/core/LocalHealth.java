@@ -1,6 +1,7 @@
 package dev.hearsay.core;
 
 import dev.hearsay.core.Counters.Counter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How much this node trusts its own judgement (Lifeguard's local health multiplier, section IV-A; memberlist's
@@ -34,6 +35,12 @@ public final class LocalHealth {
     /** Silence counts again after this many periods awake, even if pauses keep interrupting them. A guess. */
     static final int MAX_QUIET_PERIODS = 10;
 
+    /** A pause of this many periods can outlast a suspicion, and so the gossip of a verdict. */
+    private static final int LONG_PAUSE_PERIODS = 4;
+
+    /** A node catches up for this many periods after a long pause, because its first partners may be dead. A guess. */
+    private static final int CATCH_UP_PERIODS = 5;
+
     /** Unsent bytes that raise the score to 1: about 180 full packets. A guess. */
     private static final long NOTICEABLE_BYTES = 256 << 10;
 
@@ -57,6 +64,9 @@ public final class LocalHealth {
     private Health.Reason reason = Health.Reason.HEALTHY;
 
     private long awakeSince;
+
+    /** When the last long pause ended. */
+    private @Nullable Long resumedAt;
 
     /** The total time awake between pauses that followed each other within a period. */
     private long awakeBetween;
@@ -146,6 +156,9 @@ public final class LocalHealth {
         boolean again = lastPause > 0 && between < config.protocolPeriodNanos();
         awakeBetween = again ? awakeBetween + between : 0;
         lastPause = load.lagNanos();
+        if (lastPause >= LONG_PAUSE_PERIODS * config.protocolPeriodNanos()) {
+            resumedAt = now;
+        }
         lastCollection = Math.min(load.collectionNanos(), load.lagNanos());
         counters.count(Counter.LOCAL_PAUSES);
         out.emit(new Event.LocalPause(lastPause, lastCollection));
@@ -165,6 +178,11 @@ public final class LocalHealth {
         long awake = now - awakeSince;
         long period = config.protocolPeriodNanos();
         return lastPause > 0 && awake < period && awakeBetween + awake < MAX_QUIET_PERIODS * period;
+    }
+
+    /** Returns whether this node has just resumed from a pause in which it may have missed a verdict. */
+    public boolean isCatchingUp(long now) {
+        return resumedAt != null && now - resumedAt < CATCH_UP_PERIODS * config.protocolPeriodNanos();
     }
 
     /** Lowers the floor by one for each period that has passed. */

@@ -339,11 +339,17 @@ public final class Suspicions {
      * Handles a push/pull that lists a member as suspect or dead. This node neither spreads nor confirms that, because
      * the other side may be alone in its view or may have missed the refutation. It tells the member, so that it
      * refutes, and probes it. Only silence leads to an accusation.
+     *
+     * <p>After a long pause, a death in the list stands for the verdict that this node has missed. Nobody would confirm
+     * a suspicion of a member that all others have given up.
      */
     void onRemoteSuspicion(Claim claim, long now, Outbox out) {
         Member known = table.find(claim.node());
         if (known != null && node.isSelf(known)) {
             membership.defend(claim.incarnation());
+        } else if (claim.state() == MemberState.DEAD && health.isCatchingUp(now) && !health.away(now, now, out)) {
+            unsuspected.remove(claim.node());
+            onDead(new Message.Dead(claim.node(), claim.incarnation(), node.name()), now, out);
         } else if (known != null
                 && !excused(known, claim.incarnation(), now)
                 && Precedence.overrides(
