@@ -45,6 +45,7 @@ class NotYetTest {
     private static final String HOST = "127.0.74.1";
     private static final String PEER = "127.0.74.2";
     private static final int SERVFAIL = 2;
+    private static final int NXDOMAIN = 3;
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -69,6 +70,27 @@ class NotYetTest {
                 assertEquals("v", type(agent, "map", "get", "m", "k").strip());
                 assertTrue(send("GET 8500 /v1/catalog/services").join().body().contains("web"));
                 assertEquals(0, dnsCode());
+            }
+        }
+    }
+
+    @Test
+    void anAgentThatRestartsWhileCutOffDeniesNoService(@TempDir Path folder) throws Exception {
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n");
+        try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1s")) {
+            Await.until(
+                    "it is ready", BOUND, () -> send("GET 7474 /readyz").join().statusCode() == 200);
+            type(agent, "services", "register", "-name=own", "-port=80");
+            for (String route :
+                    List.of("7474 /v1/services/", "8500 /v1/health/service/", "8500 /v1/catalog/service/")) {
+                assertEquals(503, send("GET " + route + "web").join().statusCode(), route);
+                assertEquals(200, send("GET " + route + "own").join().statusCode(), route);
+            }
+            assertEquals(SERVFAIL, dnsCode());
+
+            try (Cluster peer = Hearsay.builder().name("peer").bind(PEER, 0).start()) {
+                type(agent, "join", PEER + ":" + peer.self().address().getPort());
+                Await.until("it knows that there is no such service", BOUND, () -> dnsCode() == NXDOMAIN);
             }
         }
     }

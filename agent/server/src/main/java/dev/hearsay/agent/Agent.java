@@ -26,6 +26,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -138,6 +139,11 @@ public final class Agent {
                 joining.expectsOthers(remembered),
                 settings.time(Setting.JOIN_WAIT),
                 cluster::certificateExpired);
+        if (joining.remembersOthers(remembered)
+                && settings.on(Setting.STATE)
+                && !settings.time(Setting.JOIN_WAIT).isZero()) {
+            cluster.feature(NodeServices.class).expectFormerMembers();
+        }
         cluster.startServices();
         if (settings.has(Setting.A2A_CARD)) {
             A2aCards.publish(cluster, settings.file(Setting.A2A_CARD));

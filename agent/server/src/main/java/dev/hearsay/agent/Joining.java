@@ -60,8 +60,11 @@ final class Joining implements AutoCloseable {
         return !seeds.isEmpty()
                 || !retrySeeds.isEmpty()
                 || settings.has(Setting.DISCOVER)
-                || remembered.stream()
-                        .anyMatch(name -> !name.equals(cluster.self().name()));
+                || remembersOthers(remembered);
+    }
+
+    boolean remembersOthers(List<String> remembered) {
+        return remembered.stream().anyMatch(name -> !name.equals(cluster.self().name()));
     }
 
     /** Joins the seeds of {@code -join}, if there are any. If none answers, the agent stops. */

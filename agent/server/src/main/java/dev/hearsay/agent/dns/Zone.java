@@ -107,6 +107,9 @@ final class Zone {
     private Answer service(Question question, Subject subject) {
         List<ServiceInstance> instances =
                 healthy(subject.name(), subject.tag().isEmpty() ? instance -> true : tagged(subject.tag()::equals));
+        if (instances.isEmpty() && cluster.feature(NodeServices.class).lacksCatalog()) {
+            return Answer.error(DnsResponseCode.SERVFAIL);
+        }
         if (instances.isEmpty()) {
             return nothing(!healthy(subject.name(), tagged(tag -> tag.endsWith("." + subject.tag())))
                     .isEmpty());

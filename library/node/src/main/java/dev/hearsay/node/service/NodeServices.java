@@ -44,6 +44,7 @@ public final class NodeServices implements Services, HandsOver {
     private final FeatureContext context;
     private final Catalog catalog;
     private final Isolation isolation;
+    private volatile boolean lacksCatalog;
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final List<Consumer<Set<String>>> followers = new CopyOnWriteArrayList<>();
@@ -108,6 +109,7 @@ public final class NodeServices implements Services, HandsOver {
                 }
             }
         }
+        lacksCatalog = lacksCatalog && context.loop().snapshot().live() <= 1;
         isolation.onEvents(events);
         onTurnEnd();
     }
@@ -193,6 +195,21 @@ public final class NodeServices implements Services, HandsOver {
      */
     public List<ServiceInstance> discover(String name, Predicate<ServiceInstance> wanted) {
         return listing(name).discover(wanted).all();
+    }
+
+    /** Notes that this member had company before its restart, and so lacks a catalog until it meets somebody. Any thread. */
+    public void expectFormerMembers() {
+        context.loop().command(() -> {
+            lacksCatalog = context.loop().snapshot().live() <= 1;
+            context.loop()
+                    .schedule(
+                            () -> lacksCatalog = false, context.setup().config().reapFailedAfterNanos());
+        });
+    }
+
+    /** Returns whether a look-up that finds nothing means "cannot tell". See {@link #expectFormerMembers}. Any thread. */
+    public boolean lacksCatalog() {
+        return lacksCatalog;
     }
 
     /** Returns whether this member has lost all others, and several at once. Any thread. */

@@ -115,7 +115,10 @@ public final class CatalogRoutes {
         Predicate<CatalogService> filter = Selection.filter(request, CatalogService.class);
         return new Lookup<>(
                 CATALOG,
-                () -> near.sort(cluster.services().allInstances(name), ServiceInstance::member),
+                () -> near.sort(
+                        Selection.requireKnown(
+                                cluster, cluster.services().allInstances(name), Selection.instances(request)),
+                        ServiceInstance::member),
                 instances -> request.replyEach(() -> instances.stream()
                         .filter(Selection.instances(request))
                         .map(this::entry)

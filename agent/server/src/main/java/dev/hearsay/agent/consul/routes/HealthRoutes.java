@@ -51,7 +51,10 @@ public final class HealthRoutes {
         Predicate<ServiceInstance> wanted = selected.and(instance -> filter.test(entry(instance)));
         return new Lookup<>(
                 CATALOG,
-                () -> near.sort(cluster.feature(NodeServices.class).discover(name, wanted), ServiceInstance::member),
+                () -> near.sort(
+                        Selection.requireKnown(
+                                cluster, cluster.feature(NodeServices.class).discover(name, wanted), wanted),
+                        ServiceInstance::member),
                 instances -> request.replyEach(() ->
                         instances.stream().filter(selected).map(this::entry).filter(filter)));
     }

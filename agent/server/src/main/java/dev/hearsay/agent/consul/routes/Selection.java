@@ -3,8 +3,10 @@ package dev.hearsay.agent.consul.routes;
 import dev.hearsay.agent.consul.filter.FilterParser;
 import dev.hearsay.agent.consul.http.Refusal;
 import dev.hearsay.agent.consul.http.Request;
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.service.NodeServices;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -19,6 +21,15 @@ final class Selection {
         } catch (IllegalArgumentException e) {
             throw new Refusal(400, "Failed to create boolean expression evaluator: " + e.getMessage());
         }
+    }
+
+    /** Returns the instances, or refuses to say that none is wanted while the agent cannot tell. */
+    static List<ServiceInstance> requireKnown(
+            Cluster cluster, List<ServiceInstance> found, Predicate<ServiceInstance> wanted) {
+        if (cluster.feature(NodeServices.class).lacksCatalog() && found.stream().noneMatch(wanted)) {
+            throw new Refusal(503, "The agent has not reached its cluster since its restart: check its network");
+        }
+        return found;
     }
 
     /** Accepts the instances with all tags, in any letter case, on members with all node metadata. */

@@ -121,6 +121,10 @@ final class ServiceRoutes {
     private void service(Call call) throws IOException, Problem {
         String name = call.path("name");
         List<ServiceInstance> all = finder(call, isLookup(call)).apply(name);
+        if (all.stream().noneMatch(filter(call))
+                && cluster.feature(NodeServices.class).lacksCatalog()) {
+            throw new Problem(503, "unavailable", "the agent has not reached its cluster since its restart");
+        }
         if (all.isEmpty()) {
             throw new Problem(404, "no_such_service", "no member offers a service named '" + name + "'", "name");
         }
