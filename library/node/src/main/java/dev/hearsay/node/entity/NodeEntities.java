@@ -7,6 +7,7 @@ import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.partition.Subject;
 import dev.hearsay.node.runtime.Counters;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** All entity types of one node. Any thread, except for {@link #stop}. */
 public final class NodeEntities implements Feature {
-    private static final String PARTITIONS_PREFIX = "entity.";
-
     /** Part of the format: members with different counts cannot share a type. */
     private static final int PARTITIONS = 1024;
 
@@ -48,7 +47,7 @@ public final class NodeEntities implements Feature {
         }
         return context.feature(NodePartitions.class)
                 .builder()
-                .name(PARTITIONS_PREFIX + name)
+                .name(Subject.ENTITY_PREFIX + name)
                 .amongHolders()
                 .count(PARTITIONS);
     }

@@ -38,6 +38,7 @@ final class KeyRequests {
 
     private final Host host;
     private final String handover;
+    private final Subject subject;
     private final Supplier<PartitionMap> map;
 
     /** The requests that have met a moving partition. They do not count against any member's limits between attempts. */
@@ -48,6 +49,7 @@ final class KeyRequests {
     KeyRequests(Host host, String handover, Supplier<PartitionMap> map) {
         this.host = host;
         this.handover = handover;
+        this.subject = new Subject(handover);
         this.map = map;
     }
 
@@ -134,14 +136,14 @@ final class KeyRequests {
                     if (owner && rest.length > 0) {
                         ask(new String(rest, UTF_8), false);
                     } else {
-                        retry(member, "the partition is moving");
+                        retry(member, "the key is moving to another member");
                     }
                 }
                 case NO_HANDLER ->
                     fail(new NoHandlerException(
                             member,
-                            "member '" + member + "' has no handler for '" + type.name()
-                                    + "': give one to Partitions.Builder.onRequest, or to that of Entities"));
+                            "member '" + member + "' has no handler for '" + type.name() + "': give one to "
+                                    + (subject.isEntities() ? "Entities" : "Partitions") + ".Builder.onRequest"));
                 case FAILED ->
                     fail(new HandlerFailedException(
                             member, this + " failed at '" + member + "': " + new String(rest, UTF_8)));
@@ -150,7 +152,9 @@ final class KeyRequests {
 
         void onFailure(String member, Throwable failure) {
             if (Routes.absent(failure)) {
-                retry(member, "'" + member + "' runs no handover '" + handover + "' that takes requests");
+                String lacking =
+                        subject.isEntities() ? subject.toString() : "handover '" + handover + "' that takes requests";
+                retry(member, "'" + member + "' runs no " + lacking);
             } else if (failure instanceof MemberUnreachableException unreachable && !unreachable.sent()) {
                 retry(member, String.valueOf(failure.getMessage()));
             } else if (failure instanceof RequestTimeoutException) {
@@ -221,7 +225,7 @@ final class KeyRequests {
 
         @Override
         public String toString() {
-            return "request '" + type.name() + "' to partition " + partition;
+            return "request '" + type.name() + "' to " + (subject.isEntities() ? subject : "partition " + partition);
         }
     }
 }

@@ -338,7 +338,7 @@ final class LivePartitions implements Partitions {
         requireNonNull(payload, "payload is null");
         host.context().lifecycle().beginJoin();
         return closed
-                ? CompletableFuture.failedFuture(new IllegalStateException("partitions '" + name + "' are closed"))
+                ? CompletableFuture.failedFuture(new IllegalStateException(new Subject(name) + " are closed"))
                 : requests.start(key, type, payload);
     }
 

@@ -90,8 +90,12 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         String name = partitions.name();
         synchronized (registered) {
             if (handover != null && open.stream().anyMatch(other -> other.handsOver(name))) {
-                throw new IllegalStateException("partitions named '" + name
-                        + "' hand over on this member already: each map must have its own name(...)");
+                Subject subject = new Subject(name);
+                throw new IllegalStateException(
+                        subject.isEntities()
+                                ? subject + " run on this member already: each type must have its own name"
+                                : "partitions named '" + name
+                                        + "' hand over on this member already: each map must have its own name(...)");
             }
             if (partitions.isListedInTag()) {
                 checkRoomInTags(name);

@@ -54,6 +54,26 @@ class EntitiesTest {
         begin(builder, settings -> settings);
     }
 
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void errorsNameTheEntitiesAndNotTheirPartitions(SimulatedClustersBuilder builder) {
+        begin(builder);
+        assertEquals(
+                "member 'n0' has no handler for 'other': give one to Entities.Builder.onRequest",
+                failureOf(lots.request("a", RequestType.of("other"), new byte[0]))
+                        .getMessage());
+        String unserved = failureOf(clusters.cluster(0).entities("cart").request("a", AuctionHouse.READ, ""))
+                .getMessage();
+        assertTrue(unserved.startsWith("request 'read' to entities 'cart' got no answer"), unserved);
+        assertEquals(
+                "entities 'lot' run on this member already: each type must have its own name",
+                assertThrows(IllegalStateException.class, () -> house.start(0, settings -> settings))
+                        .getMessage());
+        lots.close();
+        assertEquals(
+                "entities 'lot' are closed",
+                failureOf(lots.request("a", AuctionHouse.READ, "")).getMessage());
+    }
+
     private static Throwable failureOf(CompletableFuture<?> reply) {
         return assertThrows(CompletionException.class, reply::join).getCause();
     }
