@@ -1,5 +1,6 @@
 package dev.hearsay.cache;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,6 +11,7 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WrongClockTest {
@@ -45,6 +47,29 @@ class WrongClockTest {
             rows.get(1, key -> "new");
             sim.run(ofSeconds(20));
             assertEquals("new", rows.getIfPresent(1));
+        }
+    }
+
+    @ParameterizedTest(name = "{0} members, {1} s back")
+    @CsvSource({"2, 5", "2, 100", "2, 7200", "3, 5", "3, 100", "3, 7200"})
+    void restartWithAClockThatIsSetBackClearsNothing(int members, int seconds) {
+        for (int lifeMillis : List.of(0, 50, 3000)) {
+            Instances app = new Instances(members, 1);
+            app.change(1, 1);
+            app.sim.run(ofSeconds(70));
+            app.read(0, 2);
+            app.read(0, 7);
+            app.sim.await(app.sim.cluster(1).leave(), ofSeconds(30));
+
+            app.sim.crash(1).setClock(1, ofSeconds(-seconds)).restart(1);
+            app.caches.set(1, app.builder(1).start());
+            app.sim.await(app.sim.cluster(1).join("n0"), ofSeconds(5));
+            app.change(1, 2);
+            app.sim.await(app.sim.run(ofMillis(lifeMillis)).cluster(1).leave(), ofSeconds(30));
+            app.sim.crash(1).run(ofSeconds(20));
+
+            assertNull(app.rows(0).getIfPresent(2), "after a life of " + lifeMillis + " ms");
+            assertEquals(0, app.rows(0).getIfPresent(7), "after a life of " + lifeMillis + " ms");
         }
     }
 

@@ -263,6 +263,8 @@ public final class SharedState {
                 put(lapses.dated(ownFacts.answer(entry, mutator(now))), now, out);
             }
             tombstones.makeRoom(now, out);
+        } else if (before != null && entry.id().kind() == StateKind.FACT && before.writer() != entry.writer()) {
+            tellOfPredecessor(before, entry, now, out);
         }
         if (before != null && outcome != Outcome.REFUSED && entry.id().kind() == StateKind.COUNTER) {
             joinShare(outcome == Outcome.TAKEN ? before : entry, now, out);
@@ -271,6 +273,17 @@ public final class SharedState {
             receive(before.pinned(), StateFrame.Pushed.OLD - 1, now, out);
         }
         exchange.arrived(arrived.hash(), now, out);
+    }
+
+    /**
+     * Sends a member the fact of an earlier process that has outranked the member's own, as after its clock was set back.
+     * The member then writes above that fact, even if it stops before its first fetch.
+     */
+    private void tellOfPredecessor(Entry winner, Entry loser, long now, Outbox out) {
+        Member owner = partners.live(loser.id().collection());
+        if (owner != null && partners.process(owner) == ProcessId.ofReplica(loser.writer())) {
+            spreading.sendTo(owner, List.of(winner), now, out);
+        }
     }
 
     /** Keeps what a version of a counter's share has to add, although it has lost against the table's. */
