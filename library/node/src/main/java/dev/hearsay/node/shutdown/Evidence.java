@@ -7,11 +7,10 @@ import java.util.Set;
 record Evidence(Own own, Search search, Others others) {
     /**
      * @param plain whether this is a close without a leave
-     * @param onlyCopy whether some writes may have had no other copy: this member's own, or those just taken over
      * @param stored whether a state file keeps the data
      * @param lostElsewhere whether another step has lost partition states or messages
      */
-    record Own(boolean plain, boolean restarts, Data data, boolean onlyCopy, boolean stored, boolean lostElsewhere) {}
+    record Own(boolean plain, boolean restarts, Data data, boolean stored, boolean lostElsewhere) {}
 
     /**
      * @param nanos the time since the handoff began, or since the last offer began or ended

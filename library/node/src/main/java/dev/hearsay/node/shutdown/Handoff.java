@@ -49,7 +49,6 @@ final class Handoff {
     private final NodePresence presence;
     private final NodeSharedState state;
     private final StateHandoff core;
-    private final boolean onlyCopy;
     private Offer offer = Offer.NOT_MADE;
     private long since;
     private @Nullable CompletableFuture<Void> seedsAsked;
@@ -64,7 +63,6 @@ final class Handoff {
         this.state = context.feature(NodeSharedState.class);
         this.core = state.handoff();
         this.since = loop.nanoTime();
-        this.onlyCopy = core.hasUnconfirmedWrites() || core.hasInheritedRecently(since);
     }
 
     Step begin() {
@@ -136,7 +134,7 @@ final class Handoff {
                 ? arrival.awaitsFirstReply()
                 : !context.lifecycle().hasArrived() && context.joining();
         return new Evidence(
-                new Evidence.Own(intent.plain, intent.restarts, data, onlyCopy, state.isStored(), lostElsewhere),
+                new Evidence.Own(intent.plain, intent.restarts, data, state.isStored(), lostElsewhere),
                 new Evidence.Search(
                         core.isTransferring() ? Offer.TRANSFERRING : offer,
                         loop.nanoTime() - since,

@@ -36,13 +36,13 @@ enum Succession {
     /** How long others have to say that they are stopping too. */
     static final long NOTICE_NANOS = 1_000_000_000;
 
-    /** A plain close hands off only if data is at risk. Absent members may be beyond a split, and lack even confirmed writes. */
+    /** Even confirmed writes need a successor, because the members that have confirmed them may be gone. */
     static boolean isNeeded(Evidence known) {
-        Own own = known.own();
-        return !own.plain()
-                || own.onlyCopy()
-                || own.lostElsewhere()
-                || (own.data() != Data.NONE && known.others().absent());
+        return !known.own().plain() || !hasNothingToLose(known);
+    }
+
+    private static boolean hasNothingToLose(Evidence known) {
+        return known.own().data() == Data.NONE && !known.own().lostElsewhere();
     }
 
     static Succession of(Evidence known) {
@@ -65,15 +65,14 @@ enum Succession {
         if (known.search().newCandidate()) {
             return OFFER;
         }
-        boolean awaitsAbsentee = known.own().onlyCopy()
+        boolean awaitsAbsentee = leavesStateBehind(known)
                 && !known.own().stored()
                 && known.others().absent();
         return awaitsAbsentee || !known.search().seedsAsked() ? SEARCH : conclude(known);
     }
 
     private static Succession conclude(Evidence known) {
-        boolean handedOver = known.own().data() == Data.NONE && !known.own().lostElsewhere();
-        return handedOver || othersHaveStopped(known) || known.search().nanos() >= NOTICE_NANOS
+        return hasNothingToLose(known) || othersHaveStopped(known) || known.search().nanos() >= NOTICE_NANOS
                 ? atEnd(known)
                 : ANNOUNCE;
     }

@@ -33,7 +33,7 @@ class SuccessionTest {
             SEARCH      | UNCONFIRMED_WRITES | UNANSWERED   |    50 | ENDED              | plain
             SEARCH      | UNCONFIRMED_WRITES | UNANSWERED   |  9000 | SILENT             | seedsAsked plain
             # The offer has succeeded.
-            DONE        | NONE               | ENDED        |     0 | RUNNING SILENT     | onlyCopy absent newCandidate
+            DONE        | NONE               | ENDED        |     0 | RUNNING SILENT     | absent newCandidate
             LAST_MEMBER | NONE               | ENDED        |     0 | STOPPING           | ''
             ANNOUNCE    | NONE               | ENDED        |   999 | RUNNING            | lostElsewhere
             LOST        | NONE               | ENDED        |  1000 | RUNNING            | lostElsewhere stored
@@ -41,14 +41,15 @@ class SuccessionTest {
             # The offer has failed.
             OFFER       | VALUES             | ENDED        |  5000 | RUNNING            | seedsAsked newCandidate
             SEARCH      | VALUES             | ENDED        |  2000 | ENDED              | ''
-            SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent onlyCopy
-            SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent onlyCopy plain
-            DONE        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked absent onlyCopy stored
-            ANNOUNCE    | VALUES             | ENDED        |   999 | SILENT             | seedsAsked absent
-            LOST        | VALUES             | ENDED        |  1000 | SILENT             | seedsAsked absent
+            SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent
+            SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent plain
+            DONE        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked absent stored
+            SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent
+            ANNOUNCE    | VALUES             | ENDED        |   999 | RUNNING            | seedsAsked
+            LOST        | VALUES             | ENDED        |  1000 | RUNNING            | seedsAsked
             DONE        | TRACES             | ENDED        |  1000 | SILENT             | seedsAsked absent
-            LAST_MEMBER | UNCONFIRMED_WRITES | ENDED        |     0 | ENDED              | seedsAsked onlyCopy
-            LOST        | UNCONFIRMED_WRITES | ENDED        |     0 | ENDED              | seedsAsked onlyCopy missed
+            LAST_MEMBER | UNCONFIRMED_WRITES | ENDED        |     0 | ENDED              | seedsAsked
+            LOST        | UNCONFIRMED_WRITES | ENDED        |     0 | ENDED              | seedsAsked missed
             LOST        | VALUES             | ENDED        |  1000 | STOPPING           | seedsAsked
             LOST        | VALUES             | ENDED        |  1000 | RESTARTING         | seedsAsked
             LAST_MEMBER | VALUES             | ENDED        |     0 | RESTARTING ENDED   | seedsAsked restarts
@@ -67,7 +68,7 @@ class SuccessionTest {
             LOST        | VALUES             | TRANSFERRING | RUNNING | ''
             DONE        | VALUES             | TRANSFERRING | RUNNING | stored
             DONE        | NONE               | UNANSWERED   | RUNNING | ''
-            LOST        | UNCONFIRMED_WRITES | ENDED        | SILENT  | absent onlyCopy
+            LOST        | UNCONFIRMED_WRITES | ENDED        | SILENT  | absent
             LAST_MEMBER | UNCONFIRMED_WRITES | UNANSWERED   | ENDED   | lostElsewhere
             """)
     void deadlineForcesAnOutcome(Succession outcome, Data data, Offer offer, String others, String facts) {
@@ -78,13 +79,11 @@ class SuccessionTest {
     @CsvSource(delimiter = '|', textBlock = """
             # needed | data   | facts
             true     | NONE   | ''
-            false    | VALUES | plain
-            true     | VALUES | plain onlyCopy
+            true     | VALUES | plain
             true     | NONE   | plain lostElsewhere
-            true     | VALUES | plain absent
             false    | NONE   | plain absent
             """)
-    void plainCloseHandsOffOnlyDataThatIsAtRisk(boolean needed, Data data, String facts) {
+    void plainCloseHandsOffAllData(boolean needed, Data data, String facts) {
         assertEquals(needed, Succession.isNeeded(evidence(data, Offer.NOT_MADE, 0, "RUNNING", facts)));
     }
 
@@ -97,7 +96,6 @@ class SuccessionTest {
                         facts.remove("plain"),
                         facts.remove("restarts"),
                         data,
-                        facts.remove("onlyCopy"),
                         facts.remove("stored"),
                         facts.remove("lostElsewhere")),
                 new Evidence.Search(

@@ -3,6 +3,7 @@ package dev.hearsay.node.shutdown;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
@@ -138,6 +139,45 @@ class PlainCloseTest {
         assertFalse(awaitReport(clusters, cluster, ofSeconds(5)).lostData());
         assertEquals(
                 value, clusters.cluster(0).state().map("orders", Codec.TEXT).get("last"));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void aNewcomerThatIsStillJoiningGetsTheOnlyCopy(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters =
+                builder.seeds(0, 1, 2).start().run(ofSeconds(10)).crash(2);
+        writeAndCrash(clusters, 1);
+        Cluster last = clusters.run(ofSeconds(60)).cluster(0);
+        Cluster newcomer = clusters.restart(2);
+        while (last.member("n2").orElseThrow().status() != Status.ALIVE) {
+            clusters.run(Duration.ofNanos(100_000));
+        }
+        assertNull(newcomer.state().map("orders", Codec.TEXT).get("last"));
+
+        last.close();
+
+        assertFalse(awaitReport(clusters, last, PROMISED).lostData());
+        clusters.await(newcomer.ready(), DEFAULT_TIMEOUT);
+        assertEquals("paid", newcomer.state().map("orders", Codec.TEXT).get("last"));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void aCrashedMembersWriteOutlastsAnOutageOfTheOnlySuccessor(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.seeds(0, 1, 2).start().run(ofSeconds(10));
+        clusters.isolate(2);
+        writeAndCrash(clusters, 1);
+        Cluster last = clusters.run(ofSeconds(30)).cluster(0);
+
+        last.close();
+        clusters.run(ofSeconds(15)).heal();
+
+        assertFalse(awaitReport(clusters, last, PROMISED).lostData());
+        assertEquals(
+                "paid", clusters.cluster(2).state().map("orders", Codec.TEXT).get("last"));
+    }
+
+    private static void writeAndCrash(SimulatedClusters clusters, int node) {
+        clusters.cluster(node).state().map("orders", Codec.TEXT).put("last", "paid").join();
+        clusters.run(ofSeconds(2)).crash(node);
     }
 
     @SimulatedTest(nodes = 2, seeds = 3)

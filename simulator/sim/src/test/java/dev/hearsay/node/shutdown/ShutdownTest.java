@@ -93,10 +93,18 @@ class ShutdownTest {
     @Test
     void plainCloseWithNothingToHandOverTakesNoTime() {
         start(3, 1);
-        write(1, 10);
         pool.run(ofSeconds(5));
 
         assertEquals(0, close(1).toMillis());
+    }
+
+    @Test
+    void plainCloseWithConfirmedWritesTakesAFewRoundTrips() {
+        start(3, 1);
+        write(1, 10);
+        pool.run(ofSeconds(5));
+
+        assertTrue(close(1).toMillis() < 20);
     }
 
     @ParameterizedTest

@@ -117,7 +117,6 @@ public final class Responder {
         for (Entry entry : entries) {
             context.receiver().receive(entry, hops, now, out);
         }
-        handoff.onOffered(entries, now);
         reply(stream, List.of(), handoff.begun() || context.merging().refusals() != refusals, false, now, out);
     }
 

@@ -100,7 +100,6 @@ public final class StateHandoff {
      */
     private boolean overStream;
 
-    private @Nullable Long inheritedAt;
     private long comparedAt;
     private long progressAt;
     private long begunAt;
@@ -334,18 +333,6 @@ public final class StateHandoff {
     /** Returns whether a member that stays has confirmed everything. */
     public boolean hasReceipt() {
         return receipt;
-    }
-
-    /** Notes that another member has offered entries, which may have no other copy. */
-    void onOffered(List<Entry> entries, long now) {
-        if (entries.stream().anyMatch(StateHandoff::isData)) {
-            inheritedAt = now;
-        }
-    }
-
-    /** Returns whether offered entries may not have spread yet. */
-    public boolean hasInheritedRecently(long now) {
-        return inheritedAt != null && now - inheritedAt < PATIENCE_NANOS;
     }
 
     /** Counts another member's fetch from this node as progress. */
