@@ -76,16 +76,27 @@ public record Comparison(
         int next = 0;
         List<AtPoint> points = new ArrayList<>();
         for (Map.Entry<Map<String, String>, List<TestedMetric>> point : tested.entrySet()) {
-            List<Finding> findings = new ArrayList<>();
-            for (TestedMetric metric : point.getValue()) {
-                findings.add(metric.judged(correction, metric.differs() ? next++ : -1, least));
-            }
             List<Row> rows = before.points().getOrDefault(point.getKey(), List.of());
             List<Row> others = after.points().getOrDefault(point.getKey(), List.of());
+            List<Finding> findings = new ArrayList<>();
+            for (TestedMetric metric : point.getValue()) {
+                Finding finding = metric.judged(correction, metric.differs() ? next++ : -1, least);
+                findings.add(restsOnLowerBounds(finding, rows, others) ? finding.as(Verdict.UNFINISHED) : finding);
+            }
             points.add(new AtPoint(
                     point.getKey(), rows.size(), others.size(), sameRuns(rows, others), List.copyOf(findings)));
         }
         return new Comparison(before, after, least, points, onlyBefore, onlyAfter, differing.size());
+    }
+
+    /** A time that was cut short is not faster than another. */
+    private static boolean restsOnLowerBounds(Finding finding, List<Row> before, List<Row> after) {
+        List<Row> faster = switch (finding.verdict()) {
+            case BETTER -> after;
+            case WORSE -> before;
+            default -> List.of();
+        };
+        return faster.stream().anyMatch(row -> Finding.metric(finding.metric()).isLowerBound(row.metrics()));
     }
 
     /** Returns whether something got worse. */

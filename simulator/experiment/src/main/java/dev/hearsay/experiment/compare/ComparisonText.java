@@ -90,6 +90,10 @@ public final class ComparisonText {
             unseen.add(finding.metric() + (known ? " (" + percent(visible) + ")" : ""));
         }
         list(text, "no change seen (a greater one than in brackets would have been seen): ", unseen);
+        list(
+                text,
+                "no verdict, because the shorter times include unfinished measurements: ",
+                with(point, Verdict.UNFINISHED).stream().map(Finding::metric).toList());
         tooFew(text, comparison, with(point, Verdict.TOO_FEW));
         for (Finding finding : with(point, Verdict.ONE_SIDED)) {
             text.append("  measured only ")

@@ -51,6 +51,8 @@ record Finding(
         TOO_FEW,
         /** Every pair of runs, or every run, has the same value. */
         EQUAL,
+        /** The lower values are from unfinished measurements, so their true values may be the higher ones. */
+        UNFINISHED,
         /** Only one of the results has it. */
         ONE_SIDED
     }

@@ -71,7 +71,8 @@ final class StateMerge {
             return;
         }
         measured.put("state-diverged", diverged);
-        if (mergedAt < 0) {
+        // States that are equal when an endless fault begins have not merged.
+        if (mergedAt < 0 || (cluster.scenario.endlessFault().isPresent() && versions() > 1)) {
             measured.unfinished("state-merge", (cluster.now() - since) / 1e9, "and they differ to the end");
         } else {
             measured.finished("state-merge", (mergedAt - since) / 1e9);

@@ -92,15 +92,14 @@ final class Checks {
     }
 
     private void agreement(Expectation expectation, String key) {
-        for (Fault fault : scenario.faults()) {
-            if (!fault.action().heals() && !fault.when().ends()) {
-                problems.add(
-                        expectation.line(),
-                        key,
-                        "cannot come: '" + fault.text() + "' in line " + fault.line()
-                                + " never ends. Give it 'for', or do not expect agreement");
-                return;
-            }
+        Fault endless = scenario.endlessFault().orElse(null);
+        if (endless != null) {
+            problems.add(
+                    expectation.line(),
+                    key,
+                    "cannot come: '" + endless.text() + "' in line " + endless.line()
+                            + " never ends. Give it 'for', or do not expect agreement");
+            return;
         }
         Duration left = scenario.duration().minus(scenario.lastFault());
         if (left.isNegative() || left.isZero()) {

@@ -14,7 +14,10 @@ public final class Headline {
 
     private Headline() {}
 
-    /** Returns the sentence with its figures; empty if the scenario has none, or an invariant broke. */
+    /**
+     * Returns the sentence with its figures. If one of them is unfinished, the sentence would claim an end that has not come, so
+     * another says that instead. Empty if the scenario has no headline, or the run has failed otherwise.
+     */
     public static Optional<String> of(RunResult result) {
         String form;
         try {
@@ -23,7 +26,15 @@ public final class Headline {
         } catch (ScenarioException notYaml) {
             return Optional.empty();
         }
-        return form.isEmpty() || result.violation().isPresent()
+        Optional<String> unfinished = PLACE.matcher(form)
+                .results()
+                .map(place -> place.group(1))
+                .filter(name -> Metric.named(name).isLowerBound(result.metrics()))
+                .findFirst();
+        if (unfinished.isPresent() && result.violation().isEmpty()) {
+            return unfinished.map(name -> "A measurement has not finished: " + name + " " + figure(name, result) + ".");
+        }
+        return form.isEmpty() || !result.passed()
                 ? Optional.empty()
                 : Optional.of(PLACE.matcher(form)
                         .replaceAll(place -> Matcher.quoteReplacement(figure(place.group(1), result))));

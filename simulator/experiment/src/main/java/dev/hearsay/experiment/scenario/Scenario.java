@@ -44,4 +44,11 @@ public record Scenario(
                 .map(fault -> fault.when().last().plus(fault.action().aftermath(members.count())))
                 .reduce(Duration.ZERO, (a, b) -> a.compareTo(b) > 0 ? a : b);
     }
+
+    /** Returns a fault that keeps members apart to the end, if there is one. */
+    public Optional<Fault> endlessFault() {
+        return faults.stream()
+                .filter(fault -> !fault.action().heals() && !fault.when().ends())
+                .findFirst();
+    }
 }

@@ -92,6 +92,30 @@ class UnfinishedTest {
     }
 
     @Test
+    void statesThatWereEqualWhenAnEndlessSplitBeganHaveNotMerged() {
+        RunResult result = run("""
+                headline: Merged after {state-merge}.
+                duration: 30s
+                faults:
+                  - {at: 5s, partition: {between: n0..n2}}
+                workload:
+                  state: {every: 1s, start: 10s, from: n0}
+                expect:
+                  state-merge: at most 1s
+                """);
+        assertEquals(List.of("at least 25 s, and they differ to the end"), verdicts(result));
+        assertEquals(
+                "A measurement has not finished: state-merge ≥ 25 s.",
+                TextSummary.lines(result, false).get(0));
+    }
+
+    @Test
+    void aFailedRunDoesNotClaimItsHeadline() {
+        RunResult result = run("headline: All is well.\nduration: 5s\nexpect: {suspicions: 1}");
+        assertTrue(TextSummary.lines(result, false).get(0).startsWith("s: "));
+    }
+
+    @Test
     void aTrueSuspicionIsNoFalseOne() {
         RunResult result = run("duration: 40s\nfaults: [{at: 5s, power-off: n5}]");
         assertEquals(7, result.metrics().get("suspicions"));

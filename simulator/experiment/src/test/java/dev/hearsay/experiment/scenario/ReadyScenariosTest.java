@@ -42,7 +42,7 @@ class ReadyScenariosTest {
         Scenario scenario = ScenarioFile.read(name, ReadyScenarios.file(name), small ? List.of() : List.of(SMALL));
         RunResult result = ScenarioRun.run(scenario, scenario.seed(), Progress.SILENT);
         String headline = TextSummary.lines(result, false).get(0);
-        if (headline.startsWith(name + ":") || headline.contains("unknown")) {
+        if (headline.startsWith(name + ":") || headline.contains("unknown") || headline.contains("≥")) {
             return name + " does not begin with its result: " + headline;
         }
         return result.passed() ? null : name + ": " + result.verdicts() + " " + result.violation();
