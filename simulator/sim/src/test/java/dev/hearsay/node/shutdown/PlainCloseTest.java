@@ -145,7 +145,7 @@ class PlainCloseTest {
     void aNewcomerThatIsStillJoiningGetsTheOnlyCopy(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters =
                 builder.seeds(0, 1, 2).start().run(ofSeconds(10)).crash(2);
-        writeAndCrash(clusters, 1);
+        write(clusters, 1).await(clusters.terminate(1), PROMISED);
         Cluster last = clusters.run(ofSeconds(60)).cluster(0);
         Cluster newcomer = clusters.restart(2);
         while (last.member("n2").orElseThrow().status() != Status.ALIVE) {
@@ -164,7 +164,7 @@ class PlainCloseTest {
     void aCrashedMembersWriteOutlastsAnOutageOfTheOnlySuccessor(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters = builder.seeds(0, 1, 2).start().run(ofSeconds(10));
         clusters.isolate(2);
-        writeAndCrash(clusters, 1);
+        write(clusters, 1).crash(1);
         Cluster last = clusters.run(ofSeconds(30)).cluster(0);
 
         last.close();
@@ -175,9 +175,9 @@ class PlainCloseTest {
                 "paid", clusters.cluster(2).state().map("orders", Codec.TEXT).get("last"));
     }
 
-    private static void writeAndCrash(SimulatedClusters clusters, int node) {
+    private static SimulatedClusters write(SimulatedClusters clusters, int node) {
         clusters.cluster(node).state().map("orders", Codec.TEXT).put("last", "paid").join();
-        clusters.run(ofSeconds(2)).crash(node);
+        return clusters.run(ofSeconds(2));
     }
 
     @SimulatedTest(nodes = 2, seeds = 3)
