@@ -15,6 +15,7 @@ function check(sandbox, path) {
 const ann = await assistant("ann");
 const { task } = await ann.call("task_add", { title: "Add tax" });
 const { task: spare } = await ann.call("task_add", { title: "Write the docs" });
+const { task: dropped } = await ann.call("task_add", { title: "Rewrite it all" });
 await ann.call("claim", { task, paths: ["cart.ts"] });
 
 assert.equal(check(READ_ONLY, "pay.ts"), "0");
@@ -27,6 +28,9 @@ await assert.rejects(bob.call("claim", { task }), /held by 'ann'/);
 await assert.rejects(bob.call("claim", { paths: ["*.ts"] }), /held by 'ann'/);
 await ann.call("release", { task, result: "done" });
 await assert.rejects(bob.call("claim", { task }), /held by 'ann'/, "a finished task is given out again");
+await ann.call("task_add", { task: dropped, action: "cancel" });
+await assert.rejects(bob.call("claim", { task: dropped }), /held by 'ann'/, "a cancelled task is given out");
+assert.match(`${(await bob.call("send", { text: "hello" })).warnings}`, /'ann' runs in this project/);
 assert.equal((await bob.call("claim")).task, spare);
 await assert.rejects(ann.call("claim", { task: spare }), /held by 'bob'/);
 while (!/'bob' runs in this project/.test((await ann.call("status")).warnings)) await ann.call("wait", { seconds: 1 });

@@ -84,7 +84,7 @@ public final class Tools {
         return introduce(client)
                 .thenCompose(open -> run(open, tool, tool.arguments(arguments), cancelled)
                         .thenCompose(report -> tool == Tool.WAIT ? completedFuture(report) : withUnread(open, report)))
-                .thenCompose(report -> tool.reads() || tool == Tool.CLAIM || tool == Tool.WAIT
+                .thenCompose(report -> tool.reads() || tool == Tool.CLAIM || tool == Tool.WAIT || tool == Tool.SEND
                         ? withWarnings(report)
                         : completedFuture(report))
                 .thenApply(report -> result(new String(JsonValues.write(report), UTF_8), false))

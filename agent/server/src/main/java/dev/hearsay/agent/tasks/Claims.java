@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * What one member holds.
  *
- * @param tasks their ids. A member's own list includes those that it has finished, which a process apart from it takes for open
+ * @param tasks their ids. A member's own list includes those that it has finished or cancelled, which a process apart from it takes for open
  * @param worktrees those of its tasks or, if it holds none, the one in which it was started
  */
 public record Claims(String member, List<String> tasks, List<String> paths, List<String> worktrees) {

@@ -114,7 +114,7 @@ final class Plan {
         if (task.stage() == Task.Stage.DONE || task.stage() == Task.Stage.CANCELLED) {
             throw Refusals.closed(task);
         }
-        return endClaim(task, Step.Kind.CANCELLED, reason);
+        return endClaim(task, Step.Kind.CANCELLED, reason).thenRunAsync(() -> work.onCancelled(task.id()), loop);
     }
 
     /** A suspended holder is not listed, but would go on with its task. So an open claim in the history is enough. */

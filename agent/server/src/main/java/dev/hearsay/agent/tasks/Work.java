@@ -53,7 +53,7 @@ final class Work {
     private final Author author;
     private final Claims.Exchange exchange;
 
-    /** The tasks that this member has finished. */
+    /** The tasks that this member has finished or cancelled. */
     private final Set<String> finished = new TreeSet<>();
 
     /** The tasks that callers work on, each with the number of the step that claimed it. */
@@ -133,6 +133,12 @@ final class Work {
                         .map(where -> new String(where, UTF_8))
                         .toList()
                 : ofTasks;
+    }
+
+    /** Keeps processes that this member cannot reach from taking a task that it has cancelled. */
+    void onCancelled(String id) {
+        finished.add(id);
+        publish();
     }
 
     void publish() {
