@@ -72,7 +72,9 @@ enum Succession {
     }
 
     private static Succession conclude(Evidence known) {
-        return hasNothingToLose(known) || othersHaveStopped(known) || known.search().nanos() >= NOTICE_NANOS
+        return hasNothingToLose(known)
+                        || othersHaveStopped(known)
+                        || known.search().nanos() >= NOTICE_NANOS
                 ? atEnd(known)
                 : ANNOUNCE;
     }

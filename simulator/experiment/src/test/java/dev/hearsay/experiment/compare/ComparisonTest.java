@@ -50,7 +50,8 @@ class ComparisonTest {
         Comparison comparison = compare(
                 side("a", 1, 20, seed -> Map.of("detection-all.max", 5 + noise(seed, 1))),
                 side("b", 1, 20, seed -> Map.of("detection-all.max", 2.0, "detection-all.unfinished", 1.0)));
-        assertEquals(Verdict.UNFINISHED, finding(comparison, "detection-all.max").verdict());
+        assertEquals(
+                Verdict.UNFINISHED, finding(comparison, "detection-all.max").verdict());
         assertTrue(ComparisonText.show(comparison).contains("unfinished measurements: detection-all.max"));
     }
 

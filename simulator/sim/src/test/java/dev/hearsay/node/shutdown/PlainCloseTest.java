@@ -176,7 +176,11 @@ class PlainCloseTest {
     }
 
     private static SimulatedClusters write(SimulatedClusters clusters, int node) {
-        clusters.cluster(node).state().map("orders", Codec.TEXT).put("last", "paid").join();
+        clusters.cluster(node)
+                .state()
+                .map("orders", Codec.TEXT)
+                .put("last", "paid")
+                .join();
         return clusters.run(ofSeconds(2));
     }
 
