@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +87,67 @@ class DifferencesTest {
                                     .mapToLong(node -> node.core().counters().get(Counter.PUSH_PULLS_EQUAL))
                                     .sum()
                             - equal);
+        });
+    }
+
+    /** Of 14 machines, 0 to 3 stay. Four fail, then 12 joins, four more fail, and 13 joins. */
+    private static Simulation withThreeGenerations(long seed) {
+        Simulation sim = Simulation.of(14).seed(seed).start();
+        IntStream.range(1, 12).forEach(node -> sim.join(node, 0));
+        sim.run(Duration.ofMinutes(1));
+        IntStream.range(4, 8).forEach(sim::crash);
+        sim.run(Duration.ofMinutes(1)).join(12, 0).run(Duration.ofMinutes(1));
+        IntStream.range(8, 12).forEach(sim::crash);
+        return sim.run(Duration.ofMinutes(1)).join(13, 0).run(SETTLED);
+    }
+
+    private static long unequalExchanges(Simulation sim) {
+        return sim.nodes().stream()
+                .filter(SimNode::isUp)
+                .map(node -> node.core().counters())
+                .mapToLong(counters -> counters.get(Counter.PUSH_PULLS) - counters.get(Counter.PUSH_PULLS_EQUAL))
+                .sum();
+    }
+
+    @Test
+    void membersThatFailedBeforeANewcomerCameMakeNoDifference() {
+        Seeds.each(5, seed -> {
+            Simulation sim = withThreeGenerations(seed);
+            long before = unequalExchanges(sim);
+
+            sim.run(SETTLED);
+
+            assertEquals(before, unequalExchanges(sim));
+        });
+    }
+
+    @Test
+    void aNewcomerStillGetsWhatItHasMissed() {
+        Seeds.each(5, seed -> {
+            Simulation sim = withThreeGenerations(seed);
+            Bytes news = Bytes.of((byte) 7);
+            sim.cut(sim.nodes(0, 13), sim.nodes(13, 14)).updateMeta(3, news).run(Duration.ofSeconds(1));
+            assertEquals(Bytes.EMPTY, sim.node(13).sees("n3").meta());
+
+            sim.heal().runUntil(() -> sim.node(13).sees("n3").meta().equals(news), Duration.ofSeconds(35));
+        });
+    }
+
+    /** Afterwards, the old members have the sum of the newcomer that never knew the first four. */
+    @Test
+    void aMissedForcedLeaveIsRepairedAlthoughItsSumIsANewcomers() {
+        Seeds.each(5, seed -> {
+            Simulation sim = withThreeGenerations(seed);
+            List<String> failed = List.of("n4", "n5", "n6", "n7");
+            sim.cut(sim.nodes(0, 3), sim.nodes(3, 4)).cut(sim.nodes(12, 14), sim.nodes(3, 4));
+            for (String name : failed) {
+                sim.command(0, "force-leave", (core, now, out) -> core.forceLeave(name, false, now, out));
+            }
+            sim.run(Duration.ofSeconds(2)).heal();
+
+            sim.runUntil(
+                    () -> failed.stream().allMatch(name -> sim.node(3).sees(name).state() == MemberState.LEFT),
+                    Duration.ofMinutes(3));
         });
     }
 }

@@ -55,6 +55,7 @@ public final class AntiEntropy {
     private final NodeContext node;
     private final Config config;
     private final SummedTable table;
+    private final UnsharedFailures failures;
     private final Digests digests;
     private final Membership membership;
     private final DelegateState above;
@@ -103,7 +104,8 @@ public final class AntiEntropy {
         this.membership = membership;
         this.above = above;
         this.forwarding = forwarding;
-        this.digests = new Digests(table, above);
+        this.failures = new UnsharedFailures(table);
+        this.digests = new Digests(table, above, failures);
         this.interval = new PushPullInterval(node);
     }
 
@@ -438,7 +440,7 @@ public final class AntiEntropy {
     public void onDeltaRequest(long stream, Delta remote, long now, Outbox out) {
         out.reply(stream, local(remote.parts()));
         if (!looksForeign(remote)) {
-            merge(remote.content(), now, out);
+            merge(remote.content(), within(remote.parts()), now, out);
         }
     }
 
@@ -449,7 +451,7 @@ public final class AntiEntropy {
             // Only the whole list tells another datacenter from a mixed pool.
             rejoin(NO_JOIN, exchange.with, true, out);
         } else if (exchange != null) {
-            merge(remote.content(), now, out);
+            merge(remote.content(), within(remote.parts()), now, out);
         }
     }
 
@@ -458,7 +460,7 @@ public final class AntiEntropy {
     }
 
     private Delta local(Bytes parts) {
-        Predicate<Member> different = member -> Digests.within(parts, member.name());
+        Predicate<Member> different = within(parts);
         List<Claim> claims = new ArrayList<>();
         for (int i = 0; i < table.size(); i++) {
             Member member = table.at(i);
@@ -469,10 +471,19 @@ public final class AntiEntropy {
         return new Delta(parts, new PushPull(false, List.copyOf(claims), above.state(different)));
     }
 
+    private static Predicate<Member> within(Bytes parts) {
+        return member -> Digests.within(parts, member.name());
+    }
+
     private void merge(PushPull remote, long now, Outbox out) {
+        merge(remote, member -> true, now, out);
+    }
+
+    private void merge(PushPull remote, Predicate<Member> covered, long now, Outbox out) {
         counters.count(Counter.PUSH_PULLS);
         membership.merge(remote.claims(), now, out);
         above.merge(remote, now, out);
+        failures.learn(remote.claims(), covered);
     }
 
     private @Nullable String refuseMerge(PushPull remote) {

@@ -14,8 +14,10 @@ final class Digests {
 
     private final SummedTable table;
     private final DelegateState above;
+    private final UnsharedFailures failures;
 
-    Digests(SummedTable table, DelegateState above) {
+    Digests(SummedTable table, DelegateState above, UnsharedFailures failures) {
+        this.failures = failures;
         this.table = table;
         this.above = above;
     }
@@ -34,9 +36,10 @@ final class Digests {
         return above.digest(table.sum(), parts);
     }
 
-    /** Returns whether the other side believes exactly what this node does, and remembers the same events. */
+    /** Returns whether the other side believes what this node does, apart from unshared failures, and remembers the same events. */
     boolean agrees(Digest remote) {
-        return remote.sum() == table.sum() && above.agrees(remote);
+        long offset = remote.sum() - table.sum();
+        return (offset == 0 || failures.explains(offset)) && above.agrees(remote);
     }
 
     /**
