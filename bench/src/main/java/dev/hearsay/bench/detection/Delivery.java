@@ -104,6 +104,7 @@ public final class Delivery {
         if (withCold) {
             cold.add(IsolatedTrial.start(HEARSAY));
             cold.add(IsolatedTrial.start(JGROUPS));
+            cold.add(IsolatedTrial.start(HAZELCAST));
             cold.forEach(trial -> trial.take(Trial.Step.START));
         }
         for (Process stopwatch : stopwatches.values()) {
