@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>By default, all members of a JVM share one runtime, which starts with the first member and ends with the last. All
  * threads are daemons named {@code hearsay-...}: at most {@value #LOOPS} event loops, {@value #RESOLVER_THREADS}
- * threads for name lookups, one for TLS, and one pool each for listeners, request handlers and functions chained to futures. All but the loops end
- * when idle.
+ * threads for name lookups, one for TLS, and one pool each for listeners, request handlers and functions chained to futures. They end when
+ * idle, except for the loops and up to three threads of the listeners' pool.
  *
  * <p>Thread-safe.
  */
@@ -69,6 +69,7 @@ public final class HearsayRuntime implements AutoCloseable {
     HearsayRuntime(int count) {
         this.loops = ClassLoaderLeaks.prepare(() -> TRANSPORT.loops(count, threads.forNodes("hearsay-loop")));
         this.callbacks = new CallbackThreads("hearsay-callback", threads.forApplications("hearsay-callback"));
+        callbacks.keepFirstThreads();
         this.handlers = new CallbackThreads("hearsay-request", threads.forApplications("hearsay-request"));
         this.following = new CallbackThreads("hearsay-future", threads.forApplications("hearsay-future"));
         this.resolvers = pool(RESOLVER_THREADS, new LinkedBlockingQueue<>(), threads.forNodes("hearsay-resolver"));

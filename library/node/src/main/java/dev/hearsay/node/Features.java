@@ -75,6 +75,10 @@ final class Features implements Feature {
 
     @Override
     public void onEvents(List<Event> events) {
+        // No feature reads user events, and listeners must not wait for each feature to skip one.
+        if (events.size() == 1 && events.get(0) instanceof Event.UserEvent) {
+            return;
+        }
         for (Feature feature : running) {
             feature.onEvents(events);
         }

@@ -146,7 +146,8 @@ class DifferencesTest {
             sim.run(Duration.ofSeconds(2)).heal();
 
             sim.runUntil(
-                    () -> failed.stream().allMatch(name -> sim.node(3).sees(name).state() == MemberState.LEFT),
+                    () -> failed.stream()
+                            .allMatch(name -> sim.node(3).sees(name).state() == MemberState.LEFT),
                     Duration.ofMinutes(3));
         });
     }

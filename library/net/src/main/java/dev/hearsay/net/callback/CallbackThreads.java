@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  *   <li>Tasks are slow, and more threads would help: the present ones mostly wait, or processors are left.
  * </ul>
  *
- * <p>Tasks are not timed, because reading the clock would slow short ones down. Idle threads end.
+ * <p>Tasks are not timed, because reading the clock would slow short ones down. Idle threads end,
+ * except after {@link #keepFirstThreads}.
  */
 public final class CallbackThreads extends ThreadPoolExecutor {
 
@@ -101,6 +102,12 @@ public final class CallbackThreads extends ThreadPoolExecutor {
                 0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, new DiscardPolicy());
         queue().onUnattended(this::beginToWatch);
         allowCoreThreadTimeOut(true);
+    }
+
+    /** Keeps the first {@value #THREADS} threads and the watching one once they have started, so a rare task waits for no start. */
+    public void keepFirstThreads() {
+        allowCoreThreadTimeOut(false);
+        watcher.setCorePoolSize(1);
     }
 
     @Override

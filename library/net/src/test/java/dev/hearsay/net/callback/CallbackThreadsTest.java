@@ -95,6 +95,25 @@ class CallbackThreadsTest {
     }
 
     @Test
+    void keptThreadsOutlastTheOthersAndRunTheNextTask() throws Exception {
+        threads.keepFirstThreads();
+        threads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+        CountDownLatch all = new CountDownLatch(2 * CallbackThreads.THREADS);
+        for (int i = 0; i < 2 * CallbackThreads.THREADS; i++) {
+            var unused = threads.submit(() -> {
+                all.countDown();
+                return all.await(20, TimeUnit.SECONDS);
+            });
+        }
+        assertTrue(all.await(20, TimeUnit.SECONDS), threads::toString);
+
+        Await.until(threads::toString, () -> threads.getPoolSize() <= CallbackThreads.THREADS);
+
+        assertEquals(CallbackThreads.THREADS, threads.getPoolSize());
+        assertTrue(threads.submit(() -> true).get(20, TimeUnit.SECONDS));
+    }
+
+    @Test
     void a_thousand_short_tasks_at_once_run_on_few_threads() throws Exception {
         CountDownLatch done = new CountDownLatch(1_000);
         for (int i = 0; i < 1_000; i++) {

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * A feature overrides only what it needs, and reaches the node through its {@link FeatureContext}.
  */
 public interface Feature {
-    /** Takes the events of the last turns, such as changes of members, before the application's listeners do. */
+    /** Takes the events of the last turns, such as changes of members, before the application's listeners do. User events may be left out. */
     default void onEvents(List<Event> events) {}
 
     /**
