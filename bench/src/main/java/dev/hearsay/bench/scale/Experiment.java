@@ -17,7 +17,7 @@ final class Experiment {
     private static final int KILLS = 3;
     static final int VICTIMS = KILLS + 1;
 
-    /** Longer than the 30 s in which a new member compares its list more often. */
+    /** Longer than the 30 s between push/pulls, so that the work of the start has ended. */
     private static final Duration SETTLING = Duration.ofSeconds(35);
 
     private static final Duration REST = Duration.ofSeconds(15);

@@ -89,7 +89,7 @@ public final class RealScale {
     private static String cell(List<Double> values) {
         return switch (values.size()) {
             case 0 -> "";
-            case 1 -> Spread.number(values.get(0));
+            case 1 -> values.get(0) == 0 ? "0" : Spread.number(values.get(0));
             default -> Spread.of(values).toString();
         };
     }

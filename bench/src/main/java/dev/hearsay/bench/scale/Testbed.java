@@ -56,7 +56,7 @@ interface Testbed extends AutoCloseable {
     /** Starts all members. */
     void start() throws Exception;
 
-    /** Returns whether every member is ready and lists all others. */
+    /** Returns whether every member lists all others. */
     boolean isComplete() throws Exception;
 
     /** Returns the total, or NaN if it cannot be measured here. */
