@@ -160,20 +160,26 @@ public final class CallbackThreads extends ThreadPoolExecutor {
         }
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // If the loop ends first, an idle thread finds the task.
         public void executeForNews(Runnable task) {
+            enqueue(task);
+            if (!gathersNews()) {
+                wakeAfterBatch(0);
+            }
+        }
+
+        /** Returns whether a scheduled wake-up will find the news. */
+        @SuppressWarnings("FutureReturnValueIgnored") // If the loop ends first, an idle thread finds the task.
+        private boolean gathersNews() {
             if (!loop.inEventLoop() || loop.isShuttingDown() || due) {
-                execute(task);
-            } else if (gathering) {
-                enqueue(task);
-            } else if (newsWakes.open(System.nanoTime())) {
+                return false;
+            }
+            if (!gathering && newsWakes.open(System.nanoTime())) {
                 newsWakes.spend(1);
-                execute(task);
-            } else {
+            } else if (!gathering) {
                 gathering = true;
-                enqueue(task);
                 loop.schedule(this::endGathering, NEWS_NANOS, TimeUnit.NANOSECONDS);
             }
+            return gathering;
         }
 
         private void endGathering() {
@@ -188,6 +194,10 @@ public final class CallbackThreads extends ThreadPoolExecutor {
 
         private void submit(Runnable task, int replies) {
             enqueue(task);
+            wakeAfterBatch(replies);
+        }
+
+        private void wakeAfterBatch(int replies) {
             if (!loop.inEventLoop() || loop.isShuttingDown() || !(loop instanceof SingleThreadEventExecutor tasks)) {
                 wake();
                 return;
