@@ -31,7 +31,7 @@ public record Locality(String region, String zone) implements Comparable<Localit
     }
 
     public boolean isKnown() {
-        return !equals(UNKNOWN);
+        return !region.isEmpty() || !zone.isEmpty();
     }
 
     /** A missing region counts as the other one, so that look-ups stay balanced while the tag is being added. */

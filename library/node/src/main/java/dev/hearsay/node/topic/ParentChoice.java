@@ -185,8 +185,8 @@ final class ParentChoice {
         if (parent != null
                 && state == State.PUSHING
                 && !parent.ahead()
-                && now - graftedAt >= DETOUR_NANOS
-                && tree.isDetour(parent)) {
+                && tree.isDetour(parent)
+                && now - graftedAt >= DETOUR_NANOS) {
             parent.prune();
             forget(parent);
         }
