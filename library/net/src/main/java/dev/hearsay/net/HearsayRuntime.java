@@ -170,6 +170,7 @@ public final class HearsayRuntime implements AutoCloseable {
     record Lane(
             EventLoop loop,
             PushPullQueue pushPulls,
+            ScratchBuffer scratch,
             GcTime gc,
             PauseLog pauses,
             Executor callbacks,
@@ -180,6 +181,7 @@ public final class HearsayRuntime implements AutoCloseable {
         return new Lane(
                 loop,
                 new PushPullQueue(),
+                new ScratchBuffer(),
                 gc,
                 new PauseLog(),
                 callbacks.from(loop),

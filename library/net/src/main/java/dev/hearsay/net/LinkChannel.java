@@ -20,12 +20,19 @@ import io.netty.channel.WriteBufferWaterMark;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A link's TCP connection. Chunks written in one round of the loop share records and one flush. On the loop. */
+/**
+ * A link's TCP connection. Chunks written in one round of the loop share records and one flush. On the loop.
+ *
+ * <p>Only the flush touches Netty's buffers and pipeline. Otherwise the JIT would compile them anew into each method
+ * that sends a frame, which takes seconds of a new JVM's time.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel, which is heard.
 final class LinkChannel extends ChannelInboundHandlerAdapter implements Connection {
     /** After reading or writing so much, the link lets the loop serve probes and other links. */
@@ -36,21 +43,43 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
 
     private static final Logger log = LoggerFactory.getLogger(LinkChannel.class);
 
+    private static final class Chunk {
+        private final byte[] prefix;
+        private final byte[] body;
+        private final int offset;
+        private final int length;
+
+        Chunk(byte[] prefix, byte[] body, int offset, int length) {
+            this.prefix = prefix;
+            this.body = body;
+            this.offset = offset;
+            this.length = length;
+        }
+
+        /** Returns its size in a record. */
+        int bytes() {
+            return Integer.BYTES + prefix.length + length;
+        }
+
+        void copyTo(ByteBuffer record) {
+            record.putInt(prefix.length + length).put(prefix).put(body, offset, length);
+        }
+    }
+
     private final ChannelContext node;
     private final EventLoop loop;
+    private final ScratchBuffer scratch;
     private final LinkCodec codec;
     private final Runnable onAccepted;
+    private final Queue<Chunk> unsent = new ArrayDeque<>();
 
     @SuppressWarnings("NullAway.Init") // Set by both factories.
     private Channel channel;
 
     private @Nullable Listener listener;
-    private @Nullable ByteBuf record;
     private @Nullable Throwable dialFailure;
 
-    /** The size of the last record. The next one starts that large, and so need not grow step by step. */
-    private int lastRecordBytes;
-
+    private int unsentBytes;
     private int roundBytes;
     private boolean flushDue;
     private boolean resumeDue;
@@ -61,6 +90,7 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
     private LinkChannel(ChannelContext node, boolean opener, Runnable onAccepted) {
         this.node = node;
         this.loop = node.resources().lane().loop();
+        this.scratch = node.resources().lane().scratch();
         this.codec = new LinkCodec(node.driver()::wire, opener);
         this.onAccepted = onAccepted;
     }
@@ -108,7 +138,7 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
         // With a small heap, Netty's default allocator gets new memory for each large record.
         channel.config().setAllocator(PooledByteBufAllocator.DEFAULT);
         // Until the JIT has compiled AES, decrypting more at once would delay probes.
-        channel.config().<ReadBuffers>getRecvByteBufAllocator().maxMessagesPerRead(1);
+        channel.config().<ReadBuffers>getRecvByteBufAllocator().prefer(scratch).maxMessagesPerRead(1);
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ROUND_BYTES / 2, ROUND_BYTES));
         channel.writeAndFlush(Unpooled.wrappedBuffer(codec.greeting()));
     }
@@ -125,39 +155,46 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
 
     @Override
     public void write(byte[] prefix, byte[] body, int offset, int length) {
-        int bytes = Integer.BYTES + prefix.length + length;
-        if (record != null && record.writerIndex() + bytes > LinkCodec.MAX_CONTENT_BYTES) {
-            seal();
-        }
-        if (record == null) {
-            record = channel.alloc()
-                    .ioBuffer(Math.max(LinkCodec.HEADER_BYTES + bytes, lastRecordBytes) + LinkCodec.TRAILER_BYTES)
-                    .writerIndex(LinkCodec.HEADER_BYTES);
-        }
-        record.ensureWritable(bytes + LinkCodec.TRAILER_BYTES)
-                .writeInt(prefix.length + length)
-                .writeBytes(prefix)
-                .writeBytes(body, offset, length);
-        roundBytes += bytes;
+        Chunk chunk = new Chunk(prefix, body, offset, length);
+        unsent.add(chunk);
+        unsentBytes += chunk.bytes();
+        roundBytes += chunk.bytes();
         if (!flushDue) {
             flushDue = true;
             node.driver().execute(this::flush);
         }
     }
 
-    private void seal() {
-        ByteBuf full = record;
-        if (full != null) {
-            record = null;
-            lastRecordBytes = full.writerIndex();
-            full.writerIndex(codec.seal(full.nioBuffer(0, full.writerIndex() + LinkCodec.TRAILER_BYTES)));
-            channel.write(full);
+    /** Gives the channel all unsent chunks in one buffer. */
+    private void writeRecords() {
+        if (unsent.isEmpty()) {
+            return;
         }
+        // A record and the first chunk of the next exceed one record's content.
+        int mostRecords = 2 * unsentBytes / LinkCodec.MAX_CONTENT_BYTES + 1;
+        int room = unsentBytes + mostRecords * (LinkCodec.HEADER_BYTES + LinkCodec.TRAILER_BYTES);
+        ByteBuf buffer = scratch.take(room, channel.alloc());
+        int end = 0;
+        while (!unsent.isEmpty()) {
+            end += fillRecord(buffer.nioBuffer(end, room - end));
+        }
+        unsentBytes = 0;
+        channel.write(buffer.writerIndex(end));
+    }
+
+    /** Makes a record of as many chunks as fit into one, and returns its length. */
+    private int fillRecord(ByteBuffer record) {
+        record.position(LinkCodec.HEADER_BYTES);
+        int maxEnd = LinkCodec.HEADER_BYTES + LinkCodec.MAX_CONTENT_BYTES;
+        do {
+            unsent.remove().copyTo(record);
+        } while (!unsent.isEmpty() && record.position() + unsent.element().bytes() <= maxEnd);
+        return codec.seal(record.limit(record.position() + LinkCodec.TRAILER_BYTES));
     }
 
     private void flush() {
         flushDue = false;
-        seal();
+        writeRecords();
         channel.flush();
         if (channel.isActive() && channel.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
             fail("it does not read");
@@ -269,7 +306,7 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
         closed = true;
         // Without a file descriptor the channel never reached the loop.
         if (channel.isRegistered()) {
-            seal();
+            writeRecords();
             channel.flush().close();
         }
     }

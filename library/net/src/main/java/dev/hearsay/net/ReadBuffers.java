@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers for a stream's reads, whose first bytes stay unused. Netty's large buffers begin 16 bytes into a page, and the
@@ -12,10 +13,18 @@ import io.netty.util.UncheckedBooleanSupplier;
  */
 @SuppressWarnings("deprecation") // Handle is deprecated, and still what newHandle returns.
 final class ReadBuffers extends AdaptiveRecvByteBufAllocator {
-    private static final int UNUSED_BYTES = 64;
+    static final int UNUSED_BYTES = 64;
+
+    private @Nullable ScratchBuffer scratch;
 
     ReadBuffers(int maxBytes) {
         super(512, 2048, maxBytes);
+    }
+
+    /** Reads into that buffer from here on, whenever it is free. */
+    ReadBuffers prefer(ScratchBuffer buffer) {
+        scratch = buffer;
+        return this;
     }
 
     @Override
@@ -23,7 +32,7 @@ final class ReadBuffers extends AdaptiveRecvByteBufAllocator {
         return new Shifted((ExtendedHandle) super.newHandle());
     }
 
-    private static final class Shifted extends DelegatingHandle implements ExtendedHandle {
+    private final class Shifted extends DelegatingHandle implements ExtendedHandle {
         private final ExtendedHandle sizes;
 
         Shifted(ExtendedHandle sizes) {
@@ -33,7 +42,10 @@ final class ReadBuffers extends AdaptiveRecvByteBufAllocator {
 
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
-            return allocator.ioBuffer(UNUSED_BYTES + guess()).setIndex(UNUSED_BYTES, UNUSED_BYTES);
+            int bytes = UNUSED_BYTES + guess();
+            ByteBuf buffer = scratch == null ? allocator.ioBuffer(bytes) : scratch.take(bytes, allocator);
+            int start = buffer.capacity() - guess();
+            return buffer.setIndex(start, start);
         }
 
         @Override

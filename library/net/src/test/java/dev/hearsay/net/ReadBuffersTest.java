@@ -24,4 +24,22 @@ class ReadBuffersTest {
         }
         assertEquals(256 << 10, room);
     }
+
+    @Test
+    @SuppressWarnings("deprecation") // Netty has no other type for it.
+    void readsIntoTheScratchBufferAllocateNothingAndKeepTheirBound() {
+        UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
+        RecvByteBufAllocator.Handle sizes =
+                new ReadBuffers(256 << 10).prefer(new ScratchBuffer()).newHandle();
+        for (int read = 0; read < 5; read++) {
+            ByteBuf buffer = sizes.allocate(allocator);
+            assertEquals(
+                    0,
+                    allocator.metric().usedDirectMemory() + allocator.metric().usedHeapMemory());
+            assertEquals(sizes.guess(), buffer.writableBytes());
+            sizes.attemptedBytesRead(buffer.writableBytes());
+            sizes.lastBytesRead(buffer.writableBytes());
+            buffer.release();
+        }
+    }
 }

@@ -53,6 +53,33 @@ class TopicSocketsTest {
         assertTrue(topic.publish(new byte[1]).isCompletedExceptionally());
     }
 
+    /** The frames of one round share records and one buffer. */
+    @Test
+    void aBurstOfAllSizesArrivesWholeOnOneLink() throws Exception {
+        try (Cluster a = start("a");
+                Cluster b = start("b")) {
+            BlockingQueue<TopicMessage<byte[]>> received = new LinkedBlockingQueue<>();
+            b.topic("files").subscribe(received::add);
+            b.join(List.of("127.0.0.1:" + a.self().address().getPort())).get();
+            Random random = new Random(1);
+            for (int burst = 0; burst < 10; burst++) {
+                List<byte[]> sent = new ArrayList<>();
+                for (int i = 0; i < 30; i++) {
+                    byte[] payload = new byte[random.nextInt(1 << random.nextInt(19))];
+                    random.nextBytes(payload);
+                    sent.add(payload);
+                }
+                CompletableFuture.allOf(
+                                sent.stream().map(a.topic("files")::publish).toArray(CompletableFuture<?>[]::new))
+                        .get();
+                for (byte[] payload : sent) {
+                    assertArrayEquals(payload, received.take().payload());
+                }
+            }
+            assertEquals("0", a.stats().get("hearsay.links_failed"));
+        }
+    }
+
     @Test
     void aBlockedListenerDelaysNobodyAndHearsWhatItMissed() throws Exception {
         CompletableFuture<Boolean> unblocked = new CompletableFuture<>();

@@ -47,7 +47,7 @@ public interface Connection {
     /** Whether there is room. Small control chunks may be written without it. */
     boolean writable();
 
-    /** Copies the prefix and a range of the body into one chunk. The driver batches flushes. */
+    /** Sends the prefix and a range of the body as one chunk. The driver batches flushes, so neither array may change afterwards. */
     void write(byte[] prefix, byte[] body, int offset, int length);
 
     /** Sends what it can and closes. The listener hears nothing more. */
