@@ -20,6 +20,9 @@ final class LockedFile implements RawFile {
     /** A lock that was lost earlier than this before a change is back in place for that change. */
     private static final long RENEW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** The check that ends one commit also serves the next within this time, which is too short for another process's start. */
+    private static final long RECENT_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+
     private static final long HALF = Long.MAX_VALUE / 2;
 
     private final Path path;
@@ -31,6 +34,7 @@ final class LockedFile implements RawFile {
     private final @Nullable FileLock[] locks = new FileLock[2];
 
     private long lockedAt;
+    private long checkedAt;
     private boolean claimed;
     private boolean taken;
 
@@ -100,6 +104,7 @@ final class LockedFile implements RawFile {
             } else if (!locked) {
                 throw new IOException("another process has locked it");
             }
+            checkedAt = System.nanoTime();
         }
         if (taken) {
             throw new IOException("another process has written to it");
@@ -123,7 +128,9 @@ final class LockedFile implements RawFile {
 
     @Override
     public void write(ByteBuffer bytes, long offset) throws IOException {
-        checkClaim();
+        if (taken || System.nanoTime() - checkedAt > RECENT_NANOS) {
+            checkClaim();
+        }
         while (bytes.hasRemaining()) {
             channel.write(bytes, offset + bytes.position());
         }
