@@ -115,7 +115,7 @@ class PeriodicJobTest {
         clusters.await(() -> runs.size() == 3, period.plusSeconds(1));
         Duration expected = period.multipliedBy(2).plusSeconds(keepsSchedule ? 0 : lateSeconds);
         Duration third = runs.get(2).start.minus(runs.get(0).start);
-        assertEquals(expected.toMillis(), third.toMillis(), 150);
+        assertEquals((double) expected.toMillis(), (double) third.toMillis(), 150);
     }
 
     @Test
