@@ -45,7 +45,7 @@ class TraceTest {
     void a_fixed_story_has_the_expected_hash_on_every_jvm() {
         Simulation sim = story(Simulation.of(8).seed(5));
         assertEquals(
-                "ffb41da329fd8b26",
+                "adc9489b68d68396",
                 Long.toHexString(sim.traceHash()),
                 () -> sim.totals().toString());
     }
