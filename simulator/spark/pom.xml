@@ -57,7 +57,7 @@
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-core_2.13</artifactId>
-      <version>4.0.1</version>
+      <version>4.0.5</version>
       <scope>provided</scope>
       <!-- What a sweep never needs of Spark: 90 MB that a build need not fetch. -->
       <exclusions>

@@ -54,7 +54,7 @@
         <dependency>
           <groupId>de.codecentric</groupId>
           <artifactId>spring-boot-admin-starter-server</artifactId>
-          <version>3.5.5</version>
+          <version>3.5.9</version>
         </dependency>
       </dependencies>
     </profile>
