@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +32,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a large pool, the sample is the seeds and the oldest processes. Those are the most likely to be ready, and later
  * arrivals do not change them. If many members start together, the oldest ask each other and bootstrap, while the
- * latecomers ask few and wait.
+ * latecomers ask few and wait. A young member may be the only one that is ready, so a long wait adds members at random.
  */
 final class Survey {
     /** The size of the sample. A newcomer that has found a ready member says so, which makes a miss unlikely. */
     private static final int MAX_MEMBERS = 32;
+
+    /** The most seeds, and the most members at random, that displace older ones. A guess. */
+    private static final int MAX_SEEDS = 16;
+
+    private static final int MAX_RANDOM = 8;
 
     /** How often one more question may be open. Each costs a link, so haste would overload members that start together. */
     private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -53,6 +59,11 @@ final class Survey {
     private long version = -1;
     private Set<String> joined = Collections.emptySet();
 
+    /** The addresses of the seeds that count as answered. Those that were members already have had no join. */
+    private Set<String> answering = Collections.emptySet();
+
+    private long randomMembers;
+
     /** Since when the sample has had members. */
     private long metAt;
 
@@ -67,34 +78,52 @@ final class Survey {
 
     /** Follows the member list. If any member has state for this one, only those count. */
     void update(List<SeedOutcome> seeds) {
-        Set<String> admitting = new TreeSet<>();
-        seeds.stream()
-                .filter(seed -> seed.tried() && seed.kind() == SeedAnswer.JOINED)
-                .forEach(seed -> admitting.add(seed.result().address()));
-        if (version == loop.snapshot().version() && admitting.equals(joined)) {
+        Set<String> admitting = joinedAddresses(seeds.stream().filter(SeedOutcome::tried));
+        Set<String> known = joinedAddresses(seeds.stream());
+        metAt = sample.isEmpty() ? loop.nanoTime() : metAt;
+        long random = Math.min(doublings(), MAX_RANDOM);
+        if (version == loop.snapshot().version()
+                && admitting.equals(joined)
+                && known.equals(answering)
+                && random == randomMembers) {
             return;
         }
         version = loop.snapshot().version();
         joined = admitting;
+        answering = known;
+        randomMembers = random;
         sample.stream().filter(this::hasRestarted).forEach(former -> answers.remove(former.name()));
-        metAt = sample.isEmpty() ? loop.nanoTime() : metAt;
         List<Member> others = loop.snapshot().members().stream()
                 .filter(member -> member.state().live() && !member.name().equals(context.name()))
                 .toList();
         List<Member> sharing = others.stream().filter(this::sharesState).toList();
         List<Member> candidates = sharing.isEmpty() ? others : sharing;
-        Stream<Member> first = candidates.stream().filter(this::hasJoined);
         Member self = requireNonNull(loop.member(context.name()));
         Comparator<Member> oldestFirst = oldestFirst(self);
         List<Member> oldest =
                 candidates.stream().sorted(oldestFirst).limit(MAX_MEMBERS).toList();
         latecomer = oldest.size() == MAX_MEMBERS && oldestFirst.compare(oldest.get(MAX_MEMBERS - 1), self) < 0;
-        sample = Stream.concat(first, oldest.stream().sorted(Comparator.comparingLong(this::rank)))
+        sample = Stream.of(
+                        candidates.stream().filter(this::hasJoined),
+                        shuffled(candidates.stream().filter(this::isSeed)).limit(MAX_SEEDS),
+                        shuffled(candidates.stream()).limit(randomMembers),
+                        shuffled(oldest.stream()))
+                .flatMap(part -> part)
                 .distinct()
                 .limit(MAX_MEMBERS)
                 .toList();
         answers.keySet().retainAll(members());
         timedOut.retainAll(members());
+    }
+
+    private static Set<String> joinedAddresses(Stream<SeedOutcome> seeds) {
+        return seeds.filter(seed -> seed.kind() == SeedAnswer.JOINED)
+                .map(seed -> seed.result().address())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private long doublings() {
+        return Math.min((loop.nanoTime() - metAt) / DOUBLING_NANOS, MAX_MEMBERS);
     }
 
     /** Incarnations begin at a process's start time, and are compared around a circle. */
@@ -104,8 +133,14 @@ final class Survey {
     }
 
     /** Each newcomer has its own order, so that many do not ask the same members. */
-    private long rank(Member member) {
-        return Prng.mix(((long) context.name().hashCode() << 32) + member.name().hashCode());
+    private Stream<Member> shuffled(Stream<Member> members) {
+        long salt = (long) context.name().hashCode() << 32;
+        return members.sorted(
+                Comparator.comparingLong(member -> Prng.mix(salt + member.name().hashCode())));
+    }
+
+    private boolean isSeed(Member member) {
+        return answering.contains(member.address().toString());
     }
 
     private boolean sharesState(Member member) {
@@ -178,8 +213,7 @@ final class Survey {
         long awaited = known.stream()
                 .filter(answer -> answer.isStarting() || pending.contains(answer.name()))
                 .count();
-        long doublings = Math.min((loop.nanoTime() - metAt) / DOUBLING_NANOS, MAX_MEMBERS);
-        return awaited >= 2L << doublings && known.stream().anyMatch(Evidence.Answer::isStarting);
+        return awaited >= 2L << doublings() && known.stream().anyMatch(Evidence.Answer::isStarting);
     }
 
     /** Asks all members that have not answered. */

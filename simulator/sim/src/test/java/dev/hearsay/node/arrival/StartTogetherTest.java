@@ -1,17 +1,26 @@
 package dev.hearsay.node.arrival;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import dev.hearsay.node.arrival.Deployment.Outcome;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StartTogetherTest {
     @SimulatedTest(nodes = 20, seeds = 20)
@@ -47,5 +56,45 @@ class StartTogetherTest {
         IntStream.range(2, 48).forEach(node -> pool.start(node, "n0"));
         pool.after(1).clusters.resume(1);
         assertEquals(Outcome.READY, pool.outcome());
+    }
+
+    /** The late member is a seed, or merely the youngest member. */
+    @ParameterizedTest
+    @ValueSource(strings = {"n0,n1,n39", "n0,n1"})
+    void membersThatNeverBootstrapFindAYoungReadyMember(String seeds) {
+        Deployment pool = new Deployment(SimulatedClusters.of(40), Bootstrap.NEVER);
+        IntStream.range(0, 39).forEach(node -> pool.start(node, seeds));
+        Cluster founder = pool.after(5).clusters.restart(39);
+        founder.lifecycle().bootstrap(Bootstrap.ALWAYS);
+        pool.clusters.await(founder.ready(), ofSeconds(5));
+        pool.clusters.await(founder.join("n0"), ofSeconds(5));
+        assertEquals(Outcome.READY, pool.outcome());
+    }
+
+    @Test
+    void oldestMembersWaitForTheDataOfSeedsThatStartLate() {
+        SimulatedClusters clusters = SimulatedClusters.of(39)
+                .seed(2)
+                .seeds(0, 1, 2)
+                .bootstrapWaits()
+                .durable(node -> node < 2)
+                .start();
+        IntStream.range(2, 39).forEach(clusters::crash);
+        clusters.await(clusters.cluster(0).ready(), ofSeconds(60));
+        var map = clusters.cluster(0).state().confirmedByAll().map("stored", Codec.TEXT);
+        IntStream.range(0, 40).forEach(key -> map.put("key-" + key, "x".repeat(20_000)).join());
+        clusters.crash(0).crash(1).run(ofSeconds(60));
+        // The transfer outlasts the wait before a bootstrap.
+        clusters.network(Network.lan().withBandwidth(400_000));
+
+        List<Integer> keysWhenReady = new ArrayList<>();
+        IntStream.range(0, 39).forEach(node -> clusters.after(ofMillis((node < 2 ? 8_000 : 0) + 20L * node), () -> {
+            Cluster member = clusters.restart(node);
+            member.lifecycle().bootstrap(Bootstrap.MAJORITY);
+            var unused = member.ready()
+                    .thenRun(() -> keysWhenReady.add(member.state().map("stored", Codec.TEXT).size()));
+        }));
+        clusters.await(() -> keysWhenReady.size() == 39, ofSeconds(300));
+        assertEquals(Collections.nCopies(39, 40), keysWhenReady);
     }
 }
