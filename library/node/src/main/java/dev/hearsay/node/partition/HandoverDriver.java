@@ -116,6 +116,10 @@ final class HandoverDriver implements HandoverOutbox {
         input(() -> machine.onPause(nanos));
     }
 
+    void onAlone(boolean alone) {
+        input(() -> machine.onAlone(alone));
+    }
+
     /** Takes the place of a closed handover with the same name, which may not have finished. */
     void succeed(HandoverDriver earlier) {
         earlier.input(() -> {

@@ -82,9 +82,29 @@ final class HandoverPeers {
         return presence(name).answers();
     }
 
-    /** Returns whether one of these members answers, and is not running in this view. */
+    /** Returns whether one of these members answers, and is unresponsive or not running in this view. */
     boolean lacksAnyOf(List<ClusterMember> listed) {
-        return listed.stream().anyMatch(member -> Presence.of(member).answers() && !isRunning(member.name()));
+        return listed.stream()
+                .filter(member -> Presence.of(member).answers() && member.status() != ClusterMember.Status.SUSPECT)
+                .map(ClusterMember::name)
+                .anyMatch(name -> !isRunning(name) || outages.unresponsive().contains(name));
+    }
+
+    /**
+     * Returns whether this member has been out of touch with most of its peers for longer than the failover delay.
+     *
+     * @param alone whether no member answers. This member has then probed, and suspects, only a few of them
+     */
+    boolean isCutOff(boolean alone, long now) {
+        List<String> missed = outages.unresponsive().stream()
+                .filter(name -> peers.containsKey(name) && !is(name, State.EXPIRED) && !is(name, State.GONE))
+                .toList();
+        return missed.stream().anyMatch(name -> outages.mayHaveFailedOver(name, now))
+                && (alone || 2 * missed.size() > running().size() + in(State.SILENT).size());
+    }
+
+    void onReacquired(long now) {
+        outages.onReacquired(now);
     }
 
     private boolean isFailed(String name) {

@@ -9,6 +9,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.Reach;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
@@ -185,6 +186,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
                 onMembersChanged();
             } else if (event instanceof Event.LocalPause pause) {
                 host.loop().execute(() -> openHandovers().forEach(handover -> handover.onPause(pause.nanos())));
+            } else if (event instanceof Event.ReachChanged changed) {
+                boolean alone = changed.reach() == Reach.ALONE;
+                host.loop().execute(() -> openHandovers().forEach(handover -> handover.onAlone(alone)));
             }
         }
     }

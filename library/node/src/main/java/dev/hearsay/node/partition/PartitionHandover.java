@@ -82,6 +82,9 @@ final class PartitionHandover {
     /** Whether the failover delay has passed while this node was out of touch with at least half of the members. */
     private boolean cutOff;
 
+    /** Whether no member answers or contacts this node. */
+    private boolean alone;
+
     /** Once stopped: whom a member must ask that has missed the leave. */
     private List<Holder> successors = List.of();
 
@@ -167,6 +170,7 @@ final class PartitionHandover {
         }
         List<String> silent = peers.in(HandoverPeers.State.SILENT);
         boolean changed = stage != arrival || next.version() != map.version() || clock.isIdle();
+        noteCutOff();
         // Any member shows the end of an isolation. The one that has held the partitions meanwhile may be gone.
         boolean returns = cutOff && (peers.lacksAnyOf(members) || !map.members().containsAll(next.members()));
         peers.follow(next, members, clock.nanos());
@@ -182,12 +186,11 @@ final class PartitionHandover {
         map = next;
         arrival = stage;
         if (returns) {
-            cutOff = false;
             reacquire();
         }
         List<String> stillSilent = peers.in(HandoverPeers.State.SILENT);
         stillSilent.stream().filter(member -> !silent.contains(member)).forEach(out::dial);
-        if (changed || !stillSilent.equals(silent)) {
+        if (changed || returns || !stillSilent.equals(silent)) {
             restart();
         }
         checks.reportAbsentOwners(map);
@@ -207,14 +210,17 @@ final class PartitionHandover {
     }
 
     private void check() {
+        noteCutOff();
         for (String member : peers.inSince(
                 HandoverPeers.State.SILENT,
                 clock.nanos() - settings.failoverDelay().toNanos())) {
-            cutOff |= peers.in(HandoverPeers.State.SILENT).size()
-                    > peers.running().size();
             out.failedOver(member);
             peers.endSilence(member, HandoverPeers.State.EXPIRED);
             restart();
+        }
+        if (cutOff) {
+            // If those peers have ended meanwhile, only a refusal shows the end of the isolation.
+            peers.in(HandoverPeers.State.EXPIRED).forEach(out::dial);
         }
         checks.check(awaitedPeers(), survey != null);
         checks.reportAbsentOwners(map);
@@ -224,10 +230,23 @@ final class PartitionHandover {
     }
 
     void onGone(String member) {
-        if (phase != Phase.STOPPED && awaitedPeers().contains(member)) {
+        if (phase != Phase.STOPPED && (cutOff ? peers.mayBeHung() : awaitedPeers()).contains(member)) {
+            noteCutOff();
             peers.onGone(member, clock.nanos());
+            if (cutOff) {
+                reacquire();
+            }
             restart();
         }
+    }
+
+    void onAlone(boolean isAlone) {
+        noteCutOff();
+        alone = isAlone;
+    }
+
+    private void noteCutOff() {
+        cutOff |= peers.isCutOff(alone, clock.nanos());
     }
 
     /** This process has just resumed after a pause. */
@@ -240,6 +259,8 @@ final class PartitionHandover {
 
     /** Releases the partitions that stay here. The survey that follows acquires them again. */
     private void reacquire() {
+        cutOff = false;
+        peers.onReacquired(clock.nanos());
         slots.all().stream().filter(slot -> wants(slot.partition)).forEach(slot -> slot.release(out));
     }
 

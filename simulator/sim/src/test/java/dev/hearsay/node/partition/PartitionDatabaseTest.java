@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The obvious program with a database: it loads in {@code onAcquire}, writes through, and reads from memory. */
 class PartitionDatabaseTest {
@@ -123,6 +125,26 @@ class PartitionDatabaseTest {
         start(2);
         clusters.run(ofSeconds(20));
         assertAllRead("new", 1);
+    }
+
+    /** The isolated member doubts itself, so the isolation ends before its own verdicts, or soon after them. */
+    @ParameterizedTest
+    @CsvSource({"2, 0", "3, 0", "3, 8", "6, 0", "6, 15", "12, 0"})
+    void isolatedHolderReadsWhatSuccessorsWroteThatHaveCrashedSince(int members, int laterSeconds) {
+        begin(SimulatedClusters.of(members).seed(members + laterSeconds), members);
+        int holder = members - 1;
+        String key = KEYS.stream()
+                .filter(maps.get(holder)::isMine)
+                .findFirst()
+                .orElseThrow();
+        clusters.isolate(holder).run(ofSeconds(15));
+        clusters.await(maps.get(0).request(key, WRITE.withTimeout(ofSeconds(30)), "new"), ofSeconds(30));
+        int successor = IntStream.range(0, holder)
+                .filter(node -> maps.get(node).isMine(key))
+                .findFirst()
+                .orElseThrow();
+        clusters.run(ofSeconds(laterSeconds)).crash(successor).heal().run(ofSeconds(60));
+        assertEquals("new", clusters.await(maps.get(holder).request(key, READ, ""), ofSeconds(1)));
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
