@@ -150,8 +150,8 @@ public interface Entities<E> extends AutoCloseable {
         Builder<E> concurrency(int keys);
 
         /**
-         * Runs loads and handlers on this executor instead of the cluster's, whose default grows to 256 threads. It needs
-         * {@link #concurrency} threads, and more if handlers wait for other keys.
+         * Runs loads and handlers on this executor instead of the cluster's. It needs {@link #concurrency} threads, and more if
+         * handlers wait for other keys. The cluster's default executor may grow by four times that number for each type.
          */
         Builder<E> executor(Executor executor);
 

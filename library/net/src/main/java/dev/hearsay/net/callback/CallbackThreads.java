@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The library's threads for the application's code, which may block. A thousand short tasks run on {@value #THREADS}
  * threads. While tasks wait, a watching thread looks every {@value #LOOK_NANOS} ns, and adds threads up to
- * {@value #MAX_THREADS} in two cases:
+ * a bound, at first {@value #MAX_THREADS}, in two cases:
  *
  * <ul>
  *   <li>No task has begun since the last look. Whatever the threads do, the other tasks must not wait for it.
@@ -71,6 +71,7 @@ public final class CallbackThreads extends ThreadPoolExecutor {
 
     private final AtomicBoolean watching = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
+    private final AtomicLong bound = new AtomicLong(MAX_THREADS);
     private final Workers workers;
 
     /** Belongs to the watching thread. */
@@ -89,7 +90,7 @@ public final class CallbackThreads extends ThreadPoolExecutor {
     CallbackThreads(String name, ThreadFactory threads, long lookNanos) {
         super(
                 THREADS,
-                MAX_THREADS,
+                Integer.MAX_VALUE, // Only the core size counts beside an unbounded queue.
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new CallbackQueue(LOOKS_ASLEEP * lookNanos),
@@ -185,6 +186,11 @@ public final class CallbackThreads extends ThreadPoolExecutor {
         private void endGathering() {
             gathering = false;
             wake();
+        }
+
+        @Override
+        public void raiseBound(long threads) {
+            bound.addAndGet(threads);
         }
 
         @Override
@@ -301,7 +307,7 @@ public final class CallbackThreads extends ThreadPoolExecutor {
     /** Grows the pool by half, or returns false at its bound. Threads start only for waiting tasks. */
     private boolean grow() {
         int threads = getPoolSize();
-        int more = Math.min(threads + Math.max(1, threads / 2), MAX_THREADS);
+        int more = (int) Math.min(threads + Math.max(1, threads / 2), bound.get());
         if (more > threads) {
             setCorePoolSize(more);
         } else if (exhaustedLines.pass(System.nanoTime())) {

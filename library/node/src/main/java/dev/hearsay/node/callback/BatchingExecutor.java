@@ -12,4 +12,7 @@ public interface BatchingExecutor extends Executor {
 
     /** Like {@link #execute}, for a task that gives the loop a reply to send. An idle loop may stay awake for it. */
     void executeForReply(Runnable task);
+
+    /** Raises the bound on threads, or lowers it again. Threads start only for tasks that wait. Any thread. */
+    void raiseBound(long threads);
 }

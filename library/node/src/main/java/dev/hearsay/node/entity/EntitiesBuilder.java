@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.callback.BatchingExecutor;
 import dev.hearsay.node.feature.FeatureContext;
 import java.time.Duration;
 import java.util.Map;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class EntitiesBuilder<E> implements Entities.Builder<E> {
     private static final Duration MAX_TIME = Duration.ofDays(366);
 
+    /** The default executor has threads for chains of so many handlers that wait for each other. */
+    private static final long CHAIN = 4;
+
     private final FeatureContext context;
     private final NodeEntities node;
     private final Partitions.Builder partitions;
@@ -29,7 +33,6 @@ final class EntitiesBuilder<E> implements Entities.Builder<E> {
     private Duration maxAge = Duration.ofMinutes(10);
     private int maxEntities = 100_000;
 
-    /** A quarter of the default executor, which leaves threads for nested requests, other types and other handlers. */
     private int concurrency = 64;
 
     private Executor executor;
@@ -131,6 +134,12 @@ final class EntitiesBuilder<E> implements Entities.Builder<E> {
         EntityHost<E> host = new EntityHost<>(context, settings, reports);
         Partitions started = host.start(partitions, handlers.values());
         node.add(host.table(), started);
+        if (executor instanceof BatchingExecutor shared) {
+            // Otherwise the waiting handlers of a few types could take all threads.
+            long threads = CHAIN * concurrency;
+            shared.raiseBound(threads);
+            var unused = started.closed().whenComplete((done, failure) -> shared.raiseBound(-threads));
+        }
         return new EntitySender<>(started);
     }
 }
