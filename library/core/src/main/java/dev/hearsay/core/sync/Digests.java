@@ -5,12 +5,12 @@ import dev.hearsay.core.StreamMessage.Digest;
 import dev.hearsay.core.membership.SummedTable;
 
 /**
- * Finds out in a few bytes whether two member lists differ, and where. A hash of the name splits the members into parts
- * of about eight, and the sums of the parts are compared. Smaller parts would mean fewer equal members to send, but
- * more sums.
+ * Finds out in a few bytes whether two member lists differ, and where. A hash of the name splits the members into parts,
+ * and the sums of the parts are compared. Smaller parts mean fewer equal members to send, but more sums.
  */
 final class Digests {
-    private static final int MEMBERS_PER_PART = 8;
+    /** The cheapest number of parts grows with the square root of the members. This factor suits a few differences. */
+    private static final int PARTS_PER_ROOT = 16;
 
     private final SummedTable table;
     private final DelegateState above;
@@ -77,13 +77,11 @@ final class Digests {
         return count;
     }
 
-    /**
-     * Returns the number of parts: the least power of two that is at least an eighth of the members, within the limits
-     * of a digest.
-     */
+    /** Returns the number of parts: a power of two within the limits of a digest, with one for each member of a short list. */
     static int parts(int members) {
         int parts = Digest.LEAST_PARTS;
-        while (parts < Digest.MOST_PARTS && parts * MEMBERS_PER_PART < members) {
+        while (parts < Math.min(Digest.MOST_PARTS, members)
+                && parts * parts / (PARTS_PER_ROOT * PARTS_PER_ROOT) < members) {
             parts *= 2;
         }
         return parts;
