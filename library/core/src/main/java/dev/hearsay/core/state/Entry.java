@@ -358,9 +358,14 @@ public final class Entry {
                 : Math.max(height(), HybridClock.at(expires()));
     }
 
-    /** Returns the memory that this entry takes, in bytes. */
+    /**
+     * Returns the bytes that this entry counts against the limits: about its memory. The start of a counter's {@link Share}
+     * is free, so that the counters which fitted into earlier releases still fit.
+     */
     public int bytes() {
-        return OVERHEAD_BYTES + id.collection().length() + id.key().length() + value.length + extra().length();
+        int free = id.kind() == StateKind.COUNTER ? (BEFORE_SHARE + 1) * Long.BYTES : 0;
+        int extra = Math.max(0, extra().length() - free);
+        return OVERHEAD_BYTES + id.collection().length() + id.key().length() + value.length + extra;
     }
 
     @Override

@@ -159,6 +159,7 @@ public final class SharedState {
      * @return how many entries failed a check
      */
     public int restore(Collection<Entry> entries, long inStep, Set<Long> own, long now, Outbox out) {
+        tombstones.onRestored();
         int refused = 0;
         for (Entry entry : entries) {
             Outcome outcome = merging.restore(entry, now, out);

@@ -182,7 +182,7 @@ public class AdmissionTest {
                 IllegalStateException.class,
                 () -> state.write(new Write.MapPut("m", VALUE, VALUE, 0), 0, new Silent()));
         assertEquals(
-                "the shared state is full: 1 entries with 203 bytes, of at most 1 and 268435456 (maxEntries and maxBytes, whose defaults follow the heap). A deleted entry frees its place after 61 minutes",
+                "the shared state is full: 1 entries with 203 bytes, of at most 1 and 268435456 (maxEntries and maxBytes, whose defaults follow the heap). A deleted entry frees its place after 2 minutes",
                 refused.getMessage());
         state.write(new Write.MapPut("m", KEY, KEY, 0), 0, new Silent());
         assertEquals(
@@ -207,7 +207,7 @@ public class AdmissionTest {
         StateOverrun overrun =
                 assertThrows(StateOverrun.class, () -> state.write(new Write.CounterAdd("c", 1, 0), 0, out));
         assertEquals(
-                "257 bytes of shared state wait to be sent: must be at most 1 (maxBacklogBytes) before more is written;"
+                "217 bytes of shared state wait to be sent: must be at most 1 (maxBacklogBytes) before more is written;"
                         + " try again in 1 ms",
                 overrun.getMessage());
         assertEquals(1, overrun.retryAfterMillis());

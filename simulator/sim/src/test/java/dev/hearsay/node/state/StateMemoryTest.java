@@ -51,6 +51,22 @@ class StateMemoryTest {
         assertEquals(0, figure(members - 1, "refused_full"));
     }
 
+    /** An earlier copy of a store can return with the deleted keys. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void loneMemberWithoutAStoreHasRoomMinutesAfterADeletion(boolean stored) {
+        start(SimulatedClusters.of(1).state(limit(1000)).durable(node -> stored));
+        var map = pool.cluster(0).state().map("jobs", Codec.TEXT);
+
+        for (int job = 0; job < 4000; job++) {
+            var unused = map.put("job-" + job, "running");
+            var unusedRemoval = map.remove("job-" + job);
+            pool.run(Duration.ofMillis(250));
+        }
+
+        assertEquals(stored, figure(0, "refused_full") > 0);
+    }
+
     @Test
     void membersThatLeaveWithoutAStoreHoldNothingUp() {
         start(SimulatedClusters.of(4).state(limit(1000)));

@@ -185,6 +185,11 @@ public final class Partners {
         return false;
     }
 
+    /** Returns whether no other member is listed, not even one that has failed or left. */
+    public boolean listsOnlySelf() {
+        return table.size() <= 1;
+    }
+
     /** Returns the number of live members, whether they take part or not. */
     public int live() {
         return table.live();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * back: nothing is ever deleted for being old and unknown.
  *
  * <p>A crowded state cannot keep tombstones that long. It drops the oldest after the grace period, and sooner in a
- * {@link Shortage}.
+ * {@link Shortage}. A member that has the only copy of the state needs no grace period.
  *
  * <p>An expired entry hides the versions that it replaced, so it is buried: it becomes a tombstone, which frees its value.
  * An entry that has {@linkplain Lapses lapsed} hides nothing, and is dropped. Neither can be undone, so both wait for
@@ -58,6 +58,7 @@ public final class TombstoneCollector {
     private final StateTable table;
     private final Merging merging;
     private final PoolTime time;
+    private final Partners partners;
     private final EarlierReleases earlier;
     private final ClockTrust trust;
     private final Sweep sweep;
@@ -85,6 +86,9 @@ public final class TombstoneCollector {
 
     private int future;
 
+    /** Whether this node has a store, of which an earlier copy can return. */
+    private boolean stored;
+
     /** @param absenceNanos the longest absence after which deleted keys stay deleted */
     public TombstoneCollector(
             StateContext context,
@@ -98,6 +102,7 @@ public final class TombstoneCollector {
         this.table = context.table();
         this.merging = merging;
         this.time = time;
+        this.partners = partners;
         this.sweep = new Sweep(config);
         this.earlier = earlier;
         this.trust = new ClockTrust(context, time, partners);
@@ -105,6 +110,11 @@ public final class TombstoneCollector {
         this.marginMillis = Math.min(minAgeMillis, 2 * clock.skewMillis());
         this.promisedMillis = minAgeMillis + absenceNanos / NANOS_PER_MILLI;
         this.maxAgeMillis = minAgeMillis + SPARE_ABSENCES * (absenceNanos / NANOS_PER_MILLI);
+    }
+
+    /** Notes that this node has a store. */
+    public void onRestored() {
+        stored = true;
     }
 
     /** Returns what others are told of this node's horizon and clock. */
@@ -225,13 +235,13 @@ public final class TombstoneCollector {
 
     /** Returns a sentence for the writer to a full state. */
     public String whenRoomReturns(long now) {
-        String rule = "A deleted entry frees its place after " + minutes(minAgeMillis);
+        String rule = "A deleted entry frees its place after " + minutes(leastAgeMillis());
         Entry first = table.firstEnding();
         // Running members renew their facts, so the end of a fact promises no room.
         if (first == null || (first.id().kind() == StateKind.FACT && table.size() == table.live())) {
             return rule;
         }
-        long room = HybridClock.millis(table.firstEndStamp()) + minAgeMillis;
+        long room = HybridClock.millis(table.firstEndStamp()) + leastAgeMillis();
         Entry lapsing = table.firstLapsing();
         if (lapsing != null && (lapsing.deleted() || lapsing.id().kind() != StateKind.FACT)) {
             room = Math.min(room, HybridClock.millis(lapsing.lapseStamp()) + marginMillis);
@@ -273,7 +283,15 @@ public final class TombstoneCollector {
 
     /** Returns the stamp beyond which only a {@link Shortage} drops tombstones. */
     private long droppableUpTo(long now) {
-        return before(clock.wallMillis(now), minAgeMillis);
+        return before(clock.wallMillis(now), leastAgeMillis());
+    }
+
+    private long leastAgeMillis() {
+        return hasOnlyCopy() ? marginMillis : minAgeMillis;
+    }
+
+    private boolean hasOnlyCopy() {
+        return !stored && partners.listsOnlySelf();
     }
 
     /** Drops up to {@code most} entries on the way to the target, and returns how many. */
@@ -360,7 +378,7 @@ public final class TombstoneCollector {
     }
 
     private void reportIfEarly(long horizonBefore, long now, Outbox out) {
-        if (merging.horizon() > horizonBefore && isEarly(now)) {
+        if (merging.horizon() > horizonBefore && isEarly(now) && !hasOnlyCopy()) {
             out.emit(new Event.StateTombstonesCut(horizonAgeMillis(now)));
         }
     }
