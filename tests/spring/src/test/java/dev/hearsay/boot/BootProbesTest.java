@@ -14,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -31,10 +32,12 @@ class BootProbesTest {
     static class App {}
 
     @Test
-    void health_and_readiness_answer_503_until_the_member_is_ready(Applications applications) throws Exception {
+    void readiness_answers_503_until_the_member_is_ready(Applications applications) throws Exception {
         try (var context = applications.start("hearsay.bootstrap=never", "hearsay.join-timeout=50ms")) {
             assertThat(status(context, "/actuator/health/readiness")).isEqualTo(503);
-            assertThat(status(context, "/actuator/health")).isEqualTo(503);
+            // Boot 4 turns the probes on itself, and then counts readiness as health.
+            assertThat(status(context, "/actuator/health"))
+                    .isEqualTo(SpringBootVersion.getVersion().startsWith("3.") ? 200 : 503);
             assertThat(status(context, "/actuator/health/liveness")).isEqualTo(200);
 
             node(context).lifecycle().bootstrap(Bootstrap.ALWAYS);

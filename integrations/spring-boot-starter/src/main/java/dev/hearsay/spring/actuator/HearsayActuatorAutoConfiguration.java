@@ -10,27 +10,22 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.PropertySource;
 
 /** Adds health with its probes, the endpoint and metrics, as far as the application has their libraries. */
 @AutoConfiguration(
         after = HearsayAutoConfiguration.class,
-        beforeName = "org.springframework.boot.actuate.autoconfigure.availability.AvailabilityProbesAutoConfiguration")
+        afterName = {
+            "org.springframework.boot.actuate.autoconfigure.availability.AvailabilityProbesAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.health.HealthEndpointAutoConfiguration"
+        })
 @ConditionalOnHearsay
 @ConditionalOnBean(Cluster.class)
-@Import({Boot3Health.class, Boot4Health.class})
+@Import({Boot3Health.class, Boot3Probes.class, Boot4Health.class})
 public final class HearsayActuatorAutoConfiguration {
     HearsayActuatorAutoConfiguration() {}
-
-    /** Without the condition, this default would override one in the application's own {@code @PropertySource}. */
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnProperty(name = "management.endpoint.health.probes.enabled", matchIfMissing = true)
-    @PropertySource("classpath:dev/hearsay/spring/actuator/probes.properties")
-    static class Probes {}
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
