@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. No method waits for the network. Keys must not change, and cannot be arrays. Invalidating a key
  * of an {@linkplain ClusterCaches.Builder#keyType unknown type} clears this cache on the other instances. Writes
- * throw {@link IllegalStateException} when the caches are closed or the member has left.
+ * throw {@link IllegalStateException} when the caches are closed or the leaving member refuses writes.
  *
  * @param <K> the keys
  * @param <V> the values
@@ -26,12 +26,27 @@ public final class ClusterCache<K, V> {
     private final KeyDigest digest;
     private final Freshness freshness;
     private final Publisher publisher;
+    private final RecentInvalidations recent;
+    private final @Nullable CacheTransaction transaction;
 
-    ClusterCache(Entries<K, V> entries, KeyDigest digest, Freshness freshness, Publisher publisher) {
+    ClusterCache(
+            Entries<K, V> entries,
+            KeyDigest digest,
+            Freshness freshness,
+            Publisher publisher,
+            RecentInvalidations recent,
+            @Nullable CacheTransaction transaction) {
         this.entries = entries;
         this.digest = digest;
         this.freshness = freshness;
         this.publisher = publisher;
+        this.recent = recent;
+        this.transaction = transaction;
+    }
+
+    /** Returns the view of a transaction, or with null the cache itself. */
+    ClusterCache<K, V> in(@Nullable CacheTransaction user) {
+        return new ClusterCache<>(entries, digest, freshness, publisher, recent, user);
     }
 
     /** Returns the cached value, or null if there is none or it is still loading. */
@@ -103,12 +118,14 @@ public final class ClusterCache<K, V> {
     /** Removes a key here at once, and on the other instances soon. */
     public void invalidate(K key) {
         long identity = digest.of(key);
+        note(identity, cache -> cache.invalidate(key));
         entries.invalidate(key, identity);
         publish(identity);
     }
 
     /** Removes all keys here at once, and on the other instances soon. */
     public void invalidateAll() {
+        note(Invalidation.ALL_KEYS, ClusterCache::invalidateAll);
         entries.invalidate(Invalidation.ALL_KEYS);
         publish(Invalidation.ALL_KEYS);
     }
@@ -126,6 +143,16 @@ public final class ClusterCache<K, V> {
         return entries.stats();
     }
 
+    /** A transaction's write outdates snapshots only at its end. Until then, the transaction may cache the key itself. */
+    private void note(long key, Consumer<ClusterCache<K, V>> write) {
+        Invalidation invalidation = new Invalidation(entries.nameDigest(), key);
+        if (transaction == null) {
+            recent.add(invalidation);
+        } else {
+            transaction.onWrite(invalidation, () -> write.accept(in(null)));
+        }
+    }
+
     private void publish(long key) {
         publisher.add(new Invalidation(entries.nameDigest(), key));
     }
@@ -140,7 +167,10 @@ public final class ClusterCache<K, V> {
     }
 
     private Entries.Entry<V> newEntry(K key) {
-        return new Entries.Entry<>(entries.lease(key, digest.of(key)));
+        long identity = digest.of(key);
+        Entries.Lease lease = entries.lease(key, identity);
+        boolean outdated = transaction != null && recent.hasSince(transaction.mark(), entries.nameDigest(), identity);
+        return new Entries.Entry<>(outdated ? entries.revokedLease(key) : lease);
     }
 
     private Entries.Entry<V> load(K key, Function<? super K, ? extends CompletionStage<V>> loader) {

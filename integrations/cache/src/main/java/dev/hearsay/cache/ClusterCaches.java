@@ -56,6 +56,7 @@ public final class ClusterCaches implements AutoCloseable {
     private final Publisher publisher;
     private final HeartbeatBudget budget;
     private final Confirmer confirmer;
+    private final UnknownCommits unknownCommits;
 
     /** Null on a wrapper of a cluster that lacks what it needs. The instance then works like one before 0.5. */
     private volatile @Nullable Reporter reporter;
@@ -80,6 +81,7 @@ public final class ClusterCaches implements AutoCloseable {
                 builder.random.nextLong(),
                 groupsOf(builder.cluster).containsKey(builder.group));
         confirmer = new Confirmer(group, publisher, freshness);
+        unknownCommits = new UnknownCommits(group);
     }
 
     private static Map<String, Boolean> groupsOf(Cluster cluster) {
@@ -139,6 +141,7 @@ public final class ClusterCaches implements AutoCloseable {
     }
 
     private void tick() {
+        repeatUnknownCommits();
         freshness.refreshAll();
         List<String> failed = freshness.awaited(status -> !status.live());
         List<Integer> hashes = hashes(failed);
@@ -157,6 +160,13 @@ public final class ClusterCaches implements AutoCloseable {
             publisher.tick(mode, hashes);
         }
         freshness.checkGone(failed);
+    }
+
+    private void repeatUnknownCommits() {
+        for (Invalidation invalidation : unknownCommits.takeDue()) {
+            local.apply(invalidation);
+            var unused = publisher.offer(invalidation);
+        }
     }
 
     private static List<Integer> hashes(List<String> names) {
@@ -206,7 +216,13 @@ public final class ClusterCaches implements AutoCloseable {
                 .executor(Runnable::run);
         Entries<Object, Object> entries = new Entries<>((int) digest.of(name), policy);
         local.add(entries);
-        return new ClusterCache<>(entries, digest, freshness, publisher);
+        return new ClusterCache<>(entries, digest, freshness, publisher, local.recent(), null);
+    }
+
+    /** Begins to follow a transaction of the source. Spring's transactions need no call. */
+    public CacheTransaction beginTransaction() {
+        return new CacheTransaction(
+                this, publisher, unknownCommits, local.recent().mark());
     }
 
     /** Like {@link #confirm(Duration)}, with a timeout of one second. */

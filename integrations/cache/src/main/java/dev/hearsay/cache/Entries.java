@@ -68,6 +68,13 @@ final class Entries<K, V> {
                         (same, known) -> known != null && holds(known) ? known : new Lease(key, generation.get()));
     }
 
+    /** Returns a lease under which nothing is cached. */
+    Lease revokedLease(K key) {
+        Lease lease = new Lease(key, generation.get());
+        lease.revoked = true;
+        return lease;
+    }
+
     private boolean holds(Lease lease) {
         return !lease.revoked && lease.generation == generation.get();
     }

@@ -18,6 +18,7 @@ final class LocalCaches {
     private final Group group;
     private final long openedNanos;
     private final Map<Integer, List<Entries<?, ?>>> byDigest = new ConcurrentHashMap<>();
+    private final RecentInvalidations recent = new RecentInvalidations();
     private final Map<ClearCause, Long> clears = new EnumMap<>(ClearCause.class);
     private final Map<ClearCause, Long> loggedNanos = new EnumMap<>(ClearCause.class);
 
@@ -36,7 +37,12 @@ final class LocalCaches {
                 .add(entries);
     }
 
+    RecentInvalidations recent() {
+        return recent;
+    }
+
     void apply(Invalidation invalidation) {
+        recent.add(invalidation);
         byDigest.getOrDefault(invalidation.cache(), List.of())
                 .forEach(entries -> entries.invalidate(invalidation.key()));
     }
@@ -76,6 +82,7 @@ final class LocalCaches {
     }
 
     private long drop(IntPredicate affected) {
+        recent.addClear();
         long dropped = 0;
         for (List<Entries<?, ?>> caches : byDigest.values()) {
             for (Entries<?, ?> entries : caches) {

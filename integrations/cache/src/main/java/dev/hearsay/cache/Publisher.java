@@ -32,6 +32,9 @@ final class Publisher {
     private Mode mode = Mode.LEGACY;
     private long sentNanos;
     private long writtenSequence;
+    /** How many transactions have invalidations to repeat. Until they have, no heartbeat may claim to be the last. */
+    private int openWrites;
+
     private boolean scheduled;
     private boolean closed;
     private volatile boolean retired;
@@ -53,19 +56,51 @@ final class Publisher {
         return !retired && !refused;
     }
 
-    synchronized void add(Invalidation invalidation) {
-        if (closed || group.cluster().self().status() == ClusterMember.Status.LEFT) {
-            throw new IllegalStateException(
-                    "cannot invalidate: this instance has left the cache group " + group.name());
+    void add(Invalidation invalidation) {
+        if (!offer(invalidation)) {
+            throw hasLeft();
+        }
+    }
+
+    /** Returns false if the invalidation can no longer reach the others. */
+    synchronized boolean offer(Invalidation invalidation) {
+        if (!acceptsWrites()) {
+            return false;
         }
         long now = group.ticker().read();
         log.add(invalidation, now);
-        if (retired || now - sentNanos >= BATCH_NANOS) {
+        if (retired) {
+            write();
+        } else if (now - sentNanos >= BATCH_NANOS) {
             publish();
         } else if (!scheduled) {
             var unused = scheduler.schedule(this::publish, sentNanos + BATCH_NANOS - now, TimeUnit.NANOSECONDS);
             scheduled = true;
         }
+        return true;
+    }
+
+    synchronized void beginWrite() {
+        if (!acceptsWrites()) {
+            throw hasLeft();
+        }
+        openWrites++;
+    }
+
+    synchronized void endWrite() {
+        if (--openWrites == 0 && retired) {
+            write();
+        }
+    }
+
+    private boolean acceptsWrites() {
+        return (!closed || openWrites > 0)
+                && !group.refusesWrites()
+                && group.cluster().self().status() != ClusterMember.Status.LEFT;
+    }
+
+    private IllegalStateException hasLeft() {
+        return new IllegalStateException("cannot invalidate: this instance has left the cache group " + group.name());
     }
 
     synchronized Position position() {
@@ -133,7 +168,7 @@ final class Publisher {
         log.expire(sentNanos);
         pages.update();
         writtenBy = sender();
-        Heartbeat heartbeat = log.heartbeat(sentNanos, retired, failed, mode, writtenBy);
+        Heartbeat heartbeat = log.heartbeat(sentNanos, retired && openWrites == 0, failed, mode, writtenBy);
         updateWill(heartbeat);
         written = heartbeat.encode();
         var unused = group.cluster()

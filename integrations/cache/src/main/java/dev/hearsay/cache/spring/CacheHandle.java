@@ -1,6 +1,8 @@
 package dev.hearsay.cache.spring;
 
+import dev.hearsay.cache.CacheTransaction;
 import dev.hearsay.cache.ClusterCache;
+import dev.hearsay.cache.ClusterCaches;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,15 +19,17 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     private record Miss(Object key, Consumer<Object> fill) {}
 
     private final String name;
+    private final ClusterCaches caches;
     private final ClusterCache<Object, Object> cache;
     private final @Nullable ConfirmationWait confirmation;
     private volatile boolean used;
     private volatile @Nullable Miss miss;
 
-    CacheHandle(String name, ClusterCache<Object, Object> cache, @Nullable ConfirmationWait confirmation) {
+    CacheHandle(String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
         super(true);
         this.name = name;
-        this.cache = cache;
+        this.caches = caches;
+        this.cache = caches.cache(name);
         this.confirmation = confirmation;
     }
 
@@ -45,7 +49,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         boolean first = !used;
         use();
         if (first && stored == null) {
-            miss = new Miss(key, cache.beginLoad(key));
+            miss = new Miss(key, inTransaction().beginLoad(key));
         }
         return stored;
     }
@@ -53,7 +57,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     @Override
     public <T> @Nullable T get(Object key, Callable<T> loader) {
         use();
-        return this.<T>unwrap(cache.get(key, same -> {
+        return this.<T>unwrap(inTransaction().get(key, same -> {
             try {
                 return toStoreValue(loader.call());
             } catch (Exception e) {
@@ -71,7 +75,8 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
         use();
-        return cache.getAsync(key, same -> loader.get().thenApply(this::toStoreValue))
+        return inTransaction()
+                .getAsync(key, same -> loader.get().thenApply(this::toStoreValue))
                 .thenApply(this::unwrap);
     }
 
@@ -82,9 +87,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         if (before != null && before.key().equals(key)) {
             before.fill().accept(toStoreValue(value));
         } else {
-            cache.put(key, toStoreValue(value));
-            // The commit releases the row's lock, so a second put could overwrite the next writer's value.
-            Transactions.afterEnd(() -> cache.invalidate(key));
+            inTransaction().put(key, toStoreValue(value));
             confirm();
         }
     }
@@ -93,7 +96,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         use();
         AtomicBoolean absent = new AtomicBoolean();
-        Object stored = cache.get(key, same -> {
+        Object stored = inTransaction().get(key, same -> {
             absent.set(true);
             return toStoreValue(value);
         });
@@ -103,23 +106,25 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     @Override
     public void evict(Object key) {
         use();
-        nowAndAfterTransaction(() -> cache.invalidate(key));
+        inTransaction().invalidate(key);
+        confirm();
     }
 
     @Override
     public void clear() {
         use();
-        nowAndAfterTransaction(cache::invalidateAll);
+        inTransaction().invalidateAll();
+        confirm();
     }
 
     /**
-     * Until the commit, others can load the old value again. The transaction itself must not see it, and what it loads
-     * is wrong after a rollback.
+     * A transaction repeats its writes as evictions at its end. Until the commit, others can load the old value again,
+     * and what the transaction loads is wrong after a rollback. The commit releases the row's lock, so a second put could
+     * overwrite the next writer's value.
      */
-    private void nowAndAfterTransaction(Runnable eviction) {
-        eviction.run();
-        Transactions.afterEnd(eviction);
-        confirm();
+    private ClusterCache<Object, Object> inTransaction() {
+        CacheTransaction transaction = Transactions.current(caches);
+        return transaction == null ? cache : transaction.cache(name);
     }
 
     private void confirm() {

@@ -12,6 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
@@ -26,11 +29,13 @@ import org.springframework.util.ReflectionUtils;
  * annotation and invocation. If a handle's first look-up misses and its next call puts that key, this is a fill. Code
  * that keeps a handle should load with {@link Cache#get(Object, java.util.concurrent.Callable)}.
  */
-public final class HearsayCacheManager implements CacheManager, AutoCloseable {
+public final class HearsayCacheManager
+        implements CacheManager, AutoCloseable, BeanFactoryAware, SmartInitializingSingleton {
     private final ClusterCaches caches;
     private final @Nullable ConfirmationWait confirmation;
     private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final List<Consumer<String>> watchers = new CopyOnWriteArrayList<>();
+    private @Nullable BeanFactory beans;
 
     private HearsayCacheManager(ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
         this.caches = caches;
@@ -81,8 +86,20 @@ public final class HearsayCacheManager implements CacheManager, AutoCloseable {
     }
 
     @Override
+    public void setBeanFactory(BeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (beans != null) {
+            Transactions.followManagers(beans, caches);
+        }
+    }
+
+    @Override
     public Cache getCache(String name) {
-        Cache handle = new CacheHandle(name, caches.cache(name), confirmation);
+        Cache handle = new CacheHandle(name, caches, confirmation);
         if (!used.contains(name) && used.add(name)) {
             watchers.forEach(watcher -> watcher.accept(name));
         }

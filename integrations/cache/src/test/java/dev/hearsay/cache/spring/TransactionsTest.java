@@ -1,0 +1,194 @@
+package dev.hearsay.cache.spring;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.hearsay.cache.ClusterCaches;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cache.Cache;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Snapshots, failed commits and shutdowns, on two simulated instances. Instance 0 runs the transactions. */
+class TransactionsTest {
+    private final SimulatedClusters sim =
+            SimulatedClusters.of(2).seed(1).together().start();
+    private final GenericApplicationContext context = new GenericApplicationContext();
+    private final List<HearsayCacheManager> managers = new ArrayList<>();
+    private final Database database = new Database();
+    private final TransactionTemplate transaction = new TransactionTemplate(database);
+
+    private static final class Database extends AbstractPlatformTransactionManager {
+        private static final long serialVersionUID = 1;
+
+        private @Nullable RuntimeException commitFailure;
+
+        @Override
+        protected Object doGetTransaction() {
+            return new Object();
+        }
+
+        @Override
+        protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+        @Override
+        protected void doCommit(DefaultTransactionStatus status) {
+            if (commitFailure != null) {
+                throw commitFailure;
+            }
+        }
+
+        @Override
+        protected void doRollback(DefaultTransactionStatus status) {}
+    }
+
+    @BeforeEach
+    void start() {
+        for (int node = 0; node < 2; node++) {
+            managers.add(HearsayCacheManager.start(ClusterCaches.builder(sim.cluster(node))
+                    .scheduler(sim.scheduler(node), () -> sim.now().toNanos())));
+        }
+        context.registerBean(HearsayCacheManager.class, () -> managers.get(0));
+        context.registerBean(Database.class, () -> database);
+        context.refresh();
+        sim.run(ofSeconds(3));
+    }
+
+    @AfterEach
+    void stop() {
+        context.close();
+    }
+
+    private Cache prices(int node) {
+        return managers.get(node).getCache("prices");
+    }
+
+    private void fill(int node, String key) {
+        prices(node).get(key, () -> 500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,evict,put", "0,clear,get", "1,evict,get", "1,evict,retrieve", "1,clear,putIfAbsent"})
+    void aSnapshotFromBeforeAnInvalidationFillsNothing(int writer, String write, String fill) {
+        transaction.executeWithoutResult(reader -> {
+            // A manager that finds no transaction of its own suspends the running one.
+            transaction.executeWithoutResult(other -> {
+                if (write.equals("evict")) {
+                    prices(writer).evict("tea");
+                } else {
+                    prices(writer).clear();
+                }
+            });
+            sim.run(ofMillis(50));
+            Cache handle = prices(0);
+            switch (fill) {
+                case "get" -> assertEquals(500, handle.get("tea", () -> 500));
+                case "retrieve" -> assertEquals(
+                        500,
+                        handle.retrieve("tea", () -> CompletableFuture.completedFuture(500))
+                                .join());
+                case "putIfAbsent" -> assertNull(handle.putIfAbsent("tea", 500));
+                default -> {
+                    assertNull(handle.get("tea"));
+                    handle.put("tea", 500);
+                }
+            }
+            assertNull(prices(0).get("tea"));
+        });
+        transaction.executeWithoutResult(later -> fill(0, "tea"));
+        assertEquals(500, prices(0).get("tea", Integer.class));
+    }
+
+    @Test
+    void aTransactionFillsOtherKeysAndThoseThatItHasEvictedItself() {
+        transaction.executeWithoutResult(status -> {
+            prices(0).evict("jam");
+            transaction.executeWithoutResult(other -> prices(0).evict("tea"));
+            fill(0, "rice");
+            fill(0, "jam");
+            assertEquals(500, prices(0).get("jam", Integer.class));
+        });
+        assertEquals(500, prices(0).get("rice", Integer.class));
+        assertNull(prices(0).get("jam"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFailedCommitIsEvictedAgainForAMinute(boolean reportedAsRollback) {
+        database.commitFailure =
+                reportedAsRollback ? new IllegalStateException("timeout") : new TransactionSystemException("timeout");
+        assertThrows(
+                RuntimeException.class,
+                () -> transaction.executeWithoutResult(status -> prices(0).evict("tea")));
+        for (int seconds = 0; seconds <= 70; seconds += 5) {
+            sim.run(ofMillis(50));
+            fill(0, "tea");
+            fill(1, "tea");
+            sim.run(ofSeconds(5));
+            if (seconds < 60) {
+                assertNull(prices(0).get("tea"));
+                assertNull(prices(1).get("tea"));
+            }
+        }
+        assertEquals(500, prices(1).get("tea", Integer.class));
+    }
+
+    @Test
+    void aRollbackIsEvictedOnce() {
+        transaction.executeWithoutResult(status -> {
+            prices(0).evict("tea");
+            status.setRollbackOnly();
+        });
+        fill(0, "tea");
+        sim.run(ofSeconds(10));
+        assertEquals(500, prices(0).get("tea", Integer.class));
+    }
+
+    @Test
+    void aLeaveDuringATransactionMakesTheOthersClear() {
+        transaction.executeWithoutResult(status -> {
+            prices(0).evict("tea");
+            sim.await(sim.cluster(0).shutdown(), ofSeconds(30));
+            fill(1, "tea");
+        });
+        sim.run(ofSeconds(6));
+        assertNull(prices(1).get("tea"));
+    }
+
+    @Test
+    void aCommitAfterTheCachesHaveClosedEvictsOnlyItsKeys() {
+        fill(1, "rice");
+        transaction.executeWithoutResult(status -> {
+            prices(0).evict("tea");
+            managers.get(0).close();
+            sim.run(ofMillis(50));
+            fill(1, "tea");
+        });
+        sim.run(ofSeconds(20));
+        assertNull(prices(1).get("tea"));
+        assertEquals(500, prices(1).get("rice", Integer.class));
+    }
+
+    @Test
+    void anEvictionFailsOnceTheMemberRefusesWrites() {
+        sim.await(sim.cluster(0).gracefulLeave().handOff(), ofSeconds(30));
+        assertThrows(IllegalStateException.class, () -> prices(0).evict("tea"));
+    }
+}
