@@ -64,7 +64,7 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
     public void onApplicationEvent(ContextClosedEvent event) {
         GracefulLeave leave = event.getApplicationContext().equals(context) && isRunning() ? leave() : null;
         if (leave != null) {
-            context.getBean(ServiceRegistration.class).beginShutdown(leave, settings.whenLate());
+            context.getBean(ServiceRegistration.class).beginShutdown(leave, settings.whenLate(cluster));
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.hearsay.spring;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave.WhenLate;
+import dev.hearsay.api.StateType;
+import dev.hearsay.core.Bytes;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -12,6 +15,8 @@ record ShutdownSettings(HearsayProperties properties, Environment environment) {
 
     private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
 
+    private static final Bytes CACHE_HEARTBEATS = Bytes.of("hearsay.cache/");
+
     /** Kubernetes' default. An application that allows a phase more has a more patient supervisor. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
@@ -20,8 +25,28 @@ record ShutdownSettings(HearsayProperties properties, Environment environment) {
         return !properties.leaveBudget().isZero() || isSet(JOBS_TIMEOUT);
     }
 
-    /** Writes fail after a leave, so the member leaves early only if no other timeout says that beans need longer. */
-    WhenLate whenLate() {
+    /** Writes fail after a leave, so the member leaves early only without caches, and if no timeout asks for longer. */
+    WhenLate whenLate(Cluster cluster) {
+        WhenLate byTimeouts = whenLateByTimeouts();
+        return byTimeouts == WhenLate.LEAVE && hasCaches(cluster) ? WhenLate.HAND_OVER : byTimeouts;
+    }
+
+    /**
+     * Any request that still runs may commit and evict, and a member that has left cannot tell the others. If the process
+     * is killed instead, they clear their caches. The heartbeat shows caches of any origin, also those that are no beans.
+     */
+    private static boolean hasCaches(Cluster cluster) {
+        try {
+            return !cluster.state()
+                    .snapshot()
+                    .page(StateType.FACT, cluster.self().name(), CACHE_HEARTBEATS, null, 1)
+                    .isEmpty();
+        } catch (UnsupportedOperationException | IllegalStateException noState) {
+            return false;
+        }
+    }
+
+    private WhenLate whenLateByTimeouts() {
         if (!properties.shutdownTimeout().isZero()) {
             return WhenLate.LEAVE;
         }

@@ -1,10 +1,12 @@
 package dev.hearsay.spring;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.GracefulLeave.WhenLate;
 import dev.hearsay.api.partition.Partitions;
 import java.time.Duration;
 import java.util.Set;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With default settings, the member leaves on time even if another bean holds up the shutdown. */
 @Tag("slow")
@@ -84,5 +87,19 @@ class DefaultShutdownTest {
                         closed.get();
                     });
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hearsay.drain=2s", "hearsay.shutdown-timeout=8s"})
+    void memberWithCachesStaysUntilItIsClosed(String setting) {
+        Contexts.runner().withPropertyValues(setting).run(context -> {
+            Cluster cluster = context.getBean(Cluster.class);
+            ShutdownSettings settings =
+                    new ShutdownSettings(context.getBean(HearsayProperties.class), context.getEnvironment());
+            cluster.state().fact("region", new byte[1]).join();
+            assertEquals(WhenLate.LEAVE, settings.whenLate(cluster));
+            cluster.state().fact("hearsay.cache/default", new byte[1]).join();
+            assertEquals(WhenLate.HAND_OVER, settings.whenLate(cluster));
+        });
     }
 }
