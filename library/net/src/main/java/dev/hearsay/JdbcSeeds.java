@@ -10,6 +10,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,6 +51,11 @@ public final class JdbcSeeds implements SeedSource {
 
     /** Every live member renews its row within this time, if the database works. */
     private static final Duration RENEWAL = Seeds.IN_COMPANY.multipliedBy(2);
+
+    /** Outlasts a restart of the database, and fits a shutdown's default timeout. */
+    private static final Duration WITHDRAWAL = Duration.ofSeconds(15);
+
+    private static final int RETRY_MILLIS = 500;
 
     /** The SQL states of a missing table. */
     private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
@@ -142,11 +149,47 @@ public final class JdbcSeeds implements SeedSource {
         return renewals;
     }
 
+    /** Deletes the row. While the database is unreachable, it tries again until its timeout or an interrupt. */
     @Override
     public synchronized void withdraw(ClusterMember self) throws SQLException {
         String address = announced;
-        if (address != null) {
-            withConnection(connection -> update(connection, DELETE, self.name(), pool, address));
+        if (address == null) {
+            return;
+        }
+        long began = nanoTime.getAsLong();
+        while (true) {
+            try {
+                withConnection(connection -> update(connection, DELETE, self.name(), pool, address));
+                return;
+            } catch (SQLException e) {
+                if (!isTemporary(e) || nanoTime.getAsLong() - began >= WITHDRAWAL.toNanos() || !pause()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Returns 15 s, because a row that stays can keep the next start waiting for five minutes. */
+    @Override
+    public Duration withdrawalTimeout() {
+        return WITHDRAWAL;
+    }
+
+    /** Class 08 has the failures of a connection, and 57P those of a PostgreSQL that stops or starts. */
+    private static boolean isTemporary(SQLException e) {
+        return e instanceof SQLTransientException
+                || e instanceof SQLNonTransientConnectionException
+                || String.valueOf(e.getSQLState()).matches("08...|57P..");
+    }
+
+    /** Returns false if the thread is interrupted. */
+    private static boolean pause() {
+        try {
+            Thread.sleep(RETRY_MILLIS);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

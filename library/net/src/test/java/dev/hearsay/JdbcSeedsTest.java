@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.net.Await;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +63,23 @@ class JdbcSeedsTest {
                         .equals(Set.of(address(self), address(one.self()))));
         assertEquals(
                 List.of(address(self)), JdbcSeeds.of(database, "another pool").seeds(self));
+    }
+
+    @Test
+    void aLeaveDeletesItsRowAfterARestartOfTheDatabase() throws SQLException {
+        AtomicInteger refusals = new AtomicInteger();
+        DataSource restarting = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
+                    if (refusals.getAndDecrement() > 0) {
+                        throw new SQLException("the database system is starting up", "57P03");
+                    }
+                    return method.invoke(database, arguments);
+                });
+        Cluster one = start(builder("one").encrypt(KEY).seedSource(JdbcSeeds.of(restarting, "shop")));
+        Await.until("it has a row", () -> assertDoesNotThrow(() -> sql("SELECT COUNT(*) FROM hearsay_seeds")) == 1);
+        refusals.set(3);
+        one.leave().join();
+        assertEquals(0, sql("SELECT COUNT(*) FROM hearsay_seeds"));
     }
 
     @Test

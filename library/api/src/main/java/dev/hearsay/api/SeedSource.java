@@ -1,5 +1,6 @@
 package dev.hearsay.api;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -23,11 +24,19 @@ public interface SeedSource {
     List<String> seeds(ClusterMember self) throws Exception;
 
     /**
-     * Takes the announcement back, because the member has left or uses other sources. A leave waits a second for it.
+     * Takes the announcement back, because the member has left or uses other sources.
      *
      * @throws Exception if that fails, which the member logs
      */
     default void withdraw(ClusterMember self) throws Exception {}
+
+    /**
+     * Returns how long {@link #withdraw} may take before it is interrupted: a second by default. A leave waits that long,
+     * as far as its own timeout allows. It runs on the member's own thread, and must neither block nor throw.
+     */
+    default Duration withdrawalTimeout() {
+        return Duration.ofSeconds(1);
+    }
 
     /** Returns whether a member without encryption must refuse this source, because it may name another environment's members. */
     default boolean requiresEncryption() {

@@ -251,7 +251,7 @@ public final class Joins {
 
     /** On the loop: the node has stopped. */
     public void stop() {
-        sources.callers().forEach(SourceCaller::interrupt);
+        sources.stop();
     }
 
     /** Adds the sources' figures to the node's statistics. */

@@ -3,7 +3,7 @@ package dev.hearsay.node.join;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,13 +12,11 @@ import java.util.stream.Collectors;
 
 /** A node's seed sources, and the conditions that follow from their answers. On the loop, unless stated otherwise. */
 final class SeedSources {
-    /** An announcement that stays costs a newcomer one attempt, so a leave does not wait long. */
-    private static final Duration WITHDRAWAL = Duration.ofSeconds(1);
-
     private final NodeLoop loop;
     private final SourceRunner runner;
     private final int port;
     private final AtomicLong failures = new AtomicLong();
+    private final List<SourceCaller> withdrawing = new ArrayList<>();
     private volatile List<SourceCaller> callers = List.of();
 
     SeedSources(NodeLoop loop, SourceRunner runner, int port) {
@@ -32,7 +30,7 @@ final class SeedSources {
         return callers;
     }
 
-    /** Uses these sources, and withdraws from the others. Completes on the loop, within {@link #WITHDRAWAL}. */
+    /** Uses these sources, and withdraws from the others. Completes on the loop, within their timeouts. */
     CompletableFuture<Void> replace(List<SeedSource> sources) {
         if (sources.isEmpty() && callers.isEmpty()) {
             // Most members have no source, and need not load the classes below at their start.
@@ -42,18 +40,19 @@ final class SeedSources {
                 .filter(caller -> !sources.contains(caller.source()))
                 .toList();
         callers = sources.stream().distinct().map(this::callerOf).toList();
-        CompletableFuture<Void> withdrawn = CompletableFuture.allOf(
-                dropped.stream().map(SourceCaller::withdraw).toArray(CompletableFuture<?>[]::new));
+        withdrawing.addAll(dropped);
         if (!dropped.isEmpty()) {
             report();
-            loop.schedule(
-                    () -> {
-                        dropped.forEach(SourceCaller::interrupt);
-                        withdrawn.complete(null);
-                    },
-                    WITHDRAWAL.toNanos());
         }
-        return withdrawn;
+        return CompletableFuture.allOf(dropped.stream()
+                .map(caller -> caller.withdraw().thenRun(() -> withdrawing.remove(caller)))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** The node has stopped. */
+    void stop() {
+        callers.forEach(SourceCaller::interrupt);
+        List.copyOf(withdrawing).forEach(SourceCaller::abandonWithdrawal);
     }
 
     private SourceCaller callerOf(SeedSource source) {

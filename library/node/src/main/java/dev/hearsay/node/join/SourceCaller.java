@@ -35,6 +35,7 @@ final class SourceCaller {
     private final int port;
     private final Consumer<SourceCaller> onOutcome;
     private final SplitWatch split = new SplitWatch();
+    private final CompletableFuture<Void> withdrawn = new CompletableFuture<>();
 
     /** Completes when the latest call has returned. */
     private CompletableFuture<Void> returned = CompletableFuture.completedFuture(null);
@@ -142,19 +143,35 @@ final class SourceCaller {
         }
     }
 
-    /** Withdraws this member after the running call, which could announce it again. Completes on the loop. */
+    /** Withdraws this member after the running call, which could announce it again. Completes on the loop, in time. */
     CompletableFuture<Void> withdraw() {
         ClusterMember self = self();
-        CompletableFuture<Void> done = new CompletableFuture<>();
         var unused = returned.thenRun(() -> interrupt = runner.start(() -> {
             try {
                 source.withdraw(self);
+                loop.command(() -> withdrawn.complete(null));
             } catch (Exception e) {
-                log.info("member '{}' stays listed in {}: {}", self.name(), name, e.toString());
+                loop.command(() -> stayListed(e.toString()));
             }
-            loop.command(() -> done.complete(null));
         }));
-        return done;
+        loop.schedule(this::abandonWithdrawal, source.withdrawalTimeout().toNanos());
+        return withdrawn;
+    }
+
+    void abandonWithdrawal() {
+        interrupt();
+        stayListed("it has not answered in time");
+    }
+
+    private void stayListed(String reason) {
+        if (!withdrawn.isDone()) {
+            log.warn(
+                    "member '{}' stays listed in {} ({}), which can delay the start of other members by minutes. Delete its entry there",
+                    self().name(),
+                    name,
+                    reason);
+            withdrawn.complete(null);
+        }
     }
 
     void interrupt() {
