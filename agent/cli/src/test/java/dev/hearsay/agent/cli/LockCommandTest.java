@@ -219,6 +219,25 @@ class LockCommandTest {
     }
 
     @Test
+    void commandThatCannotStartSpendsNoCooldown() throws Exception {
+        Path job = folder.resolve("job");
+        assertEquals(127, runJob(), output());
+        for (String head : List.of("#!/bin/sh\r", "#!/usr/bin/env sh\r", "#!/no/such/shell -e")) {
+            assertTrue(Files.writeString(job, head + "\nexit 3\n").toFile().setExecutable(true));
+            assertEquals(127, runJob(), output());
+        }
+        // A script that has run spends it, whatever its exit code.
+        Files.writeString(job, "#!/usr/bin/env sh\nexit 127\n");
+        assertEquals(127, runJob(), output());
+        leases().hold("job").get().close();
+        assertEquals(75, runJob(), output());
+    }
+
+    private int runJob() throws Exception {
+        return lock(voter.rpcFlag(), "-at-least=1h", "job", "--", "./job").waitFor();
+    }
+
+    @Test
     void impossibleTermsAreRefused() throws Exception {
         assertSays("-max-lease-term", voter.type("lock", "-term=30s", "long", "--", "true"));
         assertSays("a claim has no term", voter.type("lock", "-claim", "-term=5s", "long", "--", "true"));

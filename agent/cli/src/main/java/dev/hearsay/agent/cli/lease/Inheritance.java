@@ -1,6 +1,5 @@
 package dev.hearsay.agent.cli.lease;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -9,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Gives a command two things that it would inherit from a shell, but does not from a JVM. Each takes a small program that
@@ -39,11 +37,11 @@ final class Inheritance {
 
     /** Returns the words to run. A program that cannot start stays unwrapped, so that Java reports why. */
     List<String> wrap(List<String> command) {
-        if (!isExecutable(command.get(0))) {
+        if (!Programs.isExecutable(command.get(0))) {
             return command;
         }
         List<String> words = new ArrayList<>();
-        if (!redirections.isEmpty() && isExecutable("bash")) {
+        if (!redirections.isEmpty() && Programs.isExecutable("bash")) {
             // With -p it reads no start-up file.
             words.addAll(List.of("bash", "-p", "-c", "exec -- \"$@\"" + redirections, "hearsay"));
         }
@@ -92,13 +90,5 @@ final class Inheritance {
             Thread.currentThread().interrupt();
             return false;
         }
-    }
-
-    private static boolean isExecutable(String program) {
-        Stream<File> places = program.contains("/")
-                ? Stream.of(new File(program))
-                : Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                        .map(folder -> new File(folder, program));
-        return places.anyMatch(file -> file.isFile() && file.canExecute());
     }
 }

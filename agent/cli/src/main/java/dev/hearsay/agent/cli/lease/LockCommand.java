@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -175,6 +176,12 @@ public final class LockCommand extends ClientCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException {
+        // Before the request, which would turn the other hosts away and start the cooldown.
+        Optional<String> obstacle = atLeastNanos > 0 ? Programs.obstacle(words.get(1)) : Optional.empty();
+        if (obstacle.isPresent()) {
+            err.println(PlainText.line("Error: Cannot run program \"" + words.get(1) + "\": " + obstacle.get()));
+            return CANNOT_START;
+        }
         DaemonThreads.start("lock", () -> followAgents(agent));
         var unused = decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
         // All that can be prepared is, while another may still hold the name.
