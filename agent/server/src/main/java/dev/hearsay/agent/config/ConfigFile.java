@@ -165,6 +165,8 @@ final class ConfigFile {
             }
         } else if (consul.use() == ConsulKey.Use.ALIAS) {
             readSetting(setting, line);
+        } else if (consul.use() == ConsulKey.Use.TUNING) {
+            readTuning(setting, line);
         } else if (parser.currentToken() != JsonToken.VALUE_NULL) {
             boolean port = consul.use() == ConsulKey.Use.PORT;
             if (consul.use() == ConsulKey.Use.TLS && !parser.currentToken().isScalarValue()) {
@@ -176,6 +178,21 @@ final class ConfigFile {
             } else if (!parser.getText().isEmpty()) {
                 addresses.take(new RawValue(setting, key, place(line), List.of(parser.getText()), Map.of(), null));
             }
+        }
+    }
+
+    private void readTuning(Setting setting, int line) throws IOException {
+        JsonToken token = parser.currentToken();
+        boolean isSwitch = setting.kind() == Kind.SWITCH;
+        boolean usable = isSwitch
+                ? token.isBoolean()
+                : token == JsonToken.VALUE_NUMBER_INT && scalar(Kind.NUMBER).matches("\\d{1,9}");
+        if (usable) {
+            readSetting(setting, line);
+        } else if (token != JsonToken.VALUE_NULL) {
+            String expected = isSwitch ? "true or false" : "a limit, or 0 for none";
+            mistakes.warn(at(line, "it has no effect: write " + expected + ", without quotes")
+                    .getMessage());
         }
     }
 

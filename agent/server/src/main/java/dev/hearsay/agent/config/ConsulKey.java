@@ -17,6 +17,8 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
     enum Use {
         /** Another name of a setting. */
         ALIAS,
+        /** Another name of a switch or a limit that the agent can do without. A wrong value costs a warning. */
+        TUNING,
         /** The host of an address, which {@link ConsulAddresses} puts together. */
         HOST,
         /** The port of such an address. */
@@ -39,9 +41,9 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
         add(Use.ALIAS, Setting.ALLOW_CIDR, "serf_lan_allowed_cidrs");
         add(Use.ALIAS, Setting.STATSD_ADDR, "telemetry.statsd_address");
         add(Use.ALIAS, Setting.STATSITE_ADDR, "telemetry.statsite_address");
-        add(Use.ALIAS, Setting.DNS_ONLY_PASSING, "dns_config.only_passing");
-        add(Use.ALIAS, Setting.DNS_A_RECORD_LIMIT, "dns_config.a_record_limit");
-        add(Use.ALIAS, Setting.DNS_UDP_ANSWER_LIMIT, "dns_config.udp_answer_limit");
+        add(Use.TUNING, Setting.DNS_ONLY_PASSING, "dns_config.only_passing");
+        add(Use.TUNING, Setting.DNS_A_RECORD_LIMIT, "dns_config.a_record_limit");
+        add(Use.TUNING, Setting.DNS_UDP_ANSWER_LIMIT, "dns_config.udp_answer_limit");
         add(Use.HOST, Setting.BIND, "bind_addr serf_lan");
         add(Use.HOST, Setting.ADVERTISE, "advertise_addr");
         add(Use.HOST, Setting.CONSUL_ADDR, "client_addr addresses.http addresses.https");
@@ -67,6 +69,7 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
                 log_file log_json log_sublevels log_rotate_bytes log_rotate_duration log_rotate_max_files""");
         add(Use.IGNORED, "metrics are at /metrics of http_addr and probe_addr", "telemetry");
         add(Use.IGNORED, "choose timings with profile", "gossip_lan");
+        add(Use.IGNORED, "Hearsay has no namespaces", "dns_config.prefer_namespace");
         add(Use.IGNORED, "send HUP to reload", "auto_reload_config");
         add(Use.IGNORED, "Hearsay has no such setting", """
                 dns_config limits node_id disable_host_node_id pid_file enable_debug disable_update_check disable_remote_exec
@@ -93,7 +96,6 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
                 Use.REFUSED,
                 "DNS answers for one domain: have your resolver forward that",
                 "recursors recursor alt_domain");
-        add(Use.REFUSED, "Hearsay has no namespaces", "dns_config.prefer_namespace");
         add(Use.REFUSED, "put a proxy in front of the API", "http_config unix_sockets audit");
     }
 

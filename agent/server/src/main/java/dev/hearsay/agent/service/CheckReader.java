@@ -93,12 +93,6 @@ final class CheckReader {
     }
 
     private Check check() {
-        int beforeWarning = fields.number("failures_before_warning", 0);
-        if (beforeWarning > 0 && beforeWarning < threshold("failures_before_critical")) {
-            throw fields.mistake(
-                    "failures_before_warning",
-                    "it is not supported: the check would pass until it is critical. Remove it, or lower failures_before_critical");
-        }
         fields.refuseOthers(KNOWN, HARMLESS, UNSUPPORTED);
         ServiceDefinitions.refuseTenancy(fields);
         String type = type();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.dns.DnsOptions;
 import dev.hearsay.agent.service.ConfiguredServices;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,25 @@ class ConsulFilesTest {
                 List.of("Warning: " + CLIENT.resolve("consul.hcl")
                         + ", line 16, key 'ports.grpc': it has no effect: Hearsay has no service mesh"),
                 settings.warnings());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            prefer_namespace | true
+            a_record_limit   | -1
+            a_record_limit   | "3"
+            a_record_limit   | 99999999999
+            udp_answer_limit | -1
+            udp_answer_limit | [1]
+            only_passing     | "true"
+            only_passing     | { a = 1 }
+            """)
+    void nothingInDnsConfigStopsAnAgent(String key, String value) throws Exception {
+        AgentSettings settings = read("bind_addr = \"127.0.0.1\"¶dns_config {¶" + key + " = " + value + "¶}");
+
+        assertEquals(DnsOptions.DEFAULT, settings.dnsOptions());
+        String warnings = settings.warnings().toString();
+        assertTrue(warnings.contains("key 'dns_config." + key + "': it has no effect"), warnings);
     }
 
     @Test

@@ -42,6 +42,16 @@ class ServiceDefinitionsTest {
     }
 
     @Test
+    void failuresBeforeWarningIsAcceptedWithoutEffect() throws IOException {
+        String web = "{'Name':'web','Check':{'TCP':'db:1','Interval':'1s',%s'FailuresBeforeCritical':3}}";
+        List<DefinitionException> warnings = new ArrayList<>();
+        assertEquals(
+                ServiceDefinitions.LENIENT.service(json(web.formatted(""))),
+                ServiceDefinitions.LENIENT.service(json(web.formatted("'FailuresBeforeWarning':1,")), warnings::add));
+        assertEquals(1, warnings.size());
+    }
+
+    @Test
     void clientsMaySendZeroValuesAlsoInUnknownFieldsAndNanoseconds() throws IOException {
         JsonNode sent = json("""
                 {'ID':'','Name':'web','Tags':null,'Kind':'','Connect':{'Native':false},'EnableTagOverride':false,'New':0,
@@ -59,7 +69,6 @@ class ServiceDefinitionsTest {
                 "'Kind':'connect-proxy'",
                 "'Namespace':'team'",
                 "'Check':{'AliasService':'db'}",
-                "'Check':{'TCP':'db:1','Interval':'1s','FailuresBeforeWarning':1,'FailuresBeforeCritical':3}",
                 "'Check':{'Args':['true'],'DockerContainerID':'f9','Interval':'1s'}"
             })
     void whatWouldChangeTheMeaningIsRefusedEvenForClients(String field) {
