@@ -91,6 +91,27 @@ class HostFaultsTest {
     }
 
     @Test
+    void reloadNamesAnEditedKeyringFile() throws Exception {
+        Path keys = Files.writeString(folder.resolve("keys"), "[\"AAAAAAAAAAAAAAAAAAAAAA==\"]");
+        AgentProcess agent = start(1, "{}", "-keyring-file=" + keys);
+        Files.writeString(keys, "[\"BBBBBBBBBBBBBBBBBBBBBA==\"]");
+        String said = agent.type("reload");
+        assertTrue(said.contains("a reload does not change keyring_file:"), said);
+    }
+
+    @Test
+    void aChangeOfKeysNamesTheMemberThatIsSilent() throws Exception {
+        String file = "{'encrypt_key': 'AAAAAAAAAAAAAAAAAAAAAA=='}";
+        AgentProcess agent = start(1, file);
+        AgentProcess other = start(2, file, "-join=" + NET + "1");
+        Await.until("it has joined", BOUND, () -> agent.view("n2").startsWith("alive"));
+        other.signal("TERM");
+        other.exitCode();
+        String said = agent.type("keys", "-install=BBBBBBBBBBBBBBBBBBBBBA==");
+        assertTrue(said.matches("(?s).*n2 +it did not answer.*1/2 nodes reported success.*"), said);
+    }
+
+    @Test
     void anEditedCheckKeepsItsStatusUntilItHasRun() throws Exception {
         String web = "{'enable_local_script_checks': true,"
                 + " 'service': {'name': 'web', 'check': {'args': ['sh', '-c', '%s'], 'interval': '1h'}}}";

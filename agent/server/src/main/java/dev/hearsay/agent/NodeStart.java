@@ -99,7 +99,8 @@ final class NodeStart {
             Keyring keys = store.load();
             if (!keys.primary().equals(configured)) {
                 LOG.warn(
-                        "The configured key has been rotated, so the keys in {} are used. New agents need the new key",
+                        "The configured key has been rotated, so the keys in {} are used. New agents need the new key."
+                                + " If the cluster has returned to the configured key, delete that file and restart the agent",
                         file);
             }
             builder.wire(settings.wire().toBuilder().keyring(keys).build()).keyringStore(store);

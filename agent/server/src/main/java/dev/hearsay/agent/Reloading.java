@@ -126,7 +126,7 @@ final class Reloading {
                 && used.keys().containsAll(configured.keys())
                 && used.primary().equals(configured.primary());
         if (!inUse && !Objects.equals(configured, running.wire().keyring())) {
-            keys.add(Setting.ENCRYPT.key());
+            keys.add((read.has(Setting.KEYRING_FILE) ? Setting.KEYRING_FILE : Setting.ENCRYPT).key());
         }
         if (keys.isEmpty()) {
             cluster.conditionList().clear(ConditionKind.RESTART_NEEDED);

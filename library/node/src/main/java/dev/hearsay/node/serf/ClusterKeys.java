@@ -2,6 +2,7 @@ package dev.hearsay.node.serf;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.KeyResult;
 import dev.hearsay.api.KeyringStore;
@@ -56,6 +57,8 @@ final class ClusterKeys implements Keys {
 
     private static final String NO_KEYRING = "No keyring to modify (encryption not enabled)";
 
+    private static final String SILENT = "it did not answer: repeat the command when it is back";
+
     private static final String NOT_KEPT = "it does not save its keys, and will restart with the configured one";
 
     private final FeatureContext context;
@@ -103,16 +106,20 @@ final class ClusterKeys implements Keys {
 
     private CompletableFuture<KeyResult> ask(String name, Bytes payload) {
         int members = driver.snapshot().live();
+        List<String> asked = context.members().all().stream()
+                .filter(member -> member.status().live())
+                .map(ClusterMember::name)
+                .toList();
         CompletableFuture<KeyResult> result = context.promises().make();
         serf.ask(
                 new Question(name, payload, List.of(), false, 0, 0),
                 QueryListener.SILENT,
                 result,
-                all -> context.promises().complete(result, sumUp(members, all)));
+                all -> context.promises().complete(result, sumUp(members, asked, all)));
         return result;
     }
 
-    private static KeyResult sumUp(int members, QueryResult result) {
+    private static KeyResult sumUp(int members, List<String> asked, QueryResult result) {
         int errors = 0;
         Map<String, String> messages = new TreeMap<>();
         Map<String, Integer> keys = new TreeMap<>();
@@ -133,6 +140,9 @@ final class ClusterKeys implements Keys {
                 messages.put(said.getKey(), "Invalid key query response: " + e.getMessage());
             }
         }
+        asked.stream()
+                .filter(member -> !result.answers().containsKey(member))
+                .forEach(member -> messages.put(member, SILENT));
         return new KeyResult(
                 members,
                 result.answers().size(),
