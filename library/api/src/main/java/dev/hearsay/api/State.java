@@ -25,14 +25,16 @@ import java.util.function.Function;
  * String checkout = flags.get("checkout"); // reads the local copy
  * }</pre>
  *
- * <p>Any thread may call any method, also inside a listener; none blocks. Reads return what this member has received so
+ * <p>Any thread may call any method, also inside a listener. None blocks, except that a write slows its caller while
+ * an eighth of the heap waits for the member's event loop. Reads return what this member has received so
  * far. For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}. A write completes when
  * this member has it, and, with a state store, has saved it. While this member writes faster than it may send, it
  * completes later, which slows a caller that waits. It fails with
  *
  * <ul>
  *   <li>{@link IllegalArgumentException} if a name, a key or a value is too long; the message has the limit
- *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers write on without waiting: retry later
+ *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers that do not wait write faster than this member may
+ *       send, or queue a quarter of the heap while the event loop cannot run: retry later
  *   <li>{@link StoreOverrun} if it writes faster than its disk: retry later
  *   <li>{@link IllegalStateException} if there is no room, or if this member takes no part in shared state
  *   <li>{@link IllegalStateException} if the member closes first: the write may have been applied, as after a timeout

@@ -42,6 +42,7 @@ import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -213,6 +214,15 @@ final class NodeDriver implements NodeLoop, Outbox {
     @Override
     public boolean onLoop() {
         return loop.inEventLoop();
+    }
+
+    @Override
+    public boolean pauseCaller() {
+        if (onLoop() || Thread.currentThread().isInterrupted()) {
+            return false;
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        return true;
     }
 
     @Override

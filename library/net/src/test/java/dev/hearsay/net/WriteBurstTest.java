@@ -28,6 +28,28 @@ class WriteBurstTest {
         assertTrue(output.contains(SURVIVED), output);
     }
 
+    @Test
+    void writerThatIsFasterThanTheLoopIsSlowedAndLosesNothing() throws Exception {
+        String output = Child.run("true", Adder.class);
+        assertTrue(output.contains("counted 400000"), output);
+    }
+
+    /** Makes more additions than a heap of 128 MB can queue, and waits only for the last. */
+    public static final class Adder {
+        private Adder() {}
+
+        public static void main(String[] args) {
+            try (Cluster member = Hearsay.builder().bind("127.0.0.1", 0).start()) {
+                var counter = member.state().counter("hits");
+                for (int i = 1; i < 400_000; i++) {
+                    var unused = counter.add(1);
+                }
+                counter.add(1).join();
+                System.out.println("counted " + counter.value());
+            }
+        }
+    }
+
     /** Makes updates of one register, whose functions capture 600 MB, in a heap of 128 MB. */
     public static final class Updater {
         private Updater() {}

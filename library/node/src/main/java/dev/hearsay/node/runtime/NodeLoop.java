@@ -75,6 +75,14 @@ public interface NodeLoop {
         return false;
     }
 
+    /**
+     * Lets a caller that is faster than the loop sleep for about a millisecond; any thread. Returns false at once if it
+     * must not wait: on the loop, after an interrupt, and in virtual time.
+     */
+    default boolean pauseCaller() {
+        return false;
+    }
+
     /** Returns whether the node has stopped, so that inputs have no effect. */
     boolean stopped();
 

@@ -40,14 +40,6 @@ final class StateWriter {
     /** A slice of many puts is one turn of the loop, and takes as much of the backlog as a long value. */
     private static final int SLICE_BYTES = 64 << 10;
 
-    /** The heap that a write takes while it waits for the loop, besides its content. */
-    private static final int POSTED_OVERHEAD_BYTES = 400;
-
-    /** Such writes may take this part of the heap. A thread that never waits for its futures is faster than the loop. */
-    private static final int POSTED_HEAP_DIVISOR = 4;
-
-    private static final long RETRY_MILLIS = 100;
-
     /**
      * Computes what a write's caller gets.
      *
@@ -75,8 +67,7 @@ final class StateWriter {
     /** The bytes of all writes that wait for the store. */
     private final BufferPool.Account unsavedBytes;
 
-    /** The bytes of all single writes that wait for the loop. */
-    private final AtomicLong postedBytes;
+    private final PostedWrites posted;
 
     StateWriter(FeatureContext context, @Nullable StateStore store, WritePace pace) {
         this(
@@ -86,7 +77,10 @@ final class StateWriter {
                 null,
                 new AtomicLong(),
                 BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE),
-                new AtomicLong());
+                new PostedWrites(
+                        context.loop().maxHeapBytes(),
+                        () -> !context.promises().refusesCalls()
+                                && context.loop().pauseCaller()));
     }
 
     private StateWriter(
@@ -96,7 +90,7 @@ final class StateWriter {
             @Nullable Confirmer confirmer,
             AtomicLong unconfirmed,
             BufferPool.Account unsavedBytes,
-            AtomicLong postedBytes) {
+            PostedWrites posted) {
         this.context = context;
         this.config = context.setup().state();
         this.store = store;
@@ -104,12 +98,12 @@ final class StateWriter {
         this.confirmer = confirmer;
         this.unconfirmed = unconfirmed;
         this.unsavedBytes = unsavedBytes;
-        this.postedBytes = postedBytes;
+        this.posted = posted;
     }
 
     /** Returns a writer whose writes also wait for confirmation. */
     StateWriter confirming(Confirmer by) {
-        return new StateWriter(context, store, pace, by, unconfirmed, unsavedBytes, postedBytes);
+        return new StateWriter(context, store, pace, by, unconfirmed, unsavedBytes, posted);
     }
 
     void addFigures(Map<String, Long> figures) {
@@ -145,40 +139,32 @@ final class StateWriter {
     }
 
     /**
-     * Posts a write to the loop. Any thread.
+     * Posts a write to the loop. Any thread, which {@link PostedWrites} may slow.
      *
      * @param write makes it, or throws {@link IllegalArgumentException}, which fails the future
      */
     <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
         return post(promise -> {
             Write made = write.get();
-            return counted(made, new Call<>(List.of(List.of(made)).iterator(), result, promise));
+            return posted.admit(
+                    made.contentBytes(), new Call<>(List.of(List.of(made)).iterator(), result, promise));
         });
-    }
-
-    /** Counts a write until the loop runs its call, or throws {@link StateOverrun}. */
-    private Runnable counted(Write write, Runnable call) {
-        long waiting = postedBytes.get();
-        if (waiting > context.loop().maxHeapBytes() / POSTED_HEAP_DIVISOR) {
-            throw new StateOverrun(
-                    "writes of " + waiting + " bytes wait for the event loop: wait for their futures", RETRY_MILLIS);
-        }
-        int bytes = POSTED_OVERHEAD_BYTES + write.contentBytes();
-        postedBytes.addAndGet(bytes);
-        return () -> {
-            postedBytes.addAndGet(-bytes);
-            call.run();
-        };
     }
 
     /** Checks all puts, and then writes them slice by slice, like a writer that waits. Otherwise as {@link #write}. */
     CompletableFuture<Void> putAll(Supplier<List<Write.MapPut>> puts) {
-        return post(promise -> new Call<>(checkedSlices(puts.get()).iterator(), StateWriter::nothing, promise));
+        return post(promise -> {
+            List<Write.MapPut> all = puts.get();
+            long bytes = all.stream()
+                    .mapToLong(put -> Entry.OVERHEAD_BYTES + put.contentBytes())
+                    .sum();
+            return posted.admit(bytes, new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise));
+        });
     }
 
     /** Clears a collection slice by slice, as {@link #putAll} fills one. */
     CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
-        return post(promise -> new Call<>(deletions.get(), StateWriter::nothing, promise));
+        return post(promise -> posted.admit(0, new Call<>(deletions.get(), StateWriter::nothing, promise)));
     }
 
     private <T> CompletableFuture<T> post(Function<CompletableFuture<T>, Runnable> call) {
