@@ -40,6 +40,9 @@ final class LogFile {
     private long shift;
     private long fileLength;
 
+    /** The length beyond which the file could not grow although the disk has free space, as under a quota. */
+    private long refusedAt = NO_LIMIT;
+
     // Positions, in ascending order. See LogHeader.
     private long start;
     private long synced;
@@ -166,24 +169,66 @@ final class LogFile {
     }
 
     /**
-     * Makes the file at least that long, and a stride longer if the disk allows. The zeros keep other programs from taking
-     * the space, and a later sync need not record a new length. After a failure, the file keeps what it got, and needs
+     * Makes the file at least that long, and a stride longer if the disk can spare that. The zeros keep other programs
+     * from taking the space, and a later sync need not record a new length. A failure gives back what it took, and needs
      * no {@link #trim}.
      */
     void allocate(long length) throws IOException {
-        if (fileLength >= length) {
-            return;
+        if (fileLength < length) {
+            extend(length);
+            addStride(length);
         }
+    }
+
+    /** Allocates room that a write can do without, and returns whether the file has it. Never fills a disk in vain. */
+    boolean reserve(long length) {
+        if (fileLength < length && length <= reachableLength() && tryExtend(length)) {
+            addStride(length);
+        }
+        return fileLength >= length;
+    }
+
+    private void addStride(long length) {
+        if (length + 2 * stride() <= reachableLength()) {
+            tryExtend(length + stride());
+        }
+    }
+
+    private boolean tryExtend(long length) {
+        try {
+            extend(length);
+            return true;
+        } catch (IOException full) {
+            return false;
+        }
+    }
+
+    private void extend(long length) throws IOException {
+        long before = fileLength;
         ByteBuffer zeros = ByteBuffer.allocate(LogHeader.SECOND_COPY);
         try {
-            while (fileLength < length + stride()) {
+            while (fileLength < length) {
                 write(zeros.clear().limit(zeros.capacity() - (int) (fileLength % zeros.capacity())), fileLength);
             }
         } catch (IOException full) {
-            if (fileLength < length) {
-                throw full;
-            }
+            long reached = fileLength;
+            truncate(before);
+            refusedAt = file.freeBytes() >= reached - before + zeros.capacity() ? reached : NO_LIMIT;
+            throw full;
         }
+        if (fileLength > refusedAt) {
+            forgetRefusal();
+        }
+    }
+
+    /** Returns the length to which the file can probably grow. */
+    long reachableLength() {
+        return fileLength + Math.max(0, Math.min(refusedAt - fileLength, file.freeBytes()));
+    }
+
+    /** Lets {@link #reserve} ask the disk again. */
+    void forgetRefusal() {
+        refusedAt = NO_LIMIT;
     }
 
     private long stride() {

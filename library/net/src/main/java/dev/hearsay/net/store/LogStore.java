@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
  *   <li>It <em>shrinks</em> the file. A busy store keeps the space that the next round will need.
  * </ol>
  *
- * <p>The file always owns the room to finish a compaction: a batch is appended only if that room remains. When the file
- * cannot grow, it compacts at once. A full disk therefore refuses only batches that enlarge the live entries.
+ * <p>The file owns the room to finish a compaction whenever the disk has that room, and compacts at once when it cannot
+ * grow. Entries that outgrow half of the disk leave no such room. Batches are then appended until the disk is full,
+ * except for a small reserve that only deletions may use.
  */
 final class LogStore implements EntryStore {
     /** The least slice of a compaction, and the garbage that is never worth one. About a millisecond of work. */
@@ -43,8 +44,11 @@ final class LogStore implements EntryStore {
     /** Enough to compact a few megabytes without delaying a shutdown. */
     private static final int SLICES_AT_CLOSE = 64;
 
-    /** Growth leaves this fraction of the live data for garbage, or a full disk would need a compaction for each write. */
+    /** The file keeps this fraction of the live data for garbage, or a full disk would need a compaction for each write. */
     private static final int GARBAGE_DIVISOR = 8;
+
+    /** The reserve for deletions in a file that cannot be compacted. */
+    private static final int DELETION_STEPS = 4;
 
     private static final Logger log = LoggerFactory.getLogger(LogStore.class);
 
@@ -86,7 +90,7 @@ final class LogStore implements EntryStore {
         for (boolean more = true; more && records.endOffset() > allowedBytes(PEAK_FACTOR); ) {
             more = compact();
         }
-        tryAllocate(wantedLength());
+        reserveRoom();
     }
 
     @Override
@@ -102,39 +106,46 @@ final class LogStore implements EntryStore {
 
     private void makeRoomAndWrite(Batch batch) throws IOException {
         recover();
-        // Deletions may use half of the room for garbage, because a tombstone can be longer than its entry.
-        long garbage =
-                batch.logBytes > logBytes() ? garbageRoom(batch.logBytes, step) / (batch.onlyDeletes ? 2 : 1) : 0;
-        long least = Math.max(leastLength(Math.max(logBytes(), batch.logBytes)) + garbage, lengthToCompact());
-        try {
-            records.allocate(least);
-        } catch (IOException full) {
-            // A file that never had its room can get it only through deletions.
-            if (!batch.onlyDeletes || records.fileLength() >= lengthToCompact()) {
-                throw StoreErrors.noRoom(full, least + headroom(batch.logBytes, step) - records.fileLength());
-            }
-            append(batch);
-            return;
+        if (batch.logBytes > logBytes()) {
+            records.reserve(lengthWithGarbage(batch.logBytes));
         }
-        if (!canAppend(batch)) {
+        if (!canAppend(batch) && records.reserve(lengthToCompact())) {
             while (records.isInRound() || records.endOffset() > FRONT + logBytes()) {
                 advance(Long.MAX_VALUE / 2, 0);
             }
-            if (!canAppend(batch)) {
-                // If the draft's sync fails, it must not take earlier batches with it.
-                needsRecovery = true;
-                records.checkpoint();
-                rewrite(batch, Math.max(records.endOffset() + END_BYTES, FRONT + batch.logBytes));
-                return;
-            }
+        }
+        long draftOffset = Math.max(records.endOffset() + END_BYTES, FRONT + batch.logBytes);
+        if (canAppend(batch)) {
+            append(batch);
+        } else if (records.reserve(draftOffset + batch.logBytes)) {
+            // If the draft's sync fails, it must not take earlier batches with it.
+            needsRecovery = true;
+            records.checkpoint();
+            rewrite(batch, draftOffset);
+        } else {
+            appendWithoutRoom(batch);
+        }
+    }
+
+    /** Appends a batch after which no compaction fits, and gives back the space that was kept for one. */
+    private void appendWithoutRoom(Batch batch) throws IOException {
+        long end = records.endOffset() + batch.bytes;
+        try {
+            records.allocate(batch.onlyDeletes ? end : end + deletionRoom(step));
+        } catch (IOException full) {
+            throw StoreErrors.noRoom(full, end + roomBeside(batch.logBytes, step) - records.reachableLength());
+        }
+        for (boolean more = true; more; ) {
+            more = records.shrinkTowards(end + deletionRoom(step));
         }
         append(batch);
     }
 
+    /** Returns whether a compaction fits after the batch, and takes that room. */
     private boolean canAppend(Batch batch) {
         long stale =
                 records.isInRound() ? live.sizesWithout(batch.changes.keySet()).stale() : 0;
-        return tryAllocate(lengthToCompact(batch.bytes, stale, batch.logBytes));
+        return records.reserve(lengthToCompact(batch.bytes, stale, batch.logBytes));
     }
 
     private void append(Batch batch) throws IOException {
@@ -197,8 +208,8 @@ final class LogStore implements EntryStore {
         if (!records.isInRound() && !records.fitsInFront() && records.endOffset() <= dueOffset) {
             return false;
         }
-        if (records.isInRound() || !records.fitsInFront()) {
-            records.allocate(lengthToCompact());
+        if ((records.isInRound() || !records.fitsInFront()) && !records.reserve(lengthToCompact())) {
+            throw new IOException("the file cannot grow by a copy of its entries");
         }
         needsRecovery = true;
         if (records.isInRound()) {
@@ -250,9 +261,13 @@ final class LogStore implements EntryStore {
         return end + (fitsInFront ? END_BYTES : logBytes);
     }
 
-    /** Returns the length that holds a log without garbage twice. */
-    private static long leastLength(long logBytes) {
-        return FRONT + 2 * logBytes + END_BYTES;
+    /** Returns the length that holds a log twice, and some garbage. */
+    private long lengthWithGarbage(long logBytes) {
+        return FRONT + 2 * logBytes + END_BYTES + garbageRoom(logBytes, step);
+    }
+
+    static long deletionRoom(int step) {
+        return (long) DELETION_STEPS * step;
     }
 
     private static long garbageRoom(long logBytes, int step) {
@@ -271,22 +286,19 @@ final class LogStore implements EntryStore {
 
     /** Returns the length that the file keeps. */
     private long wantedLength() {
-        return Math.max(lengthToCompact(), leastLength(logBytes()) + garbageRoom(logBytes(), step));
+        return Math.max(lengthToCompact(), lengthWithGarbage(logBytes()));
     }
 
     @Override
     public long missingBytes() {
         // Garbage counts only if the file lacks the room to remove it.
         long used = records.fileLength() < lengthToCompact() ? records.endOffset() : FRONT + logBytes();
-        return Math.max(0, Math.max(0, used + roomBeside(logBytes(), step) - records.fileLength()) - file.freeBytes());
+        return Math.max(0, used + roomBeside(logBytes(), step) - records.reachableLength());
     }
 
-    private boolean tryAllocate(long length) {
-        try {
-            records.allocate(length);
-            return true;
-        } catch (IOException full) {
-            return false;
+    private void reserveRoom() {
+        if (!records.reserve(wantedLength()) && !records.reserve(lengthToCompact())) {
+            records.reserve(records.endOffset() + deletionRoom(step));
         }
     }
 
@@ -303,11 +315,12 @@ final class LogStore implements EntryStore {
         wasBusy = writtenSinceTidy > step;
         writtenSinceTidy = 0;
         paused = false;
+        records.forgetRefusal();
         try {
             file.checkClaim();
             recover();
             records.checkpoint();
-            tryAllocate(wantedLength());
+            reserveRoom();
         } catch (IOException e) {
             needsRecovery = true;
             paused = true;

@@ -94,9 +94,9 @@ final class Rewrite {
                 .clear();
     }
 
-    /** The amount includes the room that the new log needs for its first compaction. */
+    /** The amount includes the room that the new log needs for its first writes. */
     private IOException withNeed(IOException e) {
-        long needed = logBytes + LogStore.roomBeside(logBytes, step);
+        long needed = logBytes + LogStore.deletionRoom(step) + step;
         long free = Math.min(needed, file.freeBytes());
         return new IOException(StoreErrors.reason(e) + ". Its " + (kept.damaged() > 0 ? "repair" : "conversion")
                 + " needs " + StoreErrors.megabytes(needed) + " of free space"

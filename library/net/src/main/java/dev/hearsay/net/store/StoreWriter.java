@@ -78,6 +78,10 @@ public final class StoreWriter implements StateStore {
     private boolean wasEmpty;
     private volatile @Nullable Thread thread;
     private volatile ConditionList conditions;
+
+    /** Whether that list is the member's. Until then nothing is raised: a fault that lasts is found again. */
+    private volatile boolean reporting;
+
     private final CompletableFuture<Throwable> broken = new CompletableFuture<>();
     private volatile Runnable onAwaited = () -> {};
     private final SpinWait nextCaller = new SpinWait(System::nanoTime);
@@ -166,6 +170,7 @@ public final class StoreWriter implements StateStore {
      */
     public void reportTo(ConditionList list, Consumer<Throwable> onBroken) {
         conditions = list;
+        reporting = true;
         var unused = broken.thenAccept(onBroken);
         checkRoom();
         if (wasEmpty || kept.damaged() > 0) {
@@ -206,7 +211,7 @@ public final class StoreWriter implements StateStore {
         }
         String why = "the state store " + name
                 + (taken.getAsBoolean() ? " was taken over by another process" : " was deleted or replaced");
-        conditions.raise(
+        raise(
                 ConditionKind.STORE_MISSING,
                 why + ", so nothing is saved",
                 "export the state unless another member has it, and then restart this member");
@@ -216,12 +221,18 @@ public final class StoreWriter implements StateStore {
     /** A failing store names its own amount, which includes the changes that wait. */
     private synchronized void checkRoom() {
         if (missingBytes > 0 && !conditions.has(ConditionKind.STORE_FAILING)) {
-            conditions.raise(
+            raise(
                     ConditionKind.STORE_NEARLY_FULL,
                     "the disk of the state store " + name + " has little room for more entries",
                     "free " + StoreErrors.megabytes(missingBytes) + " on that disk, or delete entries");
         } else {
             conditions.clear(ConditionKind.STORE_NEARLY_FULL);
+        }
+    }
+
+    private void raise(ConditionKind kind, String detail, String remedy) {
+        if (reporting) {
+            conditions.raise(kind, detail, remedy);
         }
     }
 
@@ -526,7 +537,7 @@ public final class StoreWriter implements StateStore {
             failing = true;
             unsaved.entrySet().removeIf(change -> change.getValue().isEmpty() && !store.contains(change.getKey()));
         }
-        conditions.raise(
+        raise(
                 ConditionKind.STORE_FAILING,
                 unsaved.size() + " changes wait, as the disk refuses them (" + lastFailure + ")",
                 "free some space, or repair the disk. The member keeps trying");

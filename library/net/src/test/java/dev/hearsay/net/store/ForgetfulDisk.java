@@ -30,6 +30,10 @@ final class ForgetfulDisk implements RawFile {
 
     BooleanSupplier skipsSync = () -> false;
     long capacity = Long.MAX_VALUE;
+
+    /** Like the capacity, but the free space does not show it. */
+    long quota = Long.MAX_VALUE;
+
     long bytesWritten;
 
     ForgetfulDisk(byte[] content) {
@@ -117,7 +121,7 @@ final class ForgetfulDisk implements RawFile {
             return;
         }
         if (at + length > cache.length) {
-            if (at + length > capacity) {
+            if (at + length > Math.min(capacity, quota)) {
                 throw new IOException("No space left on device");
             }
             cache = Arrays.copyOf(cache, at + length);

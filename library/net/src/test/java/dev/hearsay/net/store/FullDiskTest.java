@@ -85,9 +85,10 @@ class FullDiskTest {
     @Test
     void aConversionWithoutRoomNamesAnAmountThatSuffices() throws Exception {
         String said = onSmallDisk(Converting.class);
-        assertTrue(said.contains("Its conversion needs 3 MB of free space"), said);
+        assertTrue(said.contains("Its conversion needs 2 MB of free space"), said);
         assertTrue(said.contains("unchanged: true"), said);
-        assertTrue(said.contains("converted; conditions []"), said);
+        assertFalse(said.contains("member '" + directory), said);
+        assertTrue(said.contains("converted; conditions [store_nearly_full]"), said);
     }
 
     private static Cluster member(Path file) {
@@ -141,16 +142,17 @@ class FullDiskTest {
         }
     }
 
-    /** Fills the disk, clears the map, and stops while the disk is full again. */
+    /** Has another program fill the disk, clears the map, and stops while writes fail. */
     static final class Clearing {
         private Clearing() {}
 
         public static void main(String[] arguments) {
             try (Cluster member = member(Path.of(arguments[0]))) {
                 int key = 0;
-                while (put(member, key, 40) == null) {
-                    key += 100;
+                for (; key < 20_000; key += 100) {
+                    assertNull(put(member, key, 40));
                 }
+                assertThrows(IOException.class, () -> Files.write(Path.of(arguments[0] + ".other"), new byte[6 << 20]));
                 var map = member.state().map("m", Codec.BYTES);
                 map.clear().join();
                 System.out.println("cleared: " + map.size() + " keys are left");

@@ -161,7 +161,7 @@ class LogStoreTest {
     void aFullDiskTakesOneBatchThatReplacesAllEntries() throws IOException {
         disk.capacity = 5 * LIVE_BYTES / 2;
         EntryStore store = filled(false);
-        fillDisk(store);
+        disk.capacity = disk.length();
         Map<EntryId, Optional<Entry>> all = new HashMap<>();
         for (int key = 0; key < written.size(); key++) {
             all.put(entry(key, 2).id(), Optional.of(entry(key, 2)));
@@ -191,17 +191,65 @@ class LogStoreTest {
     }
 
     @Test
+    void entriesGrowBeyondHalfOfTheDiskAndLeaveTheRestToOthers() throws IOException {
+        disk.capacity = 3 * LIVE_BYTES / 2;
+        EntryStore store = filled(false);
+        assertTrue(store.missingBytes() > 0);
+        assertTrue(disk.freeBytes() > LIVE_BYTES / 6, disk.freeBytes() + " bytes are free");
+        assertEquals(0, lostIn(disk.afterKill()));
+    }
+
+    @Test
+    void aFileWithoutRoomForACompactionTakesWritesAndNeverFillsTheDiskInVain() throws IOException {
+        filled(false).close();
+        disk.capacity = 9 * LIVE_BYTES / 5;
+        disk.open(false, STEP).store().close();
+        disk.afterEachChange = () -> assertTrue(disk.length() < 1.5 * LIVE_BYTES, () -> disk.length() + " bytes");
+        EntryStore store = disk.open(false, STEP).store();
+        overwrite(store, 20);
+        put(store, entry(KEYS, 1));
+        store.tidy();
+        assertTrue(store.missingBytes() > 0);
+        assertEquals(0, lostIn(disk.afterKill()));
+    }
+
+    @Test
+    void aReservationThatAQuotaRefusesIsGivenBackAndNotRepeatedForEachWrite() throws IOException {
+        filled(false).close();
+        disk.quota = 9 * LIVE_BYTES / 5;
+        EntryStore store = disk.open(false, STEP).store();
+        long before = disk.bytesWritten;
+        overwrite(store, 20);
+        assertTrue(disk.bytesWritten - before < LIVE_BYTES / 2);
+        assertTrue(disk.length() < 1.5 * LIVE_BYTES, disk.length() + " bytes");
+        assertTrue(store.missingBytes() > 0);
+    }
+
+    @Test
+    void aDiskThatGarbageHasFilledTakesDeletionsAndRecoversWithTheNamedAmount() throws IOException {
+        disk.capacity = 9 * LIVE_BYTES / 5;
+        EntryStore store = filled(false);
+        assertThrows(IOException.class, () -> overwrite(store, KEYS));
+        put(store, entry(0, 1).deletedAt(100, 8));
+
+        disk.capacity += store.missingBytes();
+        overwrite(store, 5 * KEYS);
+        assertEquals(0, store.missingBytes());
+        assertEquals(0, lostIn(disk.afterKill()));
+    }
+
+    @Test
     void aFileWithoutRoomForACompactionOpensAndRecoversThroughDeletions() throws IOException {
         filled(false).close();
         disk.capacity = 3 * LIVE_BYTES / 2;
         EntryStore store = disk.open(false, STEP).store();
         assertTrue(store.missingBytes() > 0);
-        assertThrows(IOException.class, () -> overwrite(store, 1));
         for (int key = 0; key < KEYS; key++) {
             store.write(Map.of(entry(key, 1).id(), Optional.empty()), Marks.NONE);
             written.remove(entry(key, 1).id());
         }
         put(store, entry(0, 2));
+        assertEquals(0, store.missingBytes());
         assertEquals(0, lostIn(disk.afterKill()));
     }
 

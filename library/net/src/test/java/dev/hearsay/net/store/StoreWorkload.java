@@ -28,12 +28,18 @@ import java.util.stream.Stream;
 /**
  * Seeded writes, deletions, syncs, compactions, disk errors, crashes and restarts of one store on a
  * {@link ForgetfulDisk}, with a model of its content. Every third seed begins with a conversion. Each seed also runs on
- * a disk that is too small for all keys, where only a write that enlarges the entries may be refused.
+ * a disk that is too small for all keys, where no write may be refused until the entries outgrow half of it.
  * {@code -Dhearsay.storeSeeds=400} tries more seeds.
  */
 final class StoreWorkload {
     private static final int WRITES = 120;
     private static final int KEYS = 24;
+
+    /** So many writes stay within half of the disk, so that compactions run with their last bytes of room. */
+    private static final int WRITES_THAT_FIT = 80;
+
+    /** More than a log needs beside its entries. */
+    private static final int LOG_OVERHEAD_BYTES = 100;
 
     /** Small enough for several compactions, each with several slices. */
     private static final int STEP = 128;
@@ -76,6 +82,7 @@ final class StoreWorkload {
     private int synced;
     private int failures;
     private int refused;
+    private boolean outgrown;
     private long capacity = Long.MAX_VALUE;
 
     BooleanSupplier skipsSync = () -> false;
@@ -167,6 +174,12 @@ final class StoreWorkload {
     private void write(EntryStore store) {
         Content next = change(states.get(states.size() - 1));
         states.add(next);
+        if (LogHeader.FRONT + 2 * (bytes(next) + LOG_OVERHEAD_BYTES) > capacity) {
+            if (stamp <= WRITES_THAT_FIT) {
+                return;
+            }
+            outgrown = true;
+        }
         try {
             store.write(unsaved, new Marks(Set.of(7L), 0, next.dropped));
             unsaved.clear();
@@ -174,8 +187,7 @@ final class StoreWorkload {
             synced = sync ? acknowledged : synced;
         } catch (IOException e) {
             refused++;
-            boolean grows = bytes(next) > bytes(states.get(acknowledged));
-            assertTrue(failing || (nearlyFull && grows), () -> this + ": " + e);
+            assertTrue(failing || outgrown, () -> this + ": " + e);
         }
     }
 
