@@ -9,6 +9,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What each interface of a real agent says before it has the cluster's data. */
 @EnabledOnOs(OS.LINUX)
@@ -46,6 +49,7 @@ class NotYetTest {
     private static final String PEER = "127.0.74.2";
     private static final int SERVFAIL = 2;
     private static final int NXDOMAIN = 3;
+    private static final String WAY_OUT = "delete its snapshot file";
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -74,24 +78,65 @@ class NotYetTest {
         }
     }
 
-    @Test
-    void anAgentThatRestartsWhileCutOffDeniesNoService(@TempDir Path folder) throws Exception {
-        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n");
-        try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1s")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "not-alive: peer\n", "leave\n"})
+    void anAgentThatRestartsWhileCutOffDeniesNoService(String lastLine, @TempDir Path folder) throws Exception {
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n" + lastLine);
+        try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1s", "-retry-join=" + PEER)) {
             Await.until(
                     "it is ready", BOUND, () -> send("GET 7474 /readyz").join().statusCode() == 200);
             type(agent, "services", "register", "-name=own", "-port=80");
-            for (String route :
-                    List.of("7474 /v1/services/", "8500 /v1/health/service/", "8500 /v1/catalog/service/")) {
+            for (String route : List.of(
+                    "7474 /v1/services/",
+                    "7474 /v1/instances?service=",
+                    "7474 /v1/sd/prometheus?service=",
+                    "8500 /v1/health/service/",
+                    "8500 /v1/health/checks/",
+                    "8500 /v1/catalog/service/")) {
                 assertEquals(503, send("GET " + route + "web").join().statusCode(), route);
                 assertEquals(200, send("GET " + route + "own").join().statusCode(), route);
             }
+            for (String route : List.of(
+                    "7474 /v1/services",
+                    "7474 /v1/services/own?tag=other",
+                    "7474 /v1/instances",
+                    "7474 /v1/sd/prometheus",
+                    "8500 /v1/catalog/services",
+                    "8500 /v1/catalog/nodes",
+                    "8500 /v1/catalog/node/peer",
+                    "8500 /v1/health/node/peer",
+                    "8500 /v1/health/state/any")) {
+                HttpResponse<String> answer = send("GET " + route).join();
+                assertEquals(503, answer.statusCode(), route);
+                assertTrue(answer.body().contains(WAY_OUT), answer.body());
+            }
+            assertEquals(200, send("GET 8500 /v1/catalog/node/agent").join().statusCode());
+            assertEquals(200, send("GET 8500 /v1/agent/services").join().statusCode());
+            URI feed = URI.create("http://" + HOST + ":7474/v1/stream?kind=service");
+            HttpResponse<InputStream> changes =
+                    client.send(HttpRequest.newBuilder(feed).build(), HttpResponse.BodyHandlers.ofInputStream());
+            changes.body().close();
+            assertEquals(200, changes.statusCode());
+            for (String command : List.of("services web", "services list", "services watch")) {
+                String said = type(agent, command.split(" ", -1));
+                assertTrue(said.contains(WAY_OUT), said);
+            }
             assertEquals(SERVFAIL, dnsCode());
+            agent.awaitLog(WAY_OUT);
 
             try (Cluster peer = Hearsay.builder().name("peer").bind(PEER, 0).start()) {
                 type(agent, "join", PEER + ":" + peer.self().address().getPort());
                 Await.until("it knows that there is no such service", BOUND, () -> dnsCode() == NXDOMAIN);
             }
+        }
+    }
+
+    @Test
+    void anAgentThatHasLeftAndHasNoSeedsIsAlone(@TempDir Path folder) throws Exception {
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\nleave\n");
+        try (AgentProcess agent = start("-snapshot=" + snapshot)) {
+            assertEquals(200, send("GET 7474 /v1/services").join().statusCode(), agent.log());
+            assertEquals(NXDOMAIN, dnsCode());
         }
     }
 

@@ -23,9 +23,12 @@ import dev.hearsay.agent.metrics.StatsSender;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.net.snapshot.SnapshotFile;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
@@ -120,6 +123,7 @@ public final class Agent {
     private int startAndWait() {
         startSyslog();
         List<String> remembered = Joining.remembered(settings);
+        SnapshotFile.History history = Joining.history(settings);
         security = new SecuritySettings(settings).http();
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
@@ -139,7 +143,8 @@ public final class Agent {
                 joining.expectsOthers(remembered),
                 settings.time(Setting.JOIN_WAIT),
                 cluster::certificateExpired);
-        if (joining.remembersOthers(remembered)
+        ClusterMember self = cluster.self();
+        if (history.hadCompany(self.name(), Endpoints.toAddress(self.address()))
                 && settings.on(Setting.STATE)
                 && !settings.time(Setting.JOIN_WAIT).isZero()) {
             cluster.feature(NodeServices.class).expectFormerMembers();

@@ -55,16 +55,28 @@ final class Joining implements AutoCloseable {
                 : List.of();
     }
 
-    /** Returns whether the agent has a way to find others: seeds, discovery, or members that it {@link #remembered}. */
-    boolean expectsOthers(List<String> remembered) {
-        return !seeds.isEmpty()
-                || !retrySeeds.isEmpty()
-                || settings.has(Setting.DISCOVER)
-                || remembersOthers(remembered);
+    /**
+     * Returns what the snapshot shows of the agent's past. An agent that has left, and has no way to find its cluster
+     * again, is alone on purpose. Call it before the node starts.
+     */
+    static SnapshotFile.History history(AgentSettings settings) {
+        return settings.has(Setting.SNAPSHOT)
+                ? SnapshotFile.history(
+                        settings.file(Setting.SNAPSHOT), settings.on(Setting.REJOIN) || seeksOthers(settings))
+                : SnapshotFile.History.NONE;
     }
 
-    boolean remembersOthers(List<String> remembered) {
-        return remembered.stream().anyMatch(name -> !name.equals(cluster.self().name()));
+    private static boolean seeksOthers(AgentSettings settings) {
+        return !settings.list(Setting.JOIN).isEmpty()
+                || !settings.list(Setting.RETRY_JOIN).isEmpty()
+                || settings.has(Setting.DISCOVER);
+    }
+
+    /** Returns whether the agent has a way to find others: seeds, discovery, or members that it {@link #remembered}. */
+    boolean expectsOthers(List<String> remembered) {
+        return seeksOthers(settings)
+                || remembered.stream()
+                        .anyMatch(name -> !name.equals(cluster.self().name()));
     }
 
     /** Joins the seeds of {@code -join}, if there are any. If none answers, the agent stops. */

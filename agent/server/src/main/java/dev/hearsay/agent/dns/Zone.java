@@ -9,6 +9,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.service.CatalogUnknown;
 import dev.hearsay.node.service.NodeServices;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.handler.codec.dns.DnsResponseCode;
@@ -61,7 +62,11 @@ final class Zone {
 
     Answer answer(String name, DnsRecordType type) {
         members.update(cluster.members());
-        return answer(new Question(name, type, 0));
+        try {
+            return answer(new Question(name, type, 0));
+        } catch (CatalogUnknown e) {
+            return Answer.error(DnsResponseCode.SERVFAIL);
+        }
     }
 
     DnsOptions options() {
@@ -99,6 +104,9 @@ final class Zone {
 
     private Answer host(Question question, Subject subject) {
         InetAddress ip = addressOf(subject);
+        if (ip == null && subject.kind() == Naming.Kind.NODE) {
+            cluster.feature(NodeServices.class).requireCatalog();
+        }
         return ip == null
                 ? nothing(subject.kind() == Naming.Kind.NODE && members.hasNamesBelow(subject.name()))
                 : select(question, List.of(new Address(question.name(), ip)));
@@ -107,9 +115,6 @@ final class Zone {
     private Answer service(Question question, Subject subject) {
         List<ServiceInstance> instances =
                 healthy(subject.name(), subject.tag().isEmpty() ? instance -> true : tagged(subject.tag()::equals));
-        if (instances.isEmpty() && cluster.feature(NodeServices.class).lacksCatalog()) {
-            return Answer.error(DnsResponseCode.SERVFAIL);
-        }
         if (instances.isEmpty()) {
             return nothing(!healthy(subject.name(), tagged(tag -> tag.endsWith("." + subject.tag())))
                     .isEmpty());

@@ -4,6 +4,7 @@ import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.agent.access.AuditLog;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.service.CatalogUnknown;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -121,7 +122,7 @@ final class RpcSession {
             JoinCheck.apply(command, body, context.host());
             carryOut(command, seq, body, decoder);
             done = true;
-        } catch (RpcException e) {
+        } catch (RpcException | CatalogUnknown e) {
             reply(seq, String.valueOf(e.getMessage()), command.errorBody());
         } catch (RuntimeException e) {
             // This is a bug of ours, or the node has stopped. Tell this client; others are not affected.

@@ -12,6 +12,7 @@ import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.UserEvent;
+import dev.hearsay.api.service.Services;
 import dev.hearsay.node.runtime.LogLimit;
 import java.io.IOException;
 import java.util.HashMap;
@@ -83,7 +84,10 @@ final class RpcSubscriptions implements AutoCloseable {
      */
     void watchServices(long seq, RpcMap body) throws RpcException, IOException {
         refuseOneMore(seq);
-        ServiceStream stream = new ServiceStream(context.cluster().services(), body.text("Name"), sender(seq));
+        Services services = context.cluster().services();
+        // The stream begins with all instances. If the agent cannot tell them, the refusal must take the reply's place.
+        var unused = services.names();
+        ServiceStream stream = new ServiceStream(services, body.text("Name"), sender(seq));
         sender.send(seq, "", null);
         Thread thread = DaemonThreads.named("rpc-services-watch").newThread(stream);
         streams.put(seq, thread::interrupt);

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,12 +52,12 @@ public final class SnapshotFile {
     private boolean goodbyeTaken;
     private boolean closing;
 
-    private SnapshotFile(Path file, SnapshotContent remembered, SnapshotLog open) {
+    private SnapshotFile(Path file, SnapshotContent remembered, FormerMembers former, SnapshotLog open) {
         this.remembered = remembered;
         this.clock = remembered.clock();
         this.eventClock = remembered.eventClock();
         this.queryClock = remembered.queryClock();
-        this.writer = new SnapshotWriter(file, remembered, open);
+        this.writer = new SnapshotWriter(file, remembered, former, open);
     }
 
     /** The changes since the last batch, the present clocks, and whether this batch is the last. */
@@ -77,7 +78,8 @@ public final class SnapshotFile {
      */
     public static SnapshotFile open(Path file, boolean rejoinAfterLeave, ThreadFactory threads) {
         try {
-            SnapshotContent remembered = read(file, rejoinAfterLeave);
+            FormerMembers former = new FormerMembers();
+            SnapshotContent remembered = read(file, rejoinAfterLeave, former);
             if (remembered.ignored() > 0 || remembered.torn()) {
                 requireSnapshot(file);
             }
@@ -90,7 +92,7 @@ public final class SnapshotFile {
                         "snapshot file {}: another member writes it, too, and overwrites this member's entries; give each a file of its own",
                         file);
             }
-            SnapshotFile snapshot = new SnapshotFile(file, remembered, disk);
+            SnapshotFile snapshot = new SnapshotFile(file, remembered, former, disk);
             Thread thread = threads.newThread(() -> snapshot.writer.run(snapshot::take));
             thread.setName("hearsay-snapshot-" + file.getFileName());
             thread.start();
@@ -114,10 +116,44 @@ public final class SnapshotFile {
         }
     }
 
-    private static SnapshotContent read(Path file, boolean rejoinAfterLeave) throws IOException {
+    /**
+     * What a file shows of its node's past.
+     *
+     * @param alive the members that were alive, the node itself mostly among them
+     * @param lastGone the member that failed or left last; null if none has
+     */
+    public record History(List<SnapshotContent.Known> alive, @Nullable String lastGone) {
+        /** The past of a node without a file. */
+        public static final History NONE = new History(List.of(), null);
+
+        /** Returns whether this node has been in a cluster. A member at its address is itself, under an earlier name. */
+        public boolean hadCompany(String name, Address address) {
+            return (lastGone != null && !lastGone.equals(name))
+                    || alive.stream()
+                            .anyMatch(known -> !known.name().equals(name)
+                                    && !known.address().equals(address));
+        }
+    }
+
+    /**
+     * Returns the node's past. A file that cannot be read has none.
+     *
+     * @param beforeLeave whether the lines above a {@code leave} line count
+     */
+    public static History history(Path file, boolean beforeLeave) {
+        try (InputStream in = Files.newInputStream(file)) {
+            FormerMembers former = new FormerMembers();
+            SnapshotContent content = SnapshotReader.read(in, beforeLeave, former, (why, line) -> {});
+            return new History(content.alive(), former.lastGone());
+        } catch (IOException e) {
+            return History.NONE;
+        }
+    }
+
+    private static SnapshotContent read(Path file, boolean rejoinAfterLeave, FormerMembers former) throws IOException {
         int[] damaged = new int[1];
         try (InputStream in = Files.newInputStream(file)) {
-            SnapshotContent remembered = SnapshotReader.read(in, rejoinAfterLeave, (why, line) -> {
+            SnapshotContent remembered = SnapshotReader.read(in, rejoinAfterLeave, former, (why, line) -> {
                 if (++damaged[0] <= LOGGED_LINES) {
                     log.warn("snapshot file {}: line {} is ignored, it {}", file, line, why);
                 }

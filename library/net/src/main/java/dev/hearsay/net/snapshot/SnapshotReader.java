@@ -54,6 +54,7 @@ final class SnapshotReader {
             Pattern.compile("^((not-)?alive: .|((event|query)-)?clock: [0-9]|coordinate: |leave$)", Pattern.MULTILINE);
 
     private final boolean rejoinAfterLeave;
+    private final FormerMembers former;
     private final ObjLongConsumer<String> onIgnored;
 
     private final CharsetDecoder text = StandardCharsets.UTF_8.newDecoder();
@@ -65,7 +66,8 @@ final class SnapshotReader {
     private boolean torn;
     private long number;
 
-    private SnapshotReader(boolean rejoinAfterLeave, ObjLongConsumer<String> onIgnored) {
+    private SnapshotReader(boolean rejoinAfterLeave, FormerMembers former, ObjLongConsumer<String> onIgnored) {
+        this.former = former;
         this.rejoinAfterLeave = rejoinAfterLeave;
         this.onIgnored = onIgnored;
     }
@@ -78,7 +80,14 @@ final class SnapshotReader {
      */
     static SnapshotContent read(InputStream in, boolean rejoinAfterLeave, ObjLongConsumer<String> onIgnored)
             throws IOException {
-        SnapshotReader reader = new SnapshotReader(rejoinAfterLeave, onIgnored);
+        return read(in, rejoinAfterLeave, new FormerMembers(), onIgnored);
+    }
+
+    /** Reads in the same way, and tells {@code former} of the members that the content leaves out. */
+    static SnapshotContent read(
+            InputStream in, boolean rejoinAfterLeave, FormerMembers former, ObjLongConsumer<String> onIgnored)
+            throws IOException {
+        SnapshotReader reader = new SnapshotReader(rejoinAfterLeave, former, onIgnored);
         reader.lines(in);
         List<Known> known = new ArrayList<>();
         reader.alive.forEach((name, address) -> known.add(new Known(name, address)));
@@ -139,7 +148,9 @@ final class SnapshotReader {
         if (line.startsWith(ALIVE)) {
             alive(line.substring(ALIVE.length()));
         } else if (line.startsWith(NOT_ALIVE)) {
-            alive.remove(line.substring(NOT_ALIVE.length()));
+            String name = line.substring(NOT_ALIVE.length());
+            alive.remove(name);
+            former.onGone(name);
         } else if (line.startsWith(CLOCK)) {
             clock = time(line.substring(CLOCK.length()), clock);
         } else if (line.startsWith(EVENT_CLOCK)) {
@@ -148,6 +159,7 @@ final class SnapshotReader {
             queryClock = time(line.substring(QUERY_CLOCK.length()), queryClock);
         } else if (line.equals("leave")) {
             if (!rejoinAfterLeave) {
+                former.onLeave(alive);
                 alive.clear();
                 clock = 0;
                 eventClock = 0;

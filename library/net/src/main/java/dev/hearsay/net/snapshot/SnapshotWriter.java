@@ -26,6 +26,7 @@ final class SnapshotWriter {
 
     private final Path file;
     private final SnapshotLog disk;
+    private final FormerMembers former;
     private final Map<String, Address> alive = new LinkedHashMap<>();
     private long clock;
     private long eventClock;
@@ -39,7 +40,8 @@ final class SnapshotWriter {
     private final AtomicLong compactions = new AtomicLong();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    SnapshotWriter(Path file, SnapshotContent remembered, SnapshotLog disk) {
+    SnapshotWriter(Path file, SnapshotContent remembered, FormerMembers former, SnapshotLog disk) {
+        this.former = former;
         this.file = file;
         this.disk = disk;
         for (Known known : remembered.alive()) {
@@ -149,7 +151,11 @@ final class SnapshotWriter {
     private String apply(String name, Optional<Address> address) {
         Address before = alive.remove(name);
         if (address.isEmpty()) {
-            return before == null ? "" : notAlive(name);
+            if (before == null) {
+                return "";
+            }
+            former.onGone(name);
+            return notAlive(name);
         }
         String displaced = "";
         if (alive.size() >= SnapshotReader.MAX_NAMES) {
@@ -162,7 +168,7 @@ final class SnapshotWriter {
     }
 
     private String everything() {
-        StringBuilder lines = new StringBuilder();
+        StringBuilder lines = new StringBuilder(former.lines());
         alive.forEach((name, address) -> lines.append(alive(name, address)));
         lines.append("clock: ").append(clock).append('\n');
         lines.append("event-clock: ").append(eventClock).append('\n');
@@ -170,11 +176,11 @@ final class SnapshotWriter {
         return lines.append(left ? "leave\n" : "").toString();
     }
 
-    private static String alive(String name, Address address) {
+    static String alive(String name, Address address) {
         return "alive: " + name + ' ' + address + '\n';
     }
 
-    private static String notAlive(String name) {
+    static String notAlive(String name) {
         return "not-alive: " + name + '\n';
     }
 

@@ -45,6 +45,26 @@ class SnapshotFileTest {
     }
 
     @Test
+    void aRewrittenFileStillShowsThatTheNodeHadCompany() throws Exception {
+        for (String end : List.of("not-alive: b\n", "leave\n", "not-alive: b\nleave\n", "leave\nleave\n")) {
+            // The torn line causes a rewrite.
+            Files.writeString(file, "alive: a " + A + "\nalive: b " + B + "\n" + end + "clo");
+            reopened(false);
+            assertFalse(text().endsWith("clo"));
+            assertTrue(SnapshotFile.history(file, true).hadCompany("a", A), end);
+            assertEquals(
+                    !end.contains("leave"), SnapshotFile.history(file, false).hadCompany("a", A), end);
+        }
+    }
+
+    @Test
+    void aNodeIsNoCompanyForItselfUnderAnotherNameOrAddress() throws Exception {
+        Files.writeString(file, "alive: a " + A + "\n");
+        assertFalse(SnapshotFile.history(file, true).hadCompany("renamed", A));
+        assertFalse(SnapshotFile.history(file, true).hadCompany("a", B));
+    }
+
+    @Test
     void whatWasWrittenIsRememberedByTheNextStart() throws Exception {
         HeldWriter writer = new HeldWriter();
         SnapshotFile first = SnapshotFile.open(file, false, writer);

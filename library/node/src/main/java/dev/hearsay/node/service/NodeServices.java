@@ -22,6 +22,8 @@ import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Locality;
+import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.wire.Capability;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,19 +34,26 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
 public final class NodeServices implements Services, HandsOver {
+    private static final Logger log = LoggerFactory.getLogger(NodeServices.class);
+
     private final FeatureContext context;
     private final Catalog catalog;
     private final Isolation isolation;
     private volatile boolean lacksCatalog;
+    private boolean fetchesCatalog;
+    private final AtomicBoolean warnedOfLack = new AtomicBoolean();
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final List<Consumer<Set<String>>> followers = new CopyOnWriteArrayList<>();
@@ -109,9 +118,44 @@ public final class NodeServices implements Services, HandsOver {
                 }
             }
         }
-        lacksCatalog = lacksCatalog && context.loop().snapshot().live() <= 1;
+        seekCatalog();
         isolation.onEvents(events);
         onTurnEnd();
+    }
+
+    /** Ends the lack of a catalog once another member's state is here. Its name arrives a moment before its services. */
+    private void seekCatalog() {
+        if (!lacksCatalog || fetchesCatalog || context.loop().snapshot().live() <= 1) {
+            return;
+        }
+        if (context.lifecycle().phase().arriving() && !context.lifecycle().hasBootstrappedUnasked()) {
+            // A member that has never been ready fetches the state before it is.
+            lacksCatalog = false;
+            return;
+        }
+        context.members().all().stream()
+                .filter(member -> isLive(member.name()) && !member.name().equals(context.name()))
+                .max(Comparator.comparing(member -> member.capabilities().contains(Capability.STATE)))
+                .ifPresent(member -> fetchCatalog(member.name()));
+    }
+
+    private void fetchCatalog(String source) {
+        fetchesCatalog = true;
+        context.whenDone(context.feature(NodeSharedState.class).caughtUp(source), (none, failure) -> {
+            fetchesCatalog = false;
+            // With a live member it fails only for want of shared state or of room, and waiting would not help.
+            if (failure == null || isLive(source)) {
+                lacksCatalog = false;
+            }
+            seekCatalog();
+        });
+    }
+
+    private boolean isLive(String member) {
+        return context.members()
+                .find(member)
+                .filter(found -> found.status().live())
+                .isPresent();
     }
 
     @Override
@@ -173,12 +217,13 @@ public final class NodeServices implements Services, HandsOver {
 
     /** Like {@link #names}, with the services that only failed members have. Any thread. */
     public List<String> namesWithFailed() {
+        requireCatalog();
         return catalog.names(Listing::withFailed);
     }
 
     /** Like {@link #allInstances}, with the instances on failed members, which are critical. Any thread. */
     public List<ServiceInstance> instancesWithFailed(String name) {
-        return listing(name).withFailed().all();
+        return requireKnown(listing(name).withFailed().all(), instance -> true);
     }
 
     /** Like {@link #instancesOn}, but the instances of a failed member are listed, and critical. Any thread. */
@@ -194,22 +239,42 @@ public final class NodeServices implements Services, HandsOver {
      * @param wanted the client's selection, which the caller still has to apply
      */
     public List<ServiceInstance> discover(String name, Predicate<ServiceInstance> wanted) {
-        return listing(name).discover(wanted).all();
+        return requireKnown(listing(name).discover(wanted).all(), wanted);
     }
 
-    /** Notes that this member had company before its restart, and so lacks a catalog until it meets somebody. Any thread. */
+    /**
+     * Notes that this member had company before its restart, and so lacks a catalog until it has another member's
+     * state. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do {@link #instancesWithFailed}
+     * and {@link #discover} if they find nothing. Any thread.
+     */
     public void expectFormerMembers() {
         context.loop().command(() -> {
-            lacksCatalog = context.loop().snapshot().live() <= 1;
+            lacksCatalog = true;
+            seekCatalog();
             context.loop()
                     .schedule(
                             () -> lacksCatalog = false, context.setup().config().reapFailedAfterNanos());
         });
     }
 
-    /** Returns whether a look-up that finds nothing means "cannot tell". See {@link #expectFormerMembers}. Any thread. */
-    public boolean lacksCatalog() {
-        return lacksCatalog;
+    /** Throws {@link CatalogUnknown} while this member cannot tell what is absent from the cluster. Any thread. */
+    public void requireCatalog() {
+        if (lacksCatalog) {
+            CatalogUnknown refusal = new CatalogUnknown();
+            // An answer of DNS has no room for the reason.
+            if (warnedOfLack.compareAndSet(false, true)) {
+                log.warn("member '{}' refuses look-ups, because {}", context.name(), refusal.getMessage());
+            }
+            throw refusal;
+        }
+    }
+
+    /** Returns the instances. If none of them is wanted, that takes a {@linkplain #requireCatalog catalog}. Any thread. */
+    public List<ServiceInstance> requireKnown(List<ServiceInstance> found, Predicate<ServiceInstance> wanted) {
+        if (lacksCatalog && found.stream().noneMatch(wanted)) {
+            requireCatalog();
+        }
+        return found;
     }
 
     /** Returns whether this member has lost all others, and several at once. Any thread. */

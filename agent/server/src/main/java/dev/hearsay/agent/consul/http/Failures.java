@@ -7,6 +7,7 @@ import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.node.service.CatalogUnknown;
 import java.io.IOException;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -34,7 +35,9 @@ final class Failures {
         if (failure instanceof Forbidden) {
             return Reply.text(403, "Permission denied: " + message);
         }
-        if (failure instanceof ServicesUnavailable || failure instanceof NodeLeavingException) {
+        if (failure instanceof ServicesUnavailable
+                || failure instanceof CatalogUnknown
+                || failure instanceof NodeLeavingException) {
             return Reply.text(503, message);
         }
         if (failure instanceof IllegalArgumentException) {

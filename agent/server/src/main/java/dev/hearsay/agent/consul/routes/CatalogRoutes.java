@@ -113,12 +113,10 @@ public final class CatalogRoutes {
     private Lookup<?> service(Request request, Nearness near) {
         String name = request.requiredName("service name");
         Predicate<CatalogService> filter = Selection.filter(request, CatalogService.class);
+        Predicate<ServiceInstance> wanted = Selection.instances(request).and(instance -> filter.test(entry(instance)));
         return new Lookup<>(
                 CATALOG,
-                () -> near.sort(
-                        Selection.requireKnown(
-                                cluster, cluster.services().allInstances(name), Selection.instances(request)),
-                        ServiceInstance::member),
+                () -> near.sort(Selection.allInstances(cluster, name, wanted), ServiceInstance::member),
                 instances -> request.replyEach(() -> instances.stream()
                         .filter(Selection.instances(request))
                         .map(this::entry)
@@ -150,7 +148,7 @@ public final class CatalogRoutes {
         Predicate<Node> filter = Selection.filter(request, Node.class);
         return new Lookup<>(
                 CATALOG,
-                () -> near.sort(cluster.members(), ClusterMember::name),
+                () -> near.sort(Selection.allMembers(cluster), ClusterMember::name),
                 members -> request.replyEach(() -> members.stream()
                         .filter(Selection.members(request))
                         .map(member -> Node.of(member, datacenter))

@@ -51,10 +51,7 @@ public final class HealthRoutes {
         Predicate<ServiceInstance> wanted = selected.and(instance -> filter.test(entry(instance)));
         return new Lookup<>(
                 CATALOG,
-                () -> near.sort(
-                        Selection.requireKnown(
-                                cluster, cluster.feature(NodeServices.class).discover(name, wanted), wanted),
-                        ServiceInstance::member),
+                () -> near.sort(cluster.feature(NodeServices.class).discover(name, wanted), ServiceInstance::member),
                 instances -> request.replyEach(() ->
                         instances.stream().filter(selected).map(this::entry).filter(filter)));
     }
@@ -71,7 +68,8 @@ public final class HealthRoutes {
         String name = request.requiredName("service name");
         return new Lookup<>(
                 CATALOG,
-                () -> near.sort(cluster.services().allInstances(name), ServiceInstance::member),
+                () -> near.sort(
+                        Selection.allInstances(cluster, name, Selection.instances(request)), ServiceInstance::member),
                 instances -> request.replyEach(() -> instances.stream()
                         .filter(Selection.instances(request))
                         .flatMap(HealthCheck::own)
@@ -90,7 +88,7 @@ public final class HealthRoutes {
             if (cluster.feature(NodeServices.class).isCutOffFromSeveral()) {
                 throw new Refusal(503, "The agent is cut off from its cluster: check its network");
             }
-            return near.sort(cluster.members(), ClusterMember::name).stream()
+            return near.sort(Selection.allMembers(cluster), ClusterMember::name).stream()
                     .filter(Selection.members(request))
                     .map(member -> MemberCatalog.of(cluster.services(), member))
                     .toList();

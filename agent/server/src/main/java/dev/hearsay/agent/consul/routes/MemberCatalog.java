@@ -22,7 +22,7 @@ record MemberCatalog(ClusterMember member, List<CheckState> memberChecks, List<S
     static Supplier<Optional<MemberCatalog>> named(Cluster cluster, Request request) {
         String name = request.requiredName("node name");
         return () -> cluster.member(name)
-                .or(() -> cluster.members().stream()
+                .or(() -> Selection.allMembers(cluster).stream()
                         .filter(member -> member.name().equalsIgnoreCase(name))
                         .findFirst())
                 .filter(Selection.members(request))

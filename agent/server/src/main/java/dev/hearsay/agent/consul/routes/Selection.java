@@ -23,13 +23,16 @@ final class Selection {
         }
     }
 
-    /** Returns the instances, or refuses to say that none is wanted while the agent cannot tell. */
-    static List<ServiceInstance> requireKnown(
-            Cluster cluster, List<ServiceInstance> found, Predicate<ServiceInstance> wanted) {
-        if (cluster.feature(NodeServices.class).lacksCatalog() && found.stream().noneMatch(wanted)) {
-            throw new Refusal(503, "The agent has not reached its cluster since its restart: check its network");
-        }
-        return found;
+    /** Returns a service's instances, or refuses to say that none is wanted while the agent cannot tell. */
+    static List<ServiceInstance> allInstances(Cluster cluster, String name, Predicate<ServiceInstance> wanted) {
+        return cluster.feature(NodeServices.class)
+                .requireKnown(cluster.services().allInstances(name), wanted);
+    }
+
+    /** Returns all members, or refuses while the agent cannot tell who they are. */
+    static List<ClusterMember> allMembers(Cluster cluster) {
+        cluster.feature(NodeServices.class).requireCatalog();
+        return cluster.members();
     }
 
     /** Accepts the instances with all tags, in any letter case, on members with all node metadata. */

@@ -15,9 +15,11 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.node.service.NodeServices;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -121,10 +123,6 @@ final class ServiceRoutes {
     private void service(Call call) throws IOException, Problem {
         String name = call.path("name");
         List<ServiceInstance> all = finder(call, isLookup(call)).apply(name);
-        if (all.stream().noneMatch(filter(call))
-                && cluster.feature(NodeServices.class).lacksCatalog()) {
-            throw new Problem(503, "unavailable", "the agent has not reached its cluster since its restart");
-        }
         if (all.isEmpty()) {
             throw new Problem(404, "no_such_service", "no member offers a service named '" + name + "'", "name");
         }
@@ -150,10 +148,10 @@ final class ServiceRoutes {
     private List<ServiceInstance> requested(Call call, boolean lookup) throws Problem {
         Function<String, List<ServiceInstance>> finder = finder(call, lookup);
         Services services = new StateCall(cluster, call).services();
-        return services.names().stream()
-                .filter(serviceNames(call))
-                .flatMap(name -> finder.apply(name).stream())
-                .toList();
+        Set<String> named = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        named.addAll(call.parameters("service"));
+        Collection<String> names = named.isEmpty() ? services.names() : named;
+        return names.stream().flatMap(name -> finder.apply(name).stream()).toList();
     }
 
     /** Returns whether the client asks only for instances that it can call. */
@@ -166,7 +164,8 @@ final class ServiceRoutes {
     private Function<String, List<ServiceInstance>> finder(Call call, boolean lookup) throws Problem {
         Services services = new StateCall(cluster, call).services();
         Predicate<ServiceInstance> wanted = filter(call);
-        return lookup ? name -> cluster.feature(NodeServices.class).discover(name, wanted) : services::allInstances;
+        NodeServices node = cluster.feature(NodeServices.class);
+        return name -> lookup ? node.discover(name, wanted) : node.requireKnown(services.allInstances(name), wanted);
     }
 
     /** Tests names against the parameter {@code service}. */

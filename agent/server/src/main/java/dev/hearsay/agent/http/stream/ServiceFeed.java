@@ -6,6 +6,7 @@ import dev.hearsay.agent.remote.InstanceChange;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.node.service.CatalogUnknown;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -43,13 +44,32 @@ public final class ServiceFeed implements AutoCloseable {
     public synchronized Feed open(Services services) {
         if (subscription == null && !closed) {
             subscription = services.watchAll(names -> names.forEach(name -> compare(services, name)));
-            services.names().forEach(name -> seen.put(name.toLowerCase(Locale.ROOT), services.allInstances(name)));
+            names(services).forEach(name -> seen.put(name.toLowerCase(Locale.ROOT), instances(services, name)));
         }
         return feed;
     }
 
+    /** A feed of changes denies nothing, so it also runs while the agent knows only its own services. */
+    private static List<String> names(Services services) {
+        try {
+            return services.names();
+        } catch (CatalogUnknown e) {
+            return services.registrations().stream()
+                    .map(each -> each.service().name())
+                    .toList();
+        }
+    }
+
+    private static List<ServiceInstance> instances(Services services, String name) {
+        try {
+            return services.allInstances(name);
+        } catch (CatalogUnknown e) {
+            return List.of();
+        }
+    }
+
     private synchronized void compare(Services services, String name) {
-        List<ServiceInstance> now = services.allInstances(name);
+        List<ServiceInstance> now = instances(services, name);
         for (InstanceChange change : InstanceChange.between(seen.getOrDefault(name, List.of()), now)) {
             ServiceInstance instance = change.instance();
             ServiceInstance previous = change.previous();
