@@ -100,10 +100,11 @@ class TransactionsTest {
             Cache handle = prices(0);
             switch (fill) {
                 case "get" -> assertEquals(500, handle.get("tea", () -> 500));
-                case "retrieve" -> assertEquals(
-                        500,
-                        handle.retrieve("tea", () -> CompletableFuture.completedFuture(500))
-                                .join());
+                case "retrieve" ->
+                    assertEquals(
+                            500,
+                            handle.retrieve("tea", () -> CompletableFuture.completedFuture(500))
+                                    .join());
                 case "putIfAbsent" -> assertNull(handle.putIfAbsent("tea", 500));
                 default -> {
                     assertNull(handle.get("tea"));

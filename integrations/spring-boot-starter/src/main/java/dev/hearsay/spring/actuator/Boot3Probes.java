@@ -58,9 +58,9 @@ final class Boot3Probes {
                                     && added.contains(String.valueOf(call.getArguments()[0]))
                             ? Boolean.FALSE
                             : call.proceed());
-            return (HealthEndpointGroups) intercept(
-                    probes.postProcessHealthEndpointGroups(groups),
-                    call -> switch (call.getMethod().getName()) {
+            return (HealthEndpointGroups)
+                    intercept(probes.postProcessHealthEndpointGroups(groups), call -> switch (call.getMethod()
+                            .getName()) {
                         case "getPrimary" -> primary;
                         // The body of /actuator/health lists these.
                         case "getNames" -> groups.getNames();

@@ -122,7 +122,8 @@ public final class SnapshotFile {
      * @param alive the members that were alive, the node itself mostly among them
      * @param lastGone the member that failed or left last; null if none has
      */
-    public record History(List<SnapshotContent.Known> alive, @Nullable String lastGone) {
+    public record History(
+            List<SnapshotContent.Known> alive, @Nullable String lastGone) {
         /** The past of a node without a file. */
         public static final History NONE = new History(List.of(), null);
 

@@ -100,7 +100,9 @@ final class HandoverPeers {
                 .filter(name -> peers.containsKey(name) && !is(name, State.EXPIRED) && !is(name, State.GONE))
                 .toList();
         return missed.stream().anyMatch(name -> outages.mayHaveFailedOver(name, now))
-                && (alone || 2 * missed.size() > running().size() + in(State.SILENT).size());
+                && (alone
+                        || 2 * missed.size()
+                                > running().size() + in(State.SILENT).size());
     }
 
     void onReacquired(long now) {

@@ -8,7 +8,8 @@ public final class CatalogUnknown extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     CatalogUnknown() {
-        super("the agent has not reached its cluster since its restart: check its network."
-                + " If it is meant to run alone, stop it and delete its snapshot file (hearsay.snapshot in the data folder)");
+        super(
+                "the agent has not reached its cluster since its restart: check its network."
+                        + " If it is meant to run alone, stop it and delete its snapshot file (hearsay.snapshot in the data folder)");
     }
 }

@@ -82,18 +82,21 @@ class StartTogetherTest {
         IntStream.range(2, 39).forEach(clusters::crash);
         clusters.await(clusters.cluster(0).ready(), ofSeconds(60));
         var map = clusters.cluster(0).state().confirmedByAll().map("stored", Codec.TEXT);
-        IntStream.range(0, 40).forEach(key -> map.put("key-" + key, "x".repeat(20_000)).join());
+        IntStream.range(0, 40)
+                .forEach(key -> map.put("key-" + key, "x".repeat(20_000)).join());
         clusters.crash(0).crash(1).run(ofSeconds(60));
         // The transfer outlasts the wait before a bootstrap.
         clusters.network(Network.lan().withBandwidth(400_000));
 
         List<Integer> keysWhenReady = new ArrayList<>();
-        IntStream.range(0, 39).forEach(node -> clusters.after(ofMillis((node < 2 ? 8_000 : 0) + 20L * node), () -> {
-            Cluster member = clusters.restart(node);
-            member.lifecycle().bootstrap(Bootstrap.MAJORITY);
-            var unused = member.ready()
-                    .thenRun(() -> keysWhenReady.add(member.state().map("stored", Codec.TEXT).size()));
-        }));
+        IntStream.range(0, 39)
+                .forEach(node -> clusters.after(ofMillis((node < 2 ? 8_000 : 0) + 20L * node), () -> {
+                    Cluster member = clusters.restart(node);
+                    member.lifecycle().bootstrap(Bootstrap.MAJORITY);
+                    var unused = member.ready()
+                            .thenRun(() -> keysWhenReady.add(
+                                    member.state().map("stored", Codec.TEXT).size()));
+                }));
         clusters.await(() -> keysWhenReady.size() == 39, ofSeconds(300));
         assertEquals(Collections.nCopies(39, 40), keysWhenReady);
     }

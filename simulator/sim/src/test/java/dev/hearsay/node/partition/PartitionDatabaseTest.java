@@ -133,10 +133,7 @@ class PartitionDatabaseTest {
     void isolatedHolderReadsWhatSuccessorsWroteThatHaveCrashedSince(int members, int laterSeconds) {
         begin(SimulatedClusters.of(members).seed(members + laterSeconds), members);
         int holder = members - 1;
-        String key = KEYS.stream()
-                .filter(maps.get(holder)::isMine)
-                .findFirst()
-                .orElseThrow();
+        String key = KEYS.stream().filter(maps.get(holder)::isMine).findFirst().orElseThrow();
         clusters.isolate(holder).run(ofSeconds(15));
         clusters.await(maps.get(0).request(key, WRITE.withTimeout(ofSeconds(30)), "new"), ofSeconds(30));
         int successor = IntStream.range(0, holder)
