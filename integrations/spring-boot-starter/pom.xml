@@ -53,7 +53,7 @@
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-bus</artifactId>
-      <version>4.3.2</version>
+      <version>4.3.0</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

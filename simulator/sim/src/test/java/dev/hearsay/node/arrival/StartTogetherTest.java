@@ -1,6 +1,7 @@
 package dev.hearsay.node.arrival;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -97,7 +98,7 @@ class StartTogetherTest {
                             .thenRun(() -> keysWhenReady.add(
                                     member.state().map("stored", Codec.TEXT).size()));
                 }));
-        clusters.await(() -> keysWhenReady.size() == 39, ofSeconds(300));
+        clusters.await(() -> keysWhenReady.size() == 39, ofMinutes(5));
         assertEquals(Collections.nCopies(39, 40), keysWhenReady);
     }
 }
