@@ -56,7 +56,7 @@ final class Boot3Probes {
                     groups.getPrimary(),
                     call -> call.getMethod().getName().equals("isMember")
                                     && added.contains(String.valueOf(call.getArguments()[0]))
-                            ? Boolean.FALSE
+                            ? false
                             : call.proceed());
             return (HealthEndpointGroups)
                     intercept(probes.postProcessHealthEndpointGroups(groups), call -> switch (call.getMethod()
