@@ -23,7 +23,12 @@ import org.springframework.context.annotation.Configuration;
 @HearsayTest(
         value = BootProbesTest.App.class,
         instances = 0,
-        properties = {"spring.cloud.bus.enabled=false", "spring.main.cloud-platform=none"})
+        properties = {
+            "spring.cloud.bus.enabled=false",
+            "spring.main.cloud-platform=none",
+            // This indicator is down while look-ups fail, whatever the probes say.
+            "spring.cloud.discovery.client.health-indicator.enabled=false"
+        })
 class BootProbesTest {
     private final HttpClient client = HttpClient.newHttpClient();
 
