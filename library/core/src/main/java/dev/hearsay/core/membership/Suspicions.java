@@ -121,6 +121,12 @@ public final class Suspicions {
         return suspicion != null && suspicion.hasAnswered();
     }
 
+    /** Returns whether this node has had a long pause, or suspects a process that is gone, and nobody else does. */
+    public boolean mayHaveMissedVerdict(long now) {
+        return health.isCatchingUp(now)
+                || suspicions.values().stream().anyMatch(each -> each.gone(config.goneTimeoutNanos()));
+    }
+
     // ---- Evidence: what this node sees itself
 
     /** Probes a member that there is reason to doubt, and accuses it if it does not answer. */
@@ -340,13 +346,18 @@ public final class Suspicions {
      * the other side may be alone in its view or may have missed the refutation. It tells the member, so that it
      * refutes, and probes it. Only silence leads to an accusation.
      *
-     * <p>After a long pause, a death in the list stands for the verdict that this node has missed. Nobody would confirm
-     * a suspicion of a member that all others have given up.
+     * <p>A death in the list stands for the verdict that this node has missed, if the member's machine refuses this node
+     * too, or after a long pause. Nobody would confirm a suspicion of a member that all others have given up.
      */
     void onRemoteSuspicion(Claim claim, long now, Outbox out) {
         Member known = table.find(claim.node());
         if (known != null && node.isSelf(known)) {
             membership.defend(claim.incarnation());
+        } else if (claim.state() == MemberState.DEAD
+                && known != null
+                && known.incarnation() == claim.incarnation()
+                && wasRefused(known)) {
+            accept(known, new Message.Dead(claim.node(), claim.incarnation(), node.name()), now, out);
         } else if (claim.state() == MemberState.DEAD && health.isCatchingUp(now) && !health.away(now, now, out)) {
             unsuspected.remove(claim.node());
             onDead(new Message.Dead(claim.node(), claim.incarnation(), node.name()), now, out);

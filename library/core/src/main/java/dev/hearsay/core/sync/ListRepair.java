@@ -65,13 +65,14 @@ public final class ListRepair {
     }
 
     /**
-     * Compares lists with a random member after a long pause, and after a period with arrivals. A small cluster has too
-     * few rumors to need the latter.
+     * Compares lists with a random member if this node may have missed a verdict, and after a period with arrivals. A
+     * small cluster has too few rumors to need the latter.
      */
     public void onProtocolPeriod(long now, Outbox out) {
         boolean arrived = membership.arrivals() != arrivalsCompared;
         arrivalsCompared = membership.arrivals();
-        if (((arrived && node.table().live() > Gossip.MAIL) || node.health().isCatchingUp(now))
+        if (((arrived && node.table().live() > Gossip.MAIL)
+                        || membership.suspicions().mayHaveMissedVerdict(now))
                 && node.config().pushPullIntervalNanos() > 0
                 && node.peers().can(membership.self(), Peers.Ability.DIFFERENCES)) {
             for (Member partner : antiEntropy.pickPartner()) {
