@@ -79,7 +79,7 @@ class NotYetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "not-alive: peer\n", "leave\n"})
+    @ValueSource(strings = {"", "# failed: peer\nnot-alive: peer\n", "leave\n"})
     void anAgentThatRestartsWhileCutOffDeniesNoService(String lastLine, @TempDir Path folder) throws Exception {
         Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n" + lastLine);
         try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1s", "-retry-join=" + PEER)) {
@@ -89,7 +89,6 @@ class NotYetTest {
             for (String route : List.of(
                     "7474 /v1/services/",
                     "7474 /v1/instances?service=",
-                    "7474 /v1/sd/prometheus?service=",
                     "8500 /v1/health/service/",
                     "8500 /v1/health/checks/",
                     "8500 /v1/catalog/service/")) {
@@ -101,6 +100,7 @@ class NotYetTest {
                     "7474 /v1/services/own?tag=other",
                     "7474 /v1/instances",
                     "7474 /v1/sd/prometheus",
+                    "7474 /v1/sd/prometheus?service=own",
                     "8500 /v1/catalog/services",
                     "8500 /v1/catalog/nodes",
                     "8500 /v1/catalog/node/peer",
@@ -123,11 +123,28 @@ class NotYetTest {
             }
             assertEquals(SERVFAIL, dnsCode());
             agent.awaitLog(WAY_OUT);
+            assertTrue(type(agent, "doctor").contains("catalog_unknown"));
 
             try (Cluster peer = Hearsay.builder().name("peer").bind(PEER, 0).start()) {
                 type(agent, "join", PEER + ":" + peer.self().address().getPort());
                 Await.until("it knows that there is no such service", BOUND, () -> dnsCode() == NXDOMAIN);
             }
+        }
+    }
+
+    @Test
+    void anAgentWhoseVisitorHasLeftIsAlone(@TempDir Path folder) throws Exception {
+        Path snapshot = folder.resolve("snapshot");
+        try (AgentProcess agent = start("-snapshot=" + snapshot);
+                Cluster job = Hearsay.builder().name("job").bind(PEER, 0).start()) {
+            type(agent, "join", PEER + ":" + job.self().address().getPort());
+            job.leave().join();
+            Await.until("the job has left", BOUND, () -> agent.view("job").startsWith("left"));
+            agent.signal("TERM");
+            agent.exitCode();
+        }
+        try (AgentProcess agent = start("-snapshot=" + snapshot)) {
+            assertEquals(200, send("GET 7474 /v1/services").join().statusCode(), agent.log());
         }
     }
 

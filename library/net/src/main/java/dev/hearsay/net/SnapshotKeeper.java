@@ -32,6 +32,7 @@ final class SnapshotKeeper {
 
     private final @Nullable SnapshotFile file;
     private final SnapshotContent remembered;
+    private String self = "";
     private long eventTime;
     private long queryTime;
 
@@ -52,6 +53,7 @@ final class SnapshotKeeper {
     /** Restores the node's clocks, before it starts. */
     void restore(Node node) {
         if (file != null) {
+            self = node.self().name();
             node.restore(remembered.clock(), remembered.eventClock(), remembered.queryClock());
             remembered.alive().forEach(known -> node.remember(known.name(), known.address()));
         }
@@ -129,9 +131,14 @@ final class SnapshotKeeper {
         } else if (event instanceof Event.MemberUpdated updated) {
             file.alive(updated.member().name(), updated.member().address());
         } else if (event instanceof Event.MemberFailed failed) {
-            file.notAlive(failed.member().name());
+            file.failed(failed.member().name());
+        } else if (event instanceof Event.MemberLeft left
+                && left.member().name().equals(self)) {
+            file.notAlive(self);
         } else if (event instanceof Event.MemberLeft left) {
-            file.notAlive(left.member().name());
+            file.departed(left.member().name());
+        } else if (event instanceof Event.MemberReaped reaped) {
+            file.reaped(reaped.member().name());
         } else if (event instanceof Event.UserEvent user) {
             eventTime = Math.max(eventTime, user.time());
         } else if (event instanceof Event.QueryAsked asked) {

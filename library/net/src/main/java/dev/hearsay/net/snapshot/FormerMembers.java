@@ -3,7 +3,6 @@ package dev.hearsay.net.snapshot;
 import dev.hearsay.core.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A sample of the members that a snapshot names, but that the node will not rejoin. A rewritten file keeps their lines,
@@ -14,19 +13,28 @@ final class FormerMembers {
     private static final int KEPT_BEFORE_LEAVE = 2;
 
     private final Map<String, String> linesBeforeLeave = new LinkedHashMap<>();
-    private @Nullable String lastGone;
 
-    void onGone(String name) {
-        lastGone = name;
+    /** See {@link SnapshotFile#failed}; empty for none. */
+    private String lastFailed = "";
+
+    /** Returns the line for that change, or nothing if the file has it already. */
+    String setLastFailed(String name) {
+        String line = name.equals(lastFailed) ? "" : failedLine(name);
+        lastFailed = name;
+        return line;
     }
 
-    /** Notes a {@code leave} line that makes the node forget these members, and those that were gone. */
+    /** Notes a {@code leave} line that makes the node forget these members, and the one that has failed. */
     void onLeave(Map<String, Address> alive) {
-        if (lastGone != null) {
-            keep(lastGone, SnapshotWriter.notAlive(lastGone));
-            lastGone = null;
+        if (!lastFailed.isEmpty()) {
+            keep(lastFailed, failedLine(lastFailed));
+            lastFailed = "";
         }
         alive.forEach((name, address) -> keep(name, SnapshotWriter.alive(name, address)));
+    }
+
+    private static String failedLine(String name) {
+        return SnapshotReader.FAILED + name + '\n';
     }
 
     private void keep(String name, String line) {
@@ -35,13 +43,13 @@ final class FormerMembers {
         }
     }
 
-    @Nullable String lastGone() {
-        return lastGone;
+    String lastFailed() {
+        return lastFailed;
     }
 
     /** Returns the lines that begin a rewritten file. */
     String lines() {
         return (linesBeforeLeave.isEmpty() ? "" : String.join("", linesBeforeLeave.values()) + "leave\n")
-                + (lastGone == null ? "" : SnapshotWriter.notAlive(lastGone));
+                + (lastFailed.isEmpty() ? "" : failedLine(lastFailed));
     }
 }

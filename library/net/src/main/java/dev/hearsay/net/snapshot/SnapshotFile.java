@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +43,7 @@ public final class SnapshotFile {
     /** A member's address, or nothing if it is no longer alive. */
     private Map<String, Optional<Address>> changes = new LinkedHashMap<>();
 
+    private String lastFailed;
     private long clock;
     private long eventClock;
     private long queryClock;
@@ -54,6 +54,7 @@ public final class SnapshotFile {
 
     private SnapshotFile(Path file, SnapshotContent remembered, FormerMembers former, SnapshotLog open) {
         this.remembered = remembered;
+        this.lastFailed = former.lastFailed();
         this.clock = remembered.clock();
         this.eventClock = remembered.eventClock();
         this.queryClock = remembered.queryClock();
@@ -63,6 +64,7 @@ public final class SnapshotFile {
     /** The changes since the last batch, the present clocks, and whether this batch is the last. */
     record Batch(
             Map<String, Optional<Address>> changes,
+            String lastFailed,
             long clock,
             long eventClock,
             long queryClock,
@@ -120,16 +122,15 @@ public final class SnapshotFile {
      * What a file shows of its node's past.
      *
      * @param alive the members that were alive, the node itself mostly among them
-     * @param lastGone the member that failed or left last; null if none has
+     * @param lacksMember whether a member had {@linkplain SnapshotFile#failed failed}
      */
-    public record History(
-            List<SnapshotContent.Known> alive, @Nullable String lastGone) {
+    public record History(List<SnapshotContent.Known> alive, boolean lacksMember) {
         /** The past of a node without a file. */
-        public static final History NONE = new History(List.of(), null);
+        public static final History NONE = new History(List.of(), false);
 
         /** Returns whether this node has been in a cluster. A member at its address is itself, under an earlier name. */
         public boolean hadCompany(String name, Address address) {
-            return (lastGone != null && !lastGone.equals(name))
+            return lacksMember
                     || alive.stream()
                             .anyMatch(known -> !known.name().equals(name)
                                     && !known.address().equals(address));
@@ -145,7 +146,7 @@ public final class SnapshotFile {
         try (InputStream in = Files.newInputStream(file)) {
             FormerMembers former = new FormerMembers();
             SnapshotContent content = SnapshotReader.read(in, beforeLeave, former, (why, line) -> {});
-            return new History(content.alive(), former.lastGone());
+            return new History(content.alive(), !former.lastFailed().isEmpty());
         } catch (IOException e) {
             return History.NONE;
         }
@@ -202,6 +203,35 @@ public final class SnapshotFile {
     /** Records that a member has failed or left. */
     public void notAlive(String name) {
         change(name, Optional.empty());
+    }
+
+    /** Records that a member has failed. It may still run, because this node may be the one that is cut off. */
+    public void failed(String name) {
+        synchronized (lock) {
+            if (!left && fitsLine(name)) {
+                lastFailed = name;
+            }
+            notAlive(name);
+        }
+    }
+
+    /** Records that another member has left. That news also shows that this node is not cut off. */
+    public void departed(String name) {
+        synchronized (lock) {
+            if (!left) {
+                lastFailed = "";
+            }
+            notAlive(name);
+        }
+    }
+
+    /** Records that the node has removed a member from its list. */
+    public void reaped(String name) {
+        synchronized (lock) {
+            if (name.equals(lastFailed)) {
+                departed(name);
+            }
+        }
     }
 
     /**
@@ -303,7 +333,7 @@ public final class SnapshotFile {
                     break;
                 }
             }
-            Batch batch = new Batch(changes, clock, eventClock, queryClock, left, closing);
+            Batch batch = new Batch(changes, lastFailed, clock, eventClock, queryClock, left, closing);
             changes = new LinkedHashMap<>();
             clocksMoved = false;
             goodbyeTaken = left;

@@ -43,6 +43,9 @@ final class SnapshotReader {
 
     private static final int BUFFER_BYTES = 1 << 14;
 
+    /** Serf and releases before 0.8 take this line for a comment. */
+    static final String FAILED = "# failed: ";
+
     private static final String ALIVE = "alive: ";
     private static final String NOT_ALIVE = "not-alive: ";
     private static final String CLOCK = "clock: ";
@@ -148,9 +151,9 @@ final class SnapshotReader {
         if (line.startsWith(ALIVE)) {
             alive(line.substring(ALIVE.length()));
         } else if (line.startsWith(NOT_ALIVE)) {
-            String name = line.substring(NOT_ALIVE.length());
-            alive.remove(name);
-            former.onGone(name);
+            alive.remove(line.substring(NOT_ALIVE.length()));
+        } else if (line.startsWith(FAILED)) {
+            former.setLastFailed(line.substring(FAILED.length()));
         } else if (line.startsWith(CLOCK)) {
             clock = time(line.substring(CLOCK.length()), clock);
         } else if (line.startsWith(EVENT_CLOCK)) {

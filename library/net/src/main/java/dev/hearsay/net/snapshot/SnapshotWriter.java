@@ -123,7 +123,8 @@ final class SnapshotWriter {
 
     /** Applies the changes, and returns their lines. */
     private String apply(Batch batch) {
-        StringBuilder lines = new StringBuilder();
+        // First, so that a torn write never shows the member as merely gone.
+        StringBuilder lines = new StringBuilder(former.setLastFailed(batch.lastFailed()));
         batch.changes().forEach((name, address) -> lines.append(apply(name, address)));
         if (batch.clock() > clock) {
             clock = batch.clock();
@@ -151,11 +152,7 @@ final class SnapshotWriter {
     private String apply(String name, Optional<Address> address) {
         Address before = alive.remove(name);
         if (address.isEmpty()) {
-            if (before == null) {
-                return "";
-            }
-            former.onGone(name);
-            return notAlive(name);
+            return before == null ? "" : notAlive(name);
         }
         String displaced = "";
         if (alive.size() >= SnapshotReader.MAX_NAMES) {
@@ -180,7 +177,7 @@ final class SnapshotWriter {
         return "alive: " + name + ' ' + address + '\n';
     }
 
-    static String notAlive(String name) {
+    private static String notAlive(String name) {
         return "not-alive: " + name + '\n';
     }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,8 @@ class SnapshotFileTest {
 
     @Test
     void aRewrittenFileStillShowsThatTheNodeHadCompany() throws Exception {
-        for (String end : List.of("not-alive: b\n", "leave\n", "not-alive: b\nleave\n", "leave\nleave\n")) {
+        String failed = "# failed: b\nnot-alive: b\n";
+        for (String end : List.of(failed, "leave\n", failed + "leave\n", "leave\nleave\n")) {
             // The torn line causes a rewrite.
             Files.writeString(file, "alive: a " + A + "\nalive: b " + B + "\n" + end + "clo");
             reopened(false);
@@ -55,6 +57,26 @@ class SnapshotFileTest {
             assertEquals(
                     !end.contains("leave"), SnapshotFile.history(file, false).hadCompany("a", A), end);
         }
+    }
+
+    @Test
+    void onlyAFailureThatStillStandsIsCompany() throws Exception {
+        assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("b")));
+        assertEquals("# failed: b\n", text());
+        assertTrue(hasCompanyAfter(snapshot -> snapshot.reaped("c")));
+        assertFalse(hasCompanyAfter(snapshot -> snapshot.reaped("b")));
+        assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("b")));
+        assertFalse(hasCompanyAfter(snapshot -> snapshot.departed("c")));
+
+        Files.writeString(file, "alive: b " + B + "\nnot-alive: b\n");
+        assertFalse(hasCompanyAfter(snapshot -> {}));
+    }
+
+    private boolean hasCompanyAfter(Consumer<SnapshotFile> change) throws Exception {
+        SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
+        change.accept(snapshot);
+        snapshot.close().get(30, TimeUnit.SECONDS);
+        return SnapshotFile.history(file, true).hadCompany("a", A);
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Locality;
 import dev.hearsay.node.state.NodeSharedState;
@@ -41,19 +42,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
 public final class NodeServices implements Services, HandsOver {
-    private static final Logger log = LoggerFactory.getLogger(NodeServices.class);
-
     private final FeatureContext context;
     private final Catalog catalog;
     private final Isolation isolation;
     private volatile boolean lacksCatalog;
     private boolean fetchesCatalog;
-    private final AtomicBoolean warnedOfLack = new AtomicBoolean();
+    private final AtomicBoolean reportedLack = new AtomicBoolean();
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final List<Consumer<Set<String>>> followers = new CopyOnWriteArrayList<>();
@@ -130,7 +127,7 @@ public final class NodeServices implements Services, HandsOver {
         }
         if (context.lifecycle().phase().arriving() && !context.lifecycle().hasBootstrappedUnasked()) {
             // A member that has never been ready fetches the state before it is.
-            lacksCatalog = false;
+            endLackOfCatalog();
             return;
         }
         context.members().all().stream()
@@ -145,7 +142,7 @@ public final class NodeServices implements Services, HandsOver {
             fetchesCatalog = false;
             // With a live member it fails only for want of shared state or of room, and waiting would not help.
             if (failure == null || isLive(source)) {
-                lacksCatalog = false;
+                endLackOfCatalog();
             }
             seekCatalog();
         });
@@ -252,21 +249,35 @@ public final class NodeServices implements Services, HandsOver {
             lacksCatalog = true;
             seekCatalog();
             context.loop()
-                    .schedule(
-                            () -> lacksCatalog = false, context.setup().config().reapFailedAfterNanos());
+                    .schedule(this::endLackOfCatalog, context.setup().config().reapFailedAfterNanos());
         });
     }
 
     /** Throws {@link CatalogUnknown} while this member cannot tell what is absent from the cluster. Any thread. */
     public void requireCatalog() {
         if (lacksCatalog) {
-            CatalogUnknown refusal = new CatalogUnknown();
             // An answer of DNS has no room for the reason.
-            if (warnedOfLack.compareAndSet(false, true)) {
-                log.warn("member '{}' refuses look-ups, because {}", context.name(), refusal.getMessage());
+            if (reportedLack.compareAndSet(false, true)) {
+                context.loop().command(this::reportLackOfCatalog);
             }
-            throw refusal;
+            throw new CatalogUnknown();
         }
+    }
+
+    private void reportLackOfCatalog() {
+        if (lacksCatalog) {
+            context.loop()
+                    .conditions()
+                    .raise(
+                            ConditionKind.CATALOG_UNKNOWN,
+                            "look-ups fail, because " + CatalogUnknown.CAUSE,
+                            CatalogUnknown.REMEDY);
+        }
+    }
+
+    private void endLackOfCatalog() {
+        lacksCatalog = false;
+        context.loop().conditions().clear(ConditionKind.CATALOG_UNKNOWN);
     }
 
     /** Returns the instances. If none of them is wanted, that takes a {@linkplain #requireCatalog catalog}. Any thread. */
