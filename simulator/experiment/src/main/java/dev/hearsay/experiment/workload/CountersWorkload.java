@@ -54,7 +54,8 @@ public final class CountersWorkload implements WorkloadType {
         final @Nullable Instance[] missedAt = new Instance[ADDITIONS];
 
         Counter(int number) {
-            this.name = "counter-" + number;
+            // The workload shared-data has counters named "counter-N".
+            this.name = "tally-" + number;
             this.sign = number % 2 == 0 ? 1 : -1;
         }
 

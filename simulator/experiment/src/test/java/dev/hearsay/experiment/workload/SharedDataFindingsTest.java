@@ -23,6 +23,19 @@ class SharedDataFindingsTest {
     }
 
     @Test
+    void two_workloads_keep_their_counters_apart() {
+        holds("""
+                name: two-kinds-of-counters
+                duration: 60s
+                cluster: {members: 2}
+                workload:
+                  shared-data: {writes: 30}
+                  counters: {every: 1s}
+                  until: 31s
+                """, 1);
+    }
+
+    @Test
     void a_write_right_after_the_clock_was_set_back_stands() {
         holds("""
                 name: clock-set-back
