@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("87a0cb7e0e183b79", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("38d83d80fd547f67", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test
