@@ -251,4 +251,9 @@ def processes(members: list[Event], status: str) -> list[str]:
 
 
 def ports(answer: Any) -> dict[str, int]:
-    return {instance["member"]: instance["port"] for instance in answer.get("instances", [])}
+    """The instances on live members. An agent also lists those on failed members, and marks them in their first check."""
+    return {
+        instance["member"]: instance["port"]
+        for instance in answer.get("instances", [])
+        if [check["output"] for check in instance.get("checks", [])[:1]] != ["Agent not live or unreachable"]
+    }
