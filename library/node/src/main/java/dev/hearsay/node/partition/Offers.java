@@ -108,4 +108,18 @@ final class Offers {
             releaseOrDrop(slot, why);
         }
     }
+
+    /** Compares this member's copy with one that a peer has shown. */
+    void compare(Slot slot, Item theirs, PartitionMap map) {
+        if (!map.owns(self, slot.partition)) {
+            if (theirs.active() && theirs.lineage().beats(slot.item().lineage())) {
+                slot.release(out);
+            }
+        } else if (slot.is(State.ACTIVE)) {
+            slot.meet(theirs, out);
+        } else if (theirs.history().exists() && !slot.is(State.TAKING)) {
+            // The last survey may have missed this copy.
+            clock.retry();
+        }
+    }
 }

@@ -460,7 +460,7 @@ final class PartitionHandover {
                 if (wants(partition) && arrival != Arrival.Stage.HELD && theirs.isSoleCopy() && slot.accepts(theirs)) {
                     accept(slot, new Slot.Copy(from, theirs));
                 } else {
-                    compare(slot, theirs);
+                    offers.compare(slot, theirs, map);
                 }
                 if (theirs.given() && !peers.inMap(from)) {
                     // A leaving member keeps its outdated copy until the owner has the latest one.
@@ -494,19 +494,6 @@ final class PartitionHandover {
             questions.cancel(Purpose.SURVEY);
         }
         transfers.add(slot.accept(offer));
-    }
-
-    private void compare(Slot slot, Item theirs) {
-        if (!owns(slot.partition)) {
-            if (theirs.active() && theirs.lineage().beats(slot.item().lineage())) {
-                slot.release(out);
-            }
-        } else if (slot.is(State.ACTIVE)) {
-            slot.meet(theirs, out);
-        } else if (theirs.history().exists() && !slot.is(State.TAKING)) {
-            // The last survey may have missed this copy.
-            clock.retry();
-        }
     }
 
     /** Returns false to refuse a take. Otherwise {@link HandoverOutbox#give} answers it. */
