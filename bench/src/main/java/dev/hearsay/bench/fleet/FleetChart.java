@@ -3,7 +3,9 @@ package dev.hearsay.bench.fleet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Draws the mean member's traffic by the fleet's size, on logarithmic axes. */
@@ -14,9 +16,11 @@ final class FleetChart {
             "#999933");
 
     private final Map<String, Map<Integer, Double>> lines = new LinkedHashMap<>();
+    private final NavigableSet<Integer> sizes = new TreeSet<>();
 
     void add(String label, int size, double kilobytes) {
         lines.computeIfAbsent(label, absent -> new TreeMap<>()).put(size, kilobytes);
+        sizes.add(size);
     }
 
     String svg() {
@@ -30,7 +34,7 @@ final class FleetChart {
             long y = y(Double.parseDouble(tick));
             out.append(line("60," + y + " 510," + y, "#eee")).append(text(50, y + 4, "end", tick));
         }
-        for (int size : List.of(10, 33, 100, 300, 1000)) {
+        for (int size : sizes) {
             out.append(text(x(size), 312, "middle", String.valueOf(size)));
         }
         int row = 0;
@@ -47,8 +51,9 @@ final class FleetChart {
         return out.append("</svg>\n").toString();
     }
 
-    private static long x(int size) {
-        return Math.round(60 + 225 * (Math.log10(size) - 1));
+    private long x(int size) {
+        double span = Math.log((double) sizes.last() / sizes.first());
+        return 60 + (span == 0 ? 0 : Math.round(450 * Math.log((double) size / sizes.first()) / span));
     }
 
     private static long y(double kilobytes) {
