@@ -79,7 +79,7 @@ class NotYetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "# failed: peer\nnot-alive: peer\n", "leave\n"})
+    @ValueSource(strings = {"", "not-alive: peer\n# failed: peer\n", "leave\n"})
     void anAgentThatRestartsWhileCutOffDeniesNoService(String lastLine, @TempDir Path folder) throws Exception {
         Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n" + lastLine);
         try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1s", "-retry-join=" + PEER)) {
@@ -134,7 +134,7 @@ class NotYetTest {
 
     @Test
     void anAgentWhoseVisitorHasLeftIsAlone(@TempDir Path folder) throws Exception {
-        Path snapshot = folder.resolve("snapshot");
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "# failed: long-ago\n");
         try (AgentProcess agent = start("-snapshot=" + snapshot);
                 Cluster job = Hearsay.builder().name("job").bind(PEER, 0).start()) {
             type(agent, "join", PEER + ":" + job.self().address().getPort());

@@ -33,6 +33,7 @@ final class SnapshotKeeper {
     private final @Nullable SnapshotFile file;
     private final SnapshotContent remembered;
     private String self = "";
+    private boolean hasMetOthers;
     private long eventTime;
     private long queryTime;
 
@@ -127,18 +128,20 @@ final class SnapshotKeeper {
             return;
         }
         if (event instanceof Event.MemberJoined joined) {
+            if (!hasMetOthers && !joined.member().name().equals(self)) {
+                // The node does not list those members, so no event would ever remove them.
+                file.rememberedFailures().forEach(file::notAlive);
+                hasMetOthers = true;
+            }
             file.alive(joined.member().name(), joined.member().address());
         } else if (event instanceof Event.MemberUpdated updated) {
             file.alive(updated.member().name(), updated.member().address());
         } else if (event instanceof Event.MemberFailed failed) {
             file.failed(failed.member().name());
-        } else if (event instanceof Event.MemberLeft left
-                && left.member().name().equals(self)) {
-            file.notAlive(self);
         } else if (event instanceof Event.MemberLeft left) {
-            file.departed(left.member().name());
+            file.notAlive(left.member().name());
         } else if (event instanceof Event.MemberReaped reaped) {
-            file.reaped(reaped.member().name());
+            file.notAlive(reaped.member().name());
         } else if (event instanceof Event.UserEvent user) {
             eventTime = Math.max(eventTime, user.time());
         } else if (event instanceof Event.QueryAsked asked) {

@@ -2,34 +2,42 @@ package dev.hearsay.net.snapshot;
 
 import dev.hearsay.core.Address;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * A sample of the members that a snapshot names, but that the node will not rejoin. A rewritten file keeps their lines,
- * so that it still shows that the node has been in a cluster. Belongs to one thread at a time.
+ * The members that a snapshot names, but that the node will not rejoin: those that have failed, and a sample of those
+ * above a {@code leave} line. A rewritten file keeps their lines, so that it still shows that the node has been in a
+ * cluster. Belongs to one thread at a time.
  */
 final class FormerMembers {
     /** One of them may be the node itself. */
     private static final int KEPT_BEFORE_LEAVE = 2;
 
     private final Map<String, String> linesBeforeLeave = new LinkedHashMap<>();
+    private final Set<String> failed = new LinkedHashSet<>();
 
-    /** See {@link SnapshotFile#failed}; empty for none. */
-    private String lastFailed = "";
-
-    /** Returns the line for that change, or nothing if the file has it already. */
-    String setLastFailed(String name) {
-        String line = name.equals(lastFailed) ? "" : failedLine(name);
-        lastFailed = name;
-        return line;
+    /** Notes that the member has failed, and returns the line for that. Returns nothing beyond the limit. */
+    String addFailed(String name) {
+        return failed.size() < SnapshotReader.MAX_NAMES && failed.add(name) ? failedLine(name) : "";
     }
 
-    /** Notes a {@code leave} line that makes the node forget these members, and the one that has failed. */
+    /** Notes later news of a member, and returns whether it had failed. */
+    boolean removeFailed(String name) {
+        return failed.remove(name);
+    }
+
+    List<String> failed() {
+        return List.copyOf(failed);
+    }
+
+    /** Notes a {@code leave} line that makes the node forget these members, and those that have failed. */
     void onLeave(Map<String, Address> alive) {
-        if (!lastFailed.isEmpty()) {
-            keep(lastFailed, failedLine(lastFailed));
-            lastFailed = "";
-        }
+        failed.forEach(name -> keep(name, failedLine(name)));
+        failed.clear();
         alive.forEach((name, address) -> keep(name, SnapshotWriter.alive(name, address)));
     }
 
@@ -43,13 +51,9 @@ final class FormerMembers {
         }
     }
 
-    String lastFailed() {
-        return lastFailed;
-    }
-
     /** Returns the lines that begin a rewritten file. */
     String lines() {
         return (linesBeforeLeave.isEmpty() ? "" : String.join("", linesBeforeLeave.values()) + "leave\n")
-                + (lastFailed.isEmpty() ? "" : failedLine(lastFailed));
+                + failed.stream().map(FormerMembers::failedLine).collect(Collectors.joining());
     }
 }

@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,14 +36,12 @@ public final class SnapshotFile {
     private static final int LOGGED_LINES = 10;
 
     private final SnapshotContent remembered;
+    private final List<String> rememberedFailures;
     private final SnapshotWriter writer;
     private final AtomicLong notRecorded = new AtomicLong();
 
     private final Object lock = new Object();
-    /** A member's address, or nothing if it is no longer alive. */
-    private Map<String, Optional<Address>> changes = new LinkedHashMap<>();
-
-    private String lastFailed;
+    private Map<String, Change> changes = new LinkedHashMap<>();
     private long clock;
     private long eventClock;
     private long queryClock;
@@ -54,22 +52,19 @@ public final class SnapshotFile {
 
     private SnapshotFile(Path file, SnapshotContent remembered, FormerMembers former, SnapshotLog open) {
         this.remembered = remembered;
-        this.lastFailed = former.lastFailed();
+        this.rememberedFailures = former.failed();
         this.clock = remembered.clock();
         this.eventClock = remembered.eventClock();
         this.queryClock = remembered.queryClock();
         this.writer = new SnapshotWriter(file, remembered, former, open);
     }
 
+    /** The latest news of a member. The address is null if the member is no longer alive. */
+    record Change(@Nullable Address address, boolean failed) {}
+
     /** The changes since the last batch, the present clocks, and whether this batch is the last. */
     record Batch(
-            Map<String, Optional<Address>> changes,
-            String lastFailed,
-            long clock,
-            long eventClock,
-            long queryClock,
-            boolean left,
-            boolean last) {}
+            Map<String, Change> changes, long clock, long eventClock, long queryClock, boolean left, boolean last) {}
 
     /**
      * Reads the file, or makes an empty one, and starts its writer.
@@ -146,7 +141,7 @@ public final class SnapshotFile {
         try (InputStream in = Files.newInputStream(file)) {
             FormerMembers former = new FormerMembers();
             SnapshotContent content = SnapshotReader.read(in, beforeLeave, former, (why, line) -> {});
-            return new History(content.alive(), !former.lastFailed().isEmpty());
+            return new History(content.alive(), !former.failed().isEmpty());
         } catch (IOException e) {
             return History.NONE;
         }
@@ -195,43 +190,24 @@ public final class SnapshotFile {
         return remembered;
     }
 
-    /** Records that a member has joined or come back. */
-    public void alive(String name, Address address) {
-        change(name, Optional.of(address));
+    /** Returns the names of the members that had failed at the time of opening. */
+    public List<String> rememberedFailures() {
+        return rememberedFailures;
     }
 
-    /** Records that a member has failed or left. */
+    /** Records that a member has joined or come back. */
+    public void alive(String name, Address address) {
+        change(name, new Change(address, false));
+    }
+
+    /** Records that a member has left, or that the node no longer lists it. */
     public void notAlive(String name) {
-        change(name, Optional.empty());
+        change(name, new Change(null, false));
     }
 
     /** Records that a member has failed. It may still run, because this node may be the one that is cut off. */
     public void failed(String name) {
-        synchronized (lock) {
-            if (!left && fitsLine(name)) {
-                lastFailed = name;
-            }
-            notAlive(name);
-        }
-    }
-
-    /** Records that another member has left. That news also shows that this node is not cut off. */
-    public void departed(String name) {
-        synchronized (lock) {
-            if (!left) {
-                lastFailed = "";
-            }
-            notAlive(name);
-        }
-    }
-
-    /** Records that the node has removed a member from its list. */
-    public void reaped(String name) {
-        synchronized (lock) {
-            if (name.equals(lastFailed)) {
-                departed(name);
-            }
-        }
+        change(name, new Change(null, true));
     }
 
     /**
@@ -292,7 +268,7 @@ public final class SnapshotFile {
         return notRecorded.get();
     }
 
-    private void change(String name, Optional<Address> address) {
+    private void change(String name, Change change) {
         synchronized (lock) {
             if (left) {
                 return;
@@ -302,7 +278,7 @@ public final class SnapshotFile {
                 notRecorded.incrementAndGet();
                 return;
             }
-            changes.put(name, address);
+            changes.put(name, change);
             lock.notifyAll();
         }
     }
@@ -333,7 +309,7 @@ public final class SnapshotFile {
                     break;
                 }
             }
-            Batch batch = new Batch(changes, lastFailed, clock, eventClock, queryClock, left, closing);
+            Batch batch = new Batch(changes, clock, eventClock, queryClock, left, closing);
             changes = new LinkedHashMap<>();
             clocksMoved = false;
             goodbyeTaken = left;

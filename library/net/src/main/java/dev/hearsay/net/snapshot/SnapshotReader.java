@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   alive: NAME IP:PORT      the last space divides, as names may contain some
  *   not-alive: NAME
+ *   # failed: NAME           it has failed, unless one of the two lines above follows for that name
  *   clock: N                 event-clock: N, query-clock: N: the last one counts
  *   leave                    forget everything above, unless told to rejoin all the same
  *   # anything               and "coordinate: ...", which old releases wrote: nothing
@@ -151,9 +152,11 @@ final class SnapshotReader {
         if (line.startsWith(ALIVE)) {
             alive(line.substring(ALIVE.length()));
         } else if (line.startsWith(NOT_ALIVE)) {
-            alive.remove(line.substring(NOT_ALIVE.length()));
+            String name = line.substring(NOT_ALIVE.length());
+            alive.remove(name);
+            former.removeFailed(name);
         } else if (line.startsWith(FAILED)) {
-            former.setLastFailed(line.substring(FAILED.length()));
+            former.addFailed(line.substring(FAILED.length()));
         } else if (line.startsWith(CLOCK)) {
             clock = time(line.substring(CLOCK.length()), clock);
         } else if (line.startsWith(EVENT_CLOCK)) {
@@ -187,6 +190,7 @@ final class SnapshotReader {
             ignore("is one too many: more than " + MAX_NAMES + " members");
         } else {
             alive.put(name, address);
+            former.removeFailed(name);
         }
     }
 

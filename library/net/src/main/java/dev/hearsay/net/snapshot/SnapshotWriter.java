@@ -3,11 +3,11 @@ package dev.hearsay.net.snapshot;
 import dev.hearsay.core.Address;
 import dev.hearsay.net.snapshot.SnapshotContent.Known;
 import dev.hearsay.net.snapshot.SnapshotFile.Batch;
+import dev.hearsay.net.snapshot.SnapshotFile.Change;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -123,9 +123,8 @@ final class SnapshotWriter {
 
     /** Applies the changes, and returns their lines. */
     private String apply(Batch batch) {
-        // First, so that a torn write never shows the member as merely gone.
-        StringBuilder lines = new StringBuilder(former.setLastFailed(batch.lastFailed()));
-        batch.changes().forEach((name, address) -> lines.append(apply(name, address)));
+        StringBuilder lines = new StringBuilder();
+        batch.changes().forEach((name, change) -> lines.append(apply(name, change)));
         if (batch.clock() > clock) {
             clock = batch.clock();
             lines.append("clock: ").append(clock).append('\n');
@@ -146,13 +145,16 @@ final class SnapshotWriter {
     }
 
     /**
-     * Returns the line for one change, or nothing if the file has it already. At the limit, the member that was heard
+     * Returns the lines for one change, or nothing if the file has it already. At the limit, the member that was heard
      * of longest ago is dropped.
      */
-    private String apply(String name, Optional<Address> address) {
+    private String apply(String name, Change change) {
         Address before = alive.remove(name);
-        if (address.isEmpty()) {
-            return before == null ? "" : notAlive(name);
+        boolean hadFailed = former.removeFailed(name);
+        Address address = change.address();
+        if (address == null) {
+            return (before != null || hadFailed ? notAlive(name) : "")
+                    + (change.failed() ? former.addFailed(name) : "");
         }
         String displaced = "";
         if (alive.size() >= SnapshotReader.MAX_NAMES) {
@@ -160,8 +162,8 @@ final class SnapshotWriter {
             alive.remove(eldest);
             displaced = notAlive(eldest);
         }
-        alive.put(name, address.get());
-        return displaced + (before != null && before.equals(address.get()) ? "" : alive(name, address.get()));
+        alive.put(name, address);
+        return displaced + (address.equals(before) ? "" : alive(name, address));
     }
 
     private String everything() {

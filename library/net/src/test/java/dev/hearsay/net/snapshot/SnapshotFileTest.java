@@ -47,7 +47,7 @@ class SnapshotFileTest {
 
     @Test
     void aRewrittenFileStillShowsThatTheNodeHadCompany() throws Exception {
-        String failed = "# failed: b\nnot-alive: b\n";
+        String failed = "not-alive: b\n# failed: b\n";
         for (String end : List.of(failed, "leave\n", failed + "leave\n", "leave\nleave\n")) {
             // The torn line causes a rewrite.
             Files.writeString(file, "alive: a " + A + "\nalive: b " + B + "\n" + end + "clo");
@@ -63,12 +63,15 @@ class SnapshotFileTest {
     void onlyAFailureThatStillStandsIsCompany() throws Exception {
         assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("b")));
         assertEquals("# failed: b\n", text());
-        assertTrue(hasCompanyAfter(snapshot -> snapshot.reaped("c")));
-        assertFalse(hasCompanyAfter(snapshot -> snapshot.reaped("b")));
-        assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("b")));
-        assertFalse(hasCompanyAfter(snapshot -> snapshot.departed("c")));
+        assertTrue(hasCompanyAfter(snapshot -> snapshot.notAlive("d")));
+        assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("c")));
+        assertTrue(hasCompanyAfter(snapshot -> snapshot.notAlive("c")));
+        assertFalse(hasCompanyAfter(snapshot -> snapshot.notAlive("b")));
+    }
 
-        Files.writeString(file, "alive: b " + B + "\nnot-alive: b\n");
+    @Test
+    void linesOfAnEarlierReleaseEndAFailure() throws Exception {
+        Files.writeString(file, "# failed: b\nalive: b " + B + "\nnot-alive: b\n");
         assertFalse(hasCompanyAfter(snapshot -> {}));
     }
 
