@@ -64,6 +64,9 @@ final class Isolation {
                 recentFailures.put(failed.member().name(), now);
             } else if (event instanceof Event.MemberJoined joined) {
                 recentFailures.remove(joined.member().name());
+            } else if (event instanceof Event.MemberLeft) {
+                // A farewell shows that this node was not cut off until now.
+                recentFailures.clear();
             }
         }
         recentFailures.values().removeIf(at -> now - at > marginNanos);

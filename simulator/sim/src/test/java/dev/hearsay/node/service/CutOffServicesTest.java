@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
@@ -80,6 +81,20 @@ class CutOffServicesTest {
         assertEquals(List.of("n0"), found());
         pool.await(caller.beginMaintenance("web", ""), ofSeconds(1));
         assertEquals(List.of("n1", "n2"), found());
+    }
+
+    @Test
+    void crashIsNotDoubtedBecauseTheLastOtherMemberLeaves() {
+        start(3, 1, 1);
+        pool.crash(1).run(ofSeconds(1));
+        pool.await(pool.terminate(2), ofSeconds(30));
+        pool.run(ofMinutes(1));
+        assertEquals(List.of(), found());
+        assertEquals(
+                List.of(),
+                pool.cluster(0).feature(NodeServices.class).discover("web", any -> true).stream()
+                        .filter(instance -> instance.status() == HealthStatus.PASSING)
+                        .toList());
     }
 
     @Test
