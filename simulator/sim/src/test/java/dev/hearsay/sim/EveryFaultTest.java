@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("38d83d80fd547f67", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("2d862a5c2691c14f", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test

@@ -45,7 +45,7 @@ class TraceTest {
     void a_fixed_story_has_the_expected_hash_on_every_jvm() {
         Simulation sim = story(Simulation.of(8).seed(5));
         assertEquals(
-                "adc9489b68d68396",
+                "2b03579ee9d146f7",
                 Long.toHexString(sim.traceHash()),
                 () -> sim.totals().toString());
     }

@@ -291,7 +291,7 @@ public final class Membership {
         if (Incarnation.newer(news.incarnation(), known.incarnation())) {
             conflicts.claimed(news, now);
             if (!node.isSelf(known) && conflicts.worthProbing(known.name(), now)) {
-                suspicions.onNameClaimed(known, now, out);
+                suspicions.challenge(known, now, out);
             }
         }
         if (conflicts.worthTelling(known.name(), now)) {

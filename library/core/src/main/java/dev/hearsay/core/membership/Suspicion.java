@@ -29,6 +29,7 @@ final class Suspicion {
     private final long min;
     private final long max;
     private int wanted;
+    private boolean waived;
 
     /** The first is the accuser, who cannot confirm itself. */
     private final List<String> accusers = new ArrayList<>(1);
@@ -124,7 +125,7 @@ final class Suspicion {
      * @param alone whether there is no other member that could confirm
      */
     long deadline(long goneTimeout, String self, boolean alone) {
-        return gone(goneTimeout) && (alone || accusedByAnother(self)) ? evidenceAt : deadline();
+        return gone(goneTimeout) && (alone || waived || accusedByAnother(self)) ? evidenceAt : deadline();
     }
 
     /** Returns whether the member's machine has refused a connection, and no answer has come since. */
@@ -139,6 +140,11 @@ final class Suspicion {
 
     boolean accusedBy(String member) {
         return accusers.contains(member);
+    }
+
+    /** Returns whether only this node accuses the member, and still waits for confirmations. */
+    boolean isUnconfirmed(String self) {
+        return wanted > 0 && !accusedByAnother(self);
     }
 
     private boolean accusedByAnother(String self) {
@@ -163,6 +169,7 @@ final class Suspicion {
         }
         noteEvidence(now);
         wanted = accusers.size() - 1;
+        waived = true;
         return true;
     }
 

@@ -44,6 +44,9 @@ public final class Suspicions {
      */
     private static final long UNSUSPECTED_NANOS = 10_000_000_000L;
 
+    /** Second opinions arrive within this many protocol periods, if anybody still lists the suspect. */
+    private static final int OPINION_PERIODS = 2;
+
     private final NodeContext node;
     private final Config config;
     private final MemberTable table;
@@ -63,7 +66,7 @@ public final class Suspicions {
     /** Verdicts that wait for this node's own probe, one a member at most. */
     private final Map<String, Death> unsuspected = new HashMap<>();
 
-    /** The members that have not answered since a later process claimed their name. */
+    /** The members that have not answered since their {@link #challenge}. */
     private final Set<String> challenged = new HashSet<>();
 
     /** When a catch-up was planned; null if none is pending. */
@@ -121,10 +124,15 @@ public final class Suspicions {
         return suspicion != null && suspicion.hasAnswered();
     }
 
-    /** Returns whether this node has had a long pause, or suspects a process that is gone, and nobody else does. */
+    /** Returns whether this node has had a long pause, or waits in vain for the confirmation of a suspicion. */
     public boolean mayHaveMissedVerdict(long now) {
+        long patience = OPINION_PERIODS * config.protocolPeriodNanos();
         return health.isCatchingUp(now)
-                || suspicions.values().stream().anyMatch(each -> each.gone(config.goneTimeoutNanos()));
+                || (config.secondOpinions() > 0
+                        && suspicions.values().stream()
+                                .filter(each -> each.isUnconfirmed(node.name()))
+                                .anyMatch(each ->
+                                        each.gone(config.goneTimeoutNanos()) || now - each.since() >= patience));
     }
 
     // ---- Evidence: what this node sees itself
@@ -135,13 +143,13 @@ public final class Suspicions {
     }
 
     /**
-     * Probes a member whose name a later process claims. If the member stays silent, that claim stands in for
-     * confirmations and for this node's reputation. After a split, this node may have neither: the others list the
-     * successor already, and have just refuted all its other accusations.
+     * Probes a member that another list has as dead, or whose name a later process claims. If the member stays silent,
+     * that news stands in for confirmations and for this node's reputation. After a split, this node may have neither:
+     * the others have given the member up already, and have just refuted all other accusations of this node.
      */
-    void onNameClaimed(Member holder, long now, Outbox out) {
-        challenged.add(holder.name());
-        check(holder, now, out);
+    void challenge(Member member, long now, Outbox out) {
+        challenged.add(member.name());
+        check(member, now, out);
     }
 
     /**
@@ -346,27 +354,27 @@ public final class Suspicions {
      * the other side may be alone in its view or may have missed the refutation. It tells the member, so that it
      * refutes, and probes it. Only silence leads to an accusation.
      *
-     * <p>A death in the list stands for the verdict that this node has missed, if the member's machine refuses this node
-     * too, or after a long pause. Nobody would confirm a suspicion of a member that all others have given up.
+     * <p>Nobody would confirm a suspicion of a member that all others have given up, so a death in the list is a
+     * {@link #challenge}. After a long pause, it stands for the verdict that this node has missed.
      */
     void onRemoteSuspicion(Claim claim, long now, Outbox out) {
         Member known = table.find(claim.node());
+        MemberState said = config.secondOpinions() > 0 ? claim.state() : MemberState.SUSPECT;
         if (known != null && node.isSelf(known)) {
             membership.defend(claim.incarnation());
-        } else if (claim.state() == MemberState.DEAD
-                && known != null
-                && known.incarnation() == claim.incarnation()
-                && wasRefused(known)) {
-            accept(known, new Message.Dead(claim.node(), claim.incarnation(), node.name()), now, out);
         } else if (claim.state() == MemberState.DEAD && health.isCatchingUp(now) && !health.away(now, now, out)) {
             unsuspected.remove(claim.node());
             onDead(new Message.Dead(claim.node(), claim.incarnation(), node.name()), now, out);
         } else if (known != null
+                && known.claimed().live()
                 && !excused(known, claim.incarnation(), now)
-                && Precedence.overrides(
-                        MemberState.SUSPECT, claim.incarnation(), known.claimed(), known.incarnation())) {
+                && Precedence.overrides(said, claim.incarnation(), known.claimed(), known.incarnation())) {
             out.send(known.address(), new Message.Suspect(claim.node(), claim.incarnation(), node.name()));
-            check(known, now, out);
+            if (said == MemberState.DEAD) {
+                challenge(known, now, out);
+            } else {
+                check(known, now, out);
+            }
         } else {
             counters.count(Counter.NEWS_STALE);
         }

@@ -65,7 +65,7 @@ class ScenarioRunTest {
     /** Pins scenario, runner, simulator and core together, on every JVM. When one of them changes what happens, look, and renew it. */
     @Test
     void a_fixed_story_has_the_expected_hash_on_every_jvm() {
-        assertEquals("76f219d87b7df4ca", run(STORY, 7).traceHash());
+        assertEquals("2b91ded295e46b1d", run(STORY, 7).traceHash());
     }
 
     @Test

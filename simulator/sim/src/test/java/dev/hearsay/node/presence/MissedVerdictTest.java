@@ -5,22 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** n2 crashes while n1 is cut off, so nobody is left to confirm n1's suspicion. */
+/** n2 dies while n1 is cut off, so nobody is left to confirm n1's suspicion. */
 class MissedVerdictTest {
-    /** The longest suspicion among 12 members ends over 40 s after the cut. */
-    @Test
-    void returningMemberGivesUpAProcessThatIsGoneWithoutAConfirmation() {
+    /** An unconfirmed suspicion ends about 15 s after the cut among 4 members, and over 40 s after it among 12. */
+    @ParameterizedTest
+    @CsvSource({"4, false", "4, true", "12, false", "12, true"})
+    void returningMemberNeedsNoConfirmationOfADeathThatTheOthersList(int members, boolean powerLoss) {
         for (int seed = 1; seed <= 10; seed++) {
-            SimulatedClusters sim =
-                    SimulatedClusters.of(12).seed(seed).together().start();
-            sim.run(ofSeconds(60)).isolate(1).run(ofSeconds(2)).crash(2).run(ofSeconds(10));
+            try (SimulatedClusters sim =
+                    SimulatedClusters.of(members).seed(seed).together().start()) {
+                sim.run(ofSeconds(60)).isolate(1).run(ofSeconds(2));
+                (powerLoss ? sim.powerOff(2) : sim.crash(2)).run(ofSeconds(10));
 
-            sim.heal().run(ofSeconds(20));
+                sim.heal().run(ofSeconds(12));
 
-            assertEquals(
-                    Status.FAILED, sim.cluster(1).member("n2").orElseThrow().status(), "seed " + seed);
+                assertEquals(
+                        Status.FAILED, sim.cluster(1).member("n2").orElseThrow().status(), "seed " + seed);
+            }
         }
     }
 }
