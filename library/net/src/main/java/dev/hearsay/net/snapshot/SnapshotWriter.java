@@ -163,7 +163,7 @@ final class SnapshotWriter {
             displaced = notAlive(eldest);
         }
         alive.put(name, address);
-        return displaced + (address.equals(before) ? "" : alive(name, address));
+        return displaced + (before != null && before.equals(address) ? "" : alive(name, address));
     }
 
     private String everything() {
