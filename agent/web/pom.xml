@@ -100,8 +100,9 @@
           <include>examples/*/pom.xml</include>
           <include>examples/*/run</include>
           <include>examples/*/src/main/**</include>
-          <include>bench/README.md</include>
-          <include>tests/system/README.md</include>
+          <include>*/README.md</include>
+          <include>*/*/README.md</include>
+          <include>*/*/design/*.md</include>
           <include>deploy/helm/hearsay/values.yaml</include>
           <include>deploy/image/build</include>
           <include>deploy/*/*.yaml</include>

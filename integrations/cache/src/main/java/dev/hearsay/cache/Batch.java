@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consecutive invalidations of one session. docs/internals/wire.md has the format.
+ * Consecutive invalidations of one session. library/wire/design/wire-format.md has the format.
  *
  * @param start the position before the first invalidation
  */

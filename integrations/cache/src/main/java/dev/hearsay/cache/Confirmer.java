@@ -91,7 +91,7 @@ final class Confirmer {
     }
 
     /**
-     * The request. docs/internals/wire.md has the format.
+     * The request. library/wire/design/wire-format.md has the format.
      *
      * @param confirmed the number up to which the receiver has confirmed. The batch starts later if keys have expired
      */

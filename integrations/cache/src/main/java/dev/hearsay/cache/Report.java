@@ -8,7 +8,7 @@ import dev.hearsay.wire.binary.MalformedException;
 import java.util.List;
 
 /**
- * An instance's periodic request to a {@link Collector}. docs/internals/wire.md has the format.
+ * An instance's periodic request to a {@link Collector}. library/wire/design/wire-format.md has the format.
  *
  * @param epoch of the last {@link Summary} from that collector; 0 if there was none
  * @param version of that summary

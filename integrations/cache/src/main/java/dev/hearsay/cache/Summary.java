@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Collector}'s answer: where each instance stood, and when. All times are on the collector's clock. docs/internals/wire.md
+ * A {@link Collector}'s answer: where each instance stood, and when. All times are on the collector's clock. library/wire/design/wire-format.md
  * has the format.
  *
  * @param epoch changes when versions and times cannot be compared with earlier ones. Never 0

@@ -19,7 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
-/** What is said about shared state: extension frames of version 1 and kind 5, as docs/internals/wire.md describes them. */
+/** What is said about shared state: extension frames of version 1 and kind 5, as library/wire/design/wire-format.md describes them. */
 class StateCodecTest {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -238,7 +238,7 @@ class StateCodecTest {
 
     @Test
     void an_entry_sealed_by_a_later_version_with_more_behind_it_is_intact_here() throws WireException {
-        // Made by the layout in docs/internals/wire.md, and FNV-1a over its fields, in another program.
+        // Made by the layout in library/wire/design/wire-format.md, and FNV-1a over its fields, in another program.
         String body = "28" + MAP_HEX.substring(2, 38) + "7a9ef0adb45308f2" + MAP_HEX.substring(54) + "aabbcc";
         Message read = read(HEAD + "08" + "01" + body);
         Entry entry =

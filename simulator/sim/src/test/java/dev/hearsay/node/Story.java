@@ -50,7 +50,7 @@ import java.util.stream.IntStream;
  * </pre>
  */
 final class Story {
-    /** The bytes that docs/internals/wire.md gives to a frame's first chunk, and to a request and its reply. */
+    /** The bytes that library/wire/design/wire-format.md gives to a frame's first chunk, and to a request and its reply. */
     private static final int FIRST_CHUNK = 4;
 
     private static final int REQUEST = 0;

@@ -18,12 +18,8 @@ class ManualRulesTest {
     private static final List<TextFile> DOCUMENTS =
             FILES.stream().filter(file -> file.path().endsWith(".md")).toList();
     private static final Links LINKS = new Links(REPOSITORY.root(), DOCUMENTS);
-    private static final List<String> ABOUT_RELEASES = List.of(
-            "docs/migrate/upgrading.md",
-            "docs/migrate/compatibility.md",
-            "docs/internals/wire.md",
-            "docs/internals/state-file-format.md",
-            "docs/internals/backup-format.md");
+    private static final List<String> ABOUT_RELEASES =
+            List.of("docs/migrate/upgrading.md", "docs/migrate/compatibility.md");
     private static final List<String> MEASUREMENTS =
             List.of("docs/reference/performance.md", "docs/reference/scale.md");
 
@@ -48,6 +44,15 @@ class ManualRulesTest {
                 .filter(page -> !page.path().equals("docs/README.md"))
                 .filter(page -> !index.contains("](" + page.path().substring("docs/".length()) + ")"))
                 .map(page -> "docs/README.md does not list " + page.path()));
+    }
+
+    @Test
+    void theArchitectureLinksEveryDesignNote() {
+        String architecture = REPOSITORY.read("ARCHITECTURE.md");
+        none(DOCUMENTS.stream()
+                .filter(note -> note.path().contains("/design/"))
+                .filter(note -> !architecture.contains("](" + note.path() + ")"))
+                .map(note -> "ARCHITECTURE.md does not link " + note.path()));
     }
 
     @Test
@@ -76,7 +81,7 @@ class ManualRulesTest {
     }
 
     @Test
-    void onlyThePagesOnUpgradesAndFormatsNameEarlierReleases() {
+    void onlyThePagesOnUpgradesNameEarlierReleases() {
         none(Stream.concat(under("docs/"), under("README.md"))
                 .filter(page -> !ABOUT_RELEASES.contains(page.path()))
                 .flatMap(page -> page.lines().stream()
@@ -91,7 +96,7 @@ class ManualRulesTest {
 
     @Test
     void onlyThePerformancePageSaysWhatAnIdleNodeCosts() {
-        none(Stream.of("docs/", "bench/", "ARCHITECTURE.md")
+        none(Stream.of("docs/", "bench/", "library/", "ARCHITECTURE.md")
                 .flatMap(ManualRulesTest::under)
                 .filter(page -> !page.path().equals("docs/reference/performance.md"))
                 .flatMap(page -> page.lines().stream()

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Tasks and notes as JSON Lines, in the format of docs/modules/board.md. An instance reads one file, and checks all of it before
+ * Tasks and notes as JSON Lines, in the format of agent/server/design/task-board.md. An instance reads one file, and checks all of it before
  * anything is written.
  */
 final class BoardFile {

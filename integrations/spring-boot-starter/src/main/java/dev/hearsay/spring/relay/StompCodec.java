@@ -18,7 +18,7 @@ import org.springframework.messaging.simp.SimpMessageType;
 import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.util.MimeType;
 
-/** Converts what a broker needs of a message: destination, session, content type, STOMP headers and body. docs/internals/wire.md has the format. */
+/** Converts what a broker needs of a message: destination, session, content type, STOMP headers and body. library/wire/design/wire-format.md has the format. */
 final class StompCodec implements Codec<Message<?>> {
     private static final int VERSION = 1;
 

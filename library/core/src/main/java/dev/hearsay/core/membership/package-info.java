@@ -4,7 +4,7 @@
  * <p>{@link dev.hearsay.core.membership.Precedence} is the rule; {@link dev.hearsay.core.membership.MemberTable} the
  * memory; {@link dev.hearsay.core.membership.Membership} applies one to the other, and
  * {@link dev.hearsay.core.membership.Suspicions} handles accusations. After SWIM (Das, Gupta, Motivala, DSN 2002,
- * section 4.2) and memberlist, with the deviations that docs/internals/protocol.md lists.
+ * section 4.2) and memberlist, with the deviations that library/core/design/protocol.md lists.
  *
  * <p><b>Public API:</b> {@link dev.hearsay.core.membership.Member}, {@link dev.hearsay.core.membership.MemberState},
  * {@link dev.hearsay.core.membership.MemberTable}. Everything else here is internal.

@@ -16,7 +16,7 @@ class LapseFormatTest {
         return Entry.of(ID, HybridClock.at(DAY), writer, EXPIRY, bytes("v"));
     }
 
-    /** Another program has computed the bytes from docs/internals/wire.md. */
+    /** Another program has computed the bytes from library/wire/design/wire-format.md. */
     @Test
     void a_lapse_is_a_time_and_a_salt() {
         Entry lapsing = value(7).hidingUntil(EXPIRY);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says where the log lies in its file. A <em>position</em> counts bytes since the log began, and does not change when
- * compaction moves a record. See docs/internals/state-file-format.md.
+ * compaction moves a record. See library/net/design/state-file-format.md.
  *
  * @param salt a random number that tells this log's records from all other bytes
  * @param shift a position plus the shift is an offset in the file

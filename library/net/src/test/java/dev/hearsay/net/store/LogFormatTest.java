@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The format of docs/internals/state-file-format.md. The fixtures have each type of record, and never change. */
+/** The format of library/net/design/state-file-format.md. The fixtures have each type of record, and never change. */
 class LogFormatTest {
     private static final Entry VALUE =
             Entry.of(new EntryId(StateKind.MAP, "größe", Bytes.of("a"), 0), 5, 7, 99, Bytes.of("on"));

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What a member tells the doctor. docs/internals/wire.md has the encoding. One thread at a time. */
+/** What a member tells the doctor. library/wire/design/wire-format.md has the encoding. One thread at a time. */
 final class MemberReport implements Checkup {
     /** Asks a member for its report. The payload is empty. */
     static final RequestType<byte[], byte[]> REQUEST =

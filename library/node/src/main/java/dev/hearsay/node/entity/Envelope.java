@@ -8,7 +8,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Arrays;
 
-/** The byte before the payload of an entity's request, and before its reply. docs/internals/wire.md has the format. */
+/** The byte before the payload of an entity's request, and before its reply. library/wire/design/wire-format.md has the format. */
 final class Envelope {
     /** In a request: a thread that runs an entity's code has sent it. The other bits are ignored. */
     private static final int NESTED = 1;

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 /**
  * Lets the holder of a lock read what earlier holders wrote. This layer lies between the links and the {@link LeaseProtocol},
  * adds a {@link Mark} to releases and votes, and takes it off again. It delays neither, so mutual exclusion does not
- * depend on it. docs/internals/lease-reference.md has the argument. On the loop.
+ * depend on it. library/node/design/leases.md has the argument. On the loop.
  *
  * <pre>
  * holder                 voter                    next holder

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member has of some partitions. docs/internals/wire.md has the format.
+ * What a member has of some partitions. library/wire/design/wire-format.md has the format.
  *
  * @param keyspace the count and key hash of the sender's map. Partition numbers mean the same only if it is equal
  * @param version of the sender's map

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A request to a key, as it travels. docs/internals/wire.md has the format. */
+/** A request to a key, as it travels. library/wire/design/wire-format.md has the format. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record KeyCall(String key, String name, byte[] payload) {
     static final String REQUEST = "hearsay.partitions.request/";

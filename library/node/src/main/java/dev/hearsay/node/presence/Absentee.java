@@ -9,7 +9,7 @@ import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
 
 /**
- * A silent member that may still run, as an older member describes it to a newcomer. docs/internals/wire.md has the encoding.
+ * A silent member that may still run, as an older member describes it to a newcomer. library/wire/design/wire-format.md has the encoding.
  *
  * @param size how many live members the cluster needs for the absentee to count as replaced
  * @param seconds how long the receiver remembers the absentee

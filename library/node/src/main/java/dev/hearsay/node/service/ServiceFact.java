@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member tells the others about one service, or about itself as a whole. docs/internals/wire.md has the format.
+ * What a member tells the others about one service, or about itself as a whole. library/wire/design/wire-format.md has the format.
  *
  * @param service null for the member as a whole
  * @param checks as of their last change of status

@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Writes entries in the backup format, which docs/internals/backup-format.md specifies and {@link BackupReader} reads. The file is valid only after {@link
+ * Writes entries in the backup format, which library/node/design/backup-format.md specifies and {@link BackupReader} reads. The file is valid only after {@link
  * #finish}. The entries of one register must follow each other; otherwise their order is free. Not thread-safe.
  */
 public final class BackupWriter {

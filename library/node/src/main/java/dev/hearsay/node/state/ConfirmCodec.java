@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the request {@code hearsay.confirm} and its reply, as docs/internals/wire.md describes. Readers ignore further bytes. */
+/** Encodes the request {@code hearsay.confirm} and its reply, as library/wire/design/wire-format.md describes. Readers ignore further bytes. */
 final class ConfirmCodec {
     private static final Standing[] STANDINGS = Standing.values();
 

@@ -7,7 +7,7 @@ import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
 
-/** Encodes a ticket of {@link OwnShares}, as docs/internals/wire.md describes. Readers ignore further bytes. */
+/** Encodes a ticket of {@link OwnShares}, as library/wire/design/wire-format.md describes. Readers ignore further bytes. */
 final class TicketCodec {
     private TicketCodec() {}
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The backup format of docs/internals/backup-format.md. The fixture never changes. */
+/** The backup format of library/node/design/backup-format.md. The fixture never changes. */
 class BackupFormatTest {
     private static final long TAKEN = 1_767_225_600_000L;
 

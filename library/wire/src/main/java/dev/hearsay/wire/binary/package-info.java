@@ -1,5 +1,5 @@
 /**
- * The reader and the writer of Hearsay's own messages and facts, whose layouts are in docs/internals/wire.md. Numbers are
+ * The reader and the writer of Hearsay's own messages and facts, whose layouts are in library/wire/design/wire-format.md. Numbers are
  * big-endian. Byte strings, texts and lists follow their lengths. A later release may append fields.
  *
  * <p><b>Internal:</b> it may change in any release.

@@ -74,7 +74,7 @@ enum Exclusion {
 
     /** A plain {@code close()} looks like a crash, so it may clear the caches in a run without a fault. */
     PLAIN_CLOSE_WITH_CACHE(
-            new Limit("docs/internals/lifecycle-reference.md#a-plain-close"),
+            new Limit("library/node/design/lifecycle.md#a-plain-close"),
             script -> script.isFaultless()
                     && script.has(Trait.CACHE)
                     && script.has(Trait.JOBS_ONLY_CLOSE)

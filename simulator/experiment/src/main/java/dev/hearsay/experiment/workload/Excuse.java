@@ -2,7 +2,7 @@ package dev.hearsay.experiment.workload;
 
 import java.util.Locale;
 
-/** The conditions of docs/internals/how-it-is-tested.md under which a promise is not owed. */
+/** The conditions of tests/README.md under which a promise is not owed. */
 public enum Excuse {
     /** The promise is owed. */
     NONE,

@@ -1,6 +1,6 @@
 package dev.hearsay.experiment.workload;
 
-/** The promises of docs/internals/how-it-is-tested.md that workloads check. */
+/** The promises of tests/README.md that workloads check. */
 public enum Promise {
     NO_FALSE_VERDICT(Kind.SAFETY, "a healthy member is not declared failed"),
     MEMBERS_AGREE(Kind.PROGRESS, "running members list each other"),

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** The page of validation, and what writes it. */
 class ValidationTest {
-    static final Path PAGE = Path.of("../../docs/internals/validation.md");
-    static final String REWRITE = "hearsay sim validate --summary --out docs/internals/validation.md";
+    static final Path PAGE = Path.of("../../docs/reference/validation.md");
+    static final String REWRITE = "hearsay sim validate --summary --out docs/reference/validation.md";
 
     /** A section that knows nothing but its seeds. */
     private static final class Seeds extends Section {

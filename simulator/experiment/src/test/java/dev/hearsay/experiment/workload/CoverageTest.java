@@ -47,7 +47,7 @@ class CoverageTest {
 
     @Test
     void theManualExplainsEachExcuse() throws IOException {
-        String page = Files.readString(Path.of("../../docs/internals/how-it-is-tested.md"));
+        String page = Files.readString(Path.of("../../tests/README.md"));
         for (Excuse excuse : Excuse.values()) {
             assertTrue(excuse == Excuse.NONE || page.contains("\n| " + excuse.text() + " | "), excuse::text);
         }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  hearsay sim validate --quick",
             "  hearsay sim validate --section demers --section phi",
-            "  hearsay sim validate --summary --out docs/internals/validation.md"
+            "  hearsay sim validate --summary --out docs/reference/validation.md"
         })
 final class SimValidateCommand extends SimTask {
     private static final long DEFAULT_SEED = 1;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * shares' last versions in a <i>ticket</i>, and one later process continues those shares instead of creating its own.
  *
  * <p>A ticket names versions, not ids. So a share that has yet to arrive, comes from an old state file, or was cleared or
- * imported since does not match, and the process creates a share. docs/internals/counters.md has the whole argument.
+ * imported since does not match, and the process creates a share. library/core/design/counters.md has the whole argument.
  */
 public final class OwnShares {
     /** A ticket names at most so many shares, which is 8 MiB. Further shares are not continued. */

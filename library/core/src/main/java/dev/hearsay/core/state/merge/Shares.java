@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Merges two versions of a counter's {@link Share}. As for all entries, the greater version wins. If the other one says
- * something that the winner lacks, a third version with both follows. docs/internals/counters.md has the argument.
+ * something that the winner lacks, a third version with both follows. library/core/design/counters.md has the argument.
  */
 public final class Shares {
     private Shares() {}
