@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agents start with the files of earlier releases, unchanged. They listen on the loopback addresses that those files name. */
 @Tag("slow")
@@ -342,9 +343,11 @@ class StoredAgentsTest {
         }
     }
 
-    @Test
-    void backupWithCountersThatExpireOpens() throws Exception {
-        Path files = stored("f2a87876");
+    /** The first backup has counters that expire, and the second has counters' shares and lapses. */
+    @ParameterizedTest
+    @ValueSource(strings = {"f2a87876", "013e7006"})
+    void backupRestoresWhatTheStateFileHad(String release) throws Exception {
+        Path files = stored(release);
         try (AgentRun agent = start(files, "empty", "127.94.85.3", "-state-file=restored.db")) {
             agent.upload("/v1/state/backup", files.resolve("state.backup"));
         }
