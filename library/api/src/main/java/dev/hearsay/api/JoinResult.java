@@ -93,11 +93,23 @@ public record JoinResult(List<Seed> seeds) {
     }
 
     /** No seed has answered. */
-    public static final class JoinException extends RuntimeException {
+    public static final class JoinException extends RuntimeException implements HearsayFailure {
         private static final long serialVersionUID = 1L;
 
         JoinException(String message) {
             super(message);
+        }
+
+        /** Returns true: a seed whose answer was lost or late knows this member. */
+        @Override
+        public boolean mayHaveTakenEffect() {
+            return true;
+        }
+
+        /** Returns true. */
+        @Override
+        public boolean retryMayHelp() {
+            return true;
         }
     }
 }

@@ -63,12 +63,24 @@ public interface MemberlistCluster extends Cluster {
     }
 
     /** A message could not be sent, or may not have reached its receiver. */
-    final class SendException extends RuntimeException {
+    final class SendException extends RuntimeException implements HearsayFailure {
         private static final long serialVersionUID = 1L;
 
         /** Makes an exception with a reason for people. */
         public SendException(String message) {
             super(message);
+        }
+
+        /** Returns true. */
+        @Override
+        public boolean mayHaveTakenEffect() {
+            return true;
+        }
+
+        /** Returns true. */
+        @Override
+        public boolean retryMayHelp() {
+            return true;
         }
     }
 }

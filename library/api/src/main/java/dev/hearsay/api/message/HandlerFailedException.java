@@ -8,4 +8,10 @@ public class HandlerFailedException extends RequestException {
     public HandlerFailedException(String member, String message) {
         super(member, message);
     }
+
+    /** Returns false: only the application knows whether its handler would answer differently. */
+    @Override
+    public boolean retryMayHelp() {
+        return false;
+    }
 }

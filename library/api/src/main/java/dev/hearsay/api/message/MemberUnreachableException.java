@@ -21,4 +21,10 @@ public final class MemberUnreachableException extends RequestException {
     public boolean sent() {
         return !unsent;
     }
+
+    /** Returns {@link #sent()}. */
+    @Override
+    public boolean mayHaveTakenEffect() {
+        return sent();
+    }
 }

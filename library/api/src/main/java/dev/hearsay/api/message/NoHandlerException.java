@@ -8,4 +8,16 @@ public final class NoHandlerException extends RequestException {
     public NoHandlerException(String member, String message) {
         super(member, message);
     }
+
+    /** Returns false. */
+    @Override
+    public boolean mayHaveTakenEffect() {
+        return false;
+    }
+
+    /** Returns true: a member that starts may not have registered its handler yet. */
+    @Override
+    public boolean retryMayHelp() {
+        return true;
+    }
 }

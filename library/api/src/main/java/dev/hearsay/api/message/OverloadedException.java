@@ -8,4 +8,10 @@ public final class OverloadedException extends RequestException {
     public OverloadedException(String member, String message) {
         super(member, message);
     }
+
+    /** Returns false. */
+    @Override
+    public boolean mayHaveTakenEffect() {
+        return false;
+    }
 }

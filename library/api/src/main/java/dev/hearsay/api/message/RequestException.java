@@ -1,7 +1,9 @@
 package dev.hearsay.api.message;
 
+import dev.hearsay.api.HearsayFailure;
+
 /** A request or message failed. The subclasses name the usual causes. */
-public class RequestException extends RuntimeException {
+public class RequestException extends RuntimeException implements HearsayFailure {
     private static final long serialVersionUID = 1;
 
     private final String member;
@@ -16,5 +18,17 @@ public class RequestException extends RuntimeException {
     /** Returns the name of the member that was asked. */
     public String member() {
         return member;
+    }
+
+    /** Returns whether the handler may have run: true, unless a subclass says otherwise. */
+    @Override
+    public boolean mayHaveTakenEffect() {
+        return true;
+    }
+
+    /** Returns true, unless a subclass says otherwise. */
+    @Override
+    public boolean retryMayHelp() {
+        return true;
     }
 }

@@ -8,4 +8,16 @@ public final class UnsupportedMemberException extends RequestException {
     public UnsupportedMemberException(String member, String message) {
         super(member, message);
     }
+
+    /** Returns false. */
+    @Override
+    public boolean mayHaveTakenEffect() {
+        return false;
+    }
+
+    /** Returns false. */
+    @Override
+    public boolean retryMayHelp() {
+        return false;
+    }
 }
