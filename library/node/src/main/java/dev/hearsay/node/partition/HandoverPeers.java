@@ -239,7 +239,7 @@ final class HandoverPeers {
     }
 
     void endSilence(String name, State next) {
-        peers.put(name, new Peer(next));
+        peers.put(name, new Peer(next, requireNonNull(peers.get(name)).since));
     }
 
     void onGone(String name, long now) {
@@ -345,7 +345,7 @@ final class HandoverPeers {
 
     /** Returns whether a peer may yet enter the empty map: it is silent, its service is not listed yet, or its leave is stale news. */
     boolean mayGetHeir(long now) {
-        return !mayBeHung().isEmpty()
+        return mayBeHung().stream().anyMatch(name -> Presence.mayEndSoon(now - requireNonNull(peers.get(name)).since))
                 || !unseenHolders(now).isEmpty()
                 || mayHaveMissedSuccessor(now)
                 || running().stream()

@@ -21,7 +21,7 @@ record Evidence(Own own, Search search, Others others) {
 
     /**
      * @param states those of the members that matter to shared state and may still run
-     * @param absent whether such a member misses pings
+     * @param absent whether such a member misses pings, and {@linkplain Presence#mayEndSoon may soon answer again}
      * @param missed whether this member may never have met its cluster
      */
     record Others(Set<Presence> states, boolean absent, boolean missed) {}

@@ -141,7 +141,16 @@ final class Handoff {
                         joining,
                         seedsAsked != null && seedsAsked.isDone(),
                         offer == Offer.ENDED && core.hasNewCandidate()),
-                new Evidence.Others(statesOfOthers(), !presence.absentees().isEmpty(), arrival.hasMissedCluster()));
+                new Evidence.Others(
+                        statesOfOthers(),
+                        presence.absentees().stream().anyMatch(this::mayReturnSoon),
+                        arrival.hasMissedCluster()));
+    }
+
+    private boolean mayReturnSoon(String absentee) {
+        Member listed = loop.member(absentee);
+        return Presence.mayEndSoon(
+                listed == null ? presence.silenceOf(absentee).toNanos() : loop.nanoTime() - listed.since());
     }
 
     private Data data() {

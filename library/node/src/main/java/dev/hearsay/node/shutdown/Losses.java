@@ -70,7 +70,7 @@ public final class Losses implements Feature {
             logSilent(context.feature(NodePresence.class).absentees());
         } else if (stored && writes > 0 && outcome == Succession.DONE) {
             log.warn(
-                    "member '{}' stops while {} own writes are unconfirmed. Its state file keeps them, and they spread when it returns",
+                    "member '{}' stops while {} own writes are unconfirmed. They are only in its state file, and are lost unless a member starts with that file and joins the cluster",
                     context.name(),
                     writes);
         } else if (!stored && entries > 0 && state.hasStore()) {

@@ -9,7 +9,8 @@ import dev.hearsay.node.shutdown.Evidence.Search;
  * What a stopping member does next about its data, as a pure function of the {@link Evidence}.
  *
  * <p>Another member counts as stopped only on evidence: that member has said so, or its process has ended. A silent
- * member may be hung or cut off, so the handoff waits for that member, and then reports a loss.
+ * member may be hung or cut off, so the handoff waits for that member, and then reports a loss. A state file changes
+ * only that report: the member cannot know whether its file will ever be opened again.
  */
 enum Succession {
     /** The core offers the state to the members that it lists. */
@@ -65,9 +66,7 @@ enum Succession {
         if (known.search().newCandidate()) {
             return OFFER;
         }
-        boolean awaitsAbsentee = leavesStateBehind(known)
-                && !known.own().stored()
-                && known.others().absent();
+        boolean awaitsAbsentee = leavesStateBehind(known) && known.others().absent();
         return awaitsAbsentee || !known.search().seedsAsked() ? SEARCH : conclude(known);
     }
 

@@ -43,7 +43,9 @@ class SuccessionTest {
             SEARCH      | VALUES             | ENDED        |  2000 | ENDED              | ''
             SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent
             SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent plain
-            DONE        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked absent stored
+            SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent stored
+            DONE        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked stored
+            LOST        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked
             SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent
             ANNOUNCE    | VALUES             | ENDED        |   999 | RUNNING            | seedsAsked
             LOST        | VALUES             | ENDED        |  1000 | RUNNING            | seedsAsked

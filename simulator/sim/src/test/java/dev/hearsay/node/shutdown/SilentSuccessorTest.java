@@ -1,0 +1,126 @@
+package dev.hearsay.node.shutdown;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.api.State;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each way to stop waits for silent members equally long, with or without a state file. */
+@ParameterizedClass
+@MethodSource("variants")
+class SilentSuccessorTest {
+    private static final Duration MINUTE = ofMinutes(1);
+
+    private enum Way {
+        SHUTDOWN,
+        LEAVE,
+        RESTART,
+        CLOSE
+    }
+
+    private final Way way;
+    private final boolean files;
+    private final SimulatedClusters pool;
+
+    SilentSuccessorTest(Way way, boolean files) {
+        this.way = way;
+        this.files = files;
+        this.pool =
+                SimulatedClusters.of(3).seed(1).durable(node -> files).start().joinAll(MINUTE);
+    }
+
+    static Stream<Arguments> variants() {
+        return Stream.of(Way.values()).flatMap(way -> Stream.of(Arguments.of(way, false), Arguments.of(way, true)));
+    }
+
+    @Test
+    void writesArriveIfACutEndsDuringTheStop() {
+        pool.isolate(2).after(ofSeconds(18), pool::heal);
+        write(2);
+
+        assertFalse(stop(2, ofSeconds(25)).lostData());
+        pool.run(MINUTE);
+        assertEquals("paid", orders(0).get("k"));
+    }
+
+    @Test
+    void writesThatStayBehindAreReportedOrReturnWithTheFile() {
+        pool.isolate(2);
+        write(2);
+
+        ShutdownReport report = stop(2, ofSeconds(25));
+        assertEquals(1, report.unconfirmedWrites());
+        assertEquals(!files, report.lostData());
+        pool.heal().restart(2);
+        pool.joinAll(MINUTE).run(MINUTE);
+        assertEquals(files ? "paid" : null, orders(0).get("k"));
+    }
+
+    @Test
+    void stopDoesNotWaitForHostsThatDiedLongAgo() {
+        pool.powerOff(0).powerOff(1).run(ofMinutes(6));
+        write(2);
+
+        ShutdownReport report = stop(2, ofSeconds(3));
+        assertEquals(1, report.unconfirmedWrites());
+        assertEquals(!files, report.lostData());
+    }
+
+    @Test
+    void partitionsDoNotWaitForHostsThatDiedLongAgo() {
+        for (Cluster each : pool.clusters()) {
+            each.partitions().count(8).onRelease(partition -> new byte[1]).build();
+        }
+        pool.run(ofSeconds(5)).powerOff(0).powerOff(1).run(ofMinutes(6));
+
+        assertEquals(8, stop(2, ofSeconds(3)).lostPartitionStates());
+    }
+
+    @Test
+    void healthyClusterStopsQuicklyWithoutALoss() {
+        write(0);
+        for (int node = 0; node < 3; node++) {
+            assertFalse(stop(node, ofSeconds(3)).lostData());
+            pool.run(ofSeconds(10));
+        }
+    }
+
+    private void write(int node) {
+        pool.await(orders(node).put("k", "paid"), MINUTE);
+    }
+
+    private State.SharedMap<String> orders(int node) {
+        return pool.cluster(node).state().map("orders", Codec.TEXT);
+    }
+
+    private ShutdownReport stop(int node, Duration within) {
+        Cluster member = pool.cluster(node);
+        CompletableFuture<?> stopped = switch (way) {
+            case SHUTDOWN -> member.shutdown();
+            case LEAVE -> member.leave();
+            case RESTART -> member.announceRestart(MINUTE);
+            case CLOSE -> {
+                member.close();
+                yield member.closed();
+            }
+        };
+        pool.await(stopped, within);
+        member.close();
+        pool.await(member.closed(), ofSeconds(1));
+        pool.exit(node);
+        return member.gracefulLeave().report().orElseThrow();
+    }
+}
