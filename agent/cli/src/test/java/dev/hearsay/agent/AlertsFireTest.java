@@ -8,9 +8,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.metrics.ClusterMetrics;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
@@ -101,7 +99,7 @@ class AlertsFireTest {
                 simulate(pool -> pool.await(pool.cluster(0).keys().use(GossipKey.parse(KEY)), MINUTE));
             case "NoMajority", "LeaseLost" ->
                 simulate(pool -> {
-                    pool.await(Leases.of(pool.cluster(0)).hold("job"), MINUTE);
+                    pool.await(pool.cluster(0).leases().hold("job"), MINUTE);
                     pool.isolate(0);
                 });
             case "WorkSkipped" ->
@@ -196,7 +194,7 @@ class AlertsFireTest {
     }
 
     private static void shard(Cluster node) {
-        Partitions.of(node)
+        node.partitions()
                 .count(8)
                 .onAcquire((partition, state) -> {})
                 .onRelease(partition -> new byte[1])

@@ -104,14 +104,14 @@ class SlowListenersTest {
             map("large").remove("k" + i).join();
             map("flags").put("late", "v" + i).join();
             node.services().register(Service.of("web", 1 + i)).join();
-            Leases.of(node).tryClaim("claim" + i).join();
+            node.leases().tryClaim("claim" + i).join();
         }
         for (int i = 0; i < FLOOD; i++) {
             node.event("e" + i, new byte[0]).join();
             node.topic("t").publish(new byte[1]).join();
             log.add(new LogLine(LogLevel.INFO, "x".repeat(4_000)));
         }
-        Leases.of(node).hold("job").join();
+        node.leases().hold("job").join();
     }
 
     private State.SharedMap<String> map(String name) {
@@ -176,7 +176,7 @@ class SlowListenersTest {
         eventually(
                 "a service's watcher has its instances",
                 () -> node.services().instances("web").equals(last.get("web")));
-        Leases leases = Leases.of(node);
+        Leases leases = node.leases();
         leases.onClaimsChanged(() -> last.put("claims", leases.claims()));
         eventually("the claims' listener has all claims", () -> leases.claims().equals(last.get("claims")));
         leases.onHolderChanged("job", holder -> last.put("holder", holder.map(Holder::member)));

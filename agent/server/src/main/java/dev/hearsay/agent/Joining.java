@@ -5,7 +5,6 @@ import dev.hearsay.agent.config.SeedCommand;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.net.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -107,7 +106,7 @@ final class Joining implements AutoCloseable {
             List<String> addresses = retrySeeds.stream()
                     .filter(entry -> !SeedCommand.matches(entry))
                     .toList();
-            Pool.of(cluster)
+            cluster.pool()
                     .seeds(
                             new Seeds(addresses, settings.time(Setting.RETRY_INTERVAL), replay, this::onRetried),
                             commands);

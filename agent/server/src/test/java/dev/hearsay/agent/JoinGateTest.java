@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.sim.Network;
@@ -172,7 +171,7 @@ class JoinGateTest {
         write(20, 10);
         nodes.delaySeedSources(1, WAIT.multipliedBy(4));
         JoinGate gate = gate(1, true, WAIT);
-        Pool.of(nodes.cluster(1)).seeds(Seeds.of(), List.<SeedSource>of(self -> List.of("n0")));
+        nodes.cluster(1).pool().seeds(Seeds.of(), List.<SeedSource>of(self -> List.of("n0")));
         nodes.await(() -> opensWith(20, 1, gate), BOUND);
     }
 

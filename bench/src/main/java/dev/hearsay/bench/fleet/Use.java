@@ -2,8 +2,6 @@ package dev.hearsay.bench.fleet;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.lease.Leases;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -66,8 +64,8 @@ enum Use {
                                 TimeUnit.SECONDS);
             }
             case PARTITIONS ->
-                Partitions.of(cluster).onRelease(partition -> PAYLOAD).build();
-            case LEASE -> Leases.of(cluster).hold("job");
+                cluster.partitions().onRelease(partition -> PAYLOAD).build();
+            case LEASE -> cluster.leases().hold("job");
             case WRITERS ->
                 sim.scheduler(node)
                         .scheduleAtFixedRate(

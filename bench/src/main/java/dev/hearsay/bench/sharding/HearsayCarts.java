@@ -30,7 +30,7 @@ public final class HearsayCarts implements Carts {
     @Override
     public Runnable serve(int port, List<String> seeds) {
         Cluster cluster = member(port, seeds).tag("role", "carts").open();
-        Partitions.of(cluster)
+        cluster.partitions()
                 .among("role", "carts")
                 .concurrency(CONCURRENCY)
                 .onAcquire(this::acquire)
@@ -70,7 +70,7 @@ public final class HearsayCarts implements Carts {
 
     @Override
     public void connect(List<String> seeds) {
-        caller = Partitions.of(member(0, seeds).open()).among("role", "carts").build();
+        caller = member(0, seeds).open().partitions().among("role", "carts").build();
     }
 
     @Override

@@ -127,7 +127,7 @@ public final class ClusterCaches implements AutoCloseable {
 
     private void startReporter() {
         try {
-            var unused = Pool.of(group.cluster());
+            var unused = group.cluster().pool();
             Reporter started = new Reporter(group, publisher, freshness, scheduler);
             onClose.push(started.collect()::close);
             onClose.push(confirmer.serve(scheduler)::close);

@@ -1,7 +1,6 @@
 package dev.hearsay.cache;
 
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
 import dev.hearsay.cache.CollectorView.Confirmation;
@@ -171,7 +170,7 @@ final class Freshness {
         long now = group.ticker().read();
         for (String member : members) {
             if (checking.add(member)) {
-                var unused = Pool.of(group.cluster()).isGone(member).whenComplete((gone, failure) -> {
+                var unused = group.cluster().pool().isGone(member).whenComplete((gone, failure) -> {
                     checking.remove(member);
                     if (failure == null && gone) {
                         onGone(member, now);

@@ -56,7 +56,7 @@ record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos
 
     private Lifecycle.Phase phase() {
         try {
-            return Lifecycle.of(cluster).phase();
+            return cluster.lifecycle().phase();
         } catch (UnsupportedOperationException notForwarded) {
             return Lifecycle.Phase.READY;
         }

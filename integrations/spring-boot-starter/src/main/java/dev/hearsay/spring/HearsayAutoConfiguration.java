@@ -88,7 +88,7 @@ public final class HearsayAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     Leases hearsayLeases(Cluster cluster) {
-        return Leases.of(cluster);
+        return cluster.leases();
     }
 
     @Bean

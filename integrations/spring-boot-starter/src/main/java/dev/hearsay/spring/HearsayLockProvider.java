@@ -48,10 +48,10 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
     private final boolean sharesState;
 
     HearsayLockProvider(Cluster cluster, HearsayProperties properties, LockNames names, JobShutdown shutdown) {
-        this.leases = Leases.of(cluster);
+        this.leases = cluster.leases();
         this.withTerm = leases.withTerm(properties.maxLeaseTerm());
-        this.cooldowns = Cooldowns.of(cluster);
-        this.conditions = Conditions.of(cluster);
+        this.cooldowns = cluster.cooldowns();
+        this.conditions = cluster.conditions();
         this.names = names;
         this.shutdown = shutdown;
         this.claims = properties.shedlock() == HearsayProperties.Locks.CLAIMS;

@@ -3,7 +3,6 @@ package dev.hearsay.spring;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
-import dev.hearsay.api.lease.Leases;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -31,7 +30,7 @@ final class LockNames {
         // Without a namespace the names are those of release 0.3, whose instances may still run.
         this.prefix = namespace.isBlank() ? "shedlock:" : "shedlock." + namespace.strip() + ":";
         this.application = application;
-        String group = Leases.of(cluster).group();
+        String group = cluster.leases().group();
         this.users = cluster.state().map("hearsay.shedlock" + (group.isEmpty() ? "" : "." + group), Codec.TEXT);
     }
 

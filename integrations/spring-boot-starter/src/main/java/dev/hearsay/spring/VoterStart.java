@@ -1,7 +1,6 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.spring.join.Waiting;
 
 /** Holds a voter's start until it can vote, so that a rolling restart never takes the majority away. */
@@ -18,7 +17,7 @@ final class VoterStart extends LifecycleStep {
     @Override
     void onStart() {
         if (!properties.voters().isEmpty()) {
-            Waiting.join(Leases.of(cluster).ready());
+            Waiting.join(cluster.leases().ready());
         }
     }
 

@@ -8,10 +8,8 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.State;
-import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.service.Service;
 import java.time.Duration;
@@ -143,10 +141,10 @@ class BeforeJoinTest {
     static Stream<Arguments> waits() {
         return Stream.of(
                 call("ready", Cluster::ready),
-                call("joined", cluster -> Pool.of(cluster).joined()),
+                call("joined", cluster -> cluster.pool().joined()),
                 call("claim", cluster -> cluster.leases().claim(List.of("migration"))),
                 call("lease status", cluster -> cluster.leases().status()),
-                call("cooldown", cluster -> Cooldowns.of(cluster).start("mail", Duration.ofHours(1))),
+                call("cooldown", cluster -> cluster.cooldowns().start("mail", Duration.ofHours(1))),
                 call("caught up", cluster -> cluster.state().caughtUp()),
                 call(
                         "confirmed write",

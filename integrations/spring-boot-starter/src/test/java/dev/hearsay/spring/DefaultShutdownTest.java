@@ -7,7 +7,6 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.GracefulLeave.WhenLate;
-import dev.hearsay.api.partition.Partitions;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +50,7 @@ class DefaultShutdownTest {
         Set<Integer> held = ConcurrentHashMap.newKeySet();
         Set<Integer> arrived = ConcurrentHashMap.newKeySet();
         try (Cluster heir = Hearsay.builder().name("heir").bind("127.0.0.1", 0).start()) {
-            Partitions.of(heir)
+            heir.partitions()
                     .count(16)
                     .onAcquire((partition, state) -> {
                         if (state.length > 0) {
@@ -69,7 +68,8 @@ class DefaultShutdownTest {
                         StuckBean server = context.getBean(StuckBean.class);
                         CompletableFuture<Void> closed;
                         try {
-                            Partitions.of(context.getBean(Cluster.class))
+                            context.getBean(Cluster.class)
+                                    .partitions()
                                     .count(16)
                                     .onAcquire((partition, state) -> held.add(partition))
                                     .onRelease(partition -> new byte[1])

@@ -50,7 +50,7 @@ class HandoverTest {
 
         @Bean
         Partitions partitions(Cluster cluster, Database database) {
-            return Partitions.of(cluster)
+            return cluster.partitions()
                     .count(COUNT)
                     .onAcquire((partition, state) -> {
                         if (HOLDERS.computeIfAbsent(partition, none -> new AtomicInteger())

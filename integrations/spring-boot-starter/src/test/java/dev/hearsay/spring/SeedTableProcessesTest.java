@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Pool;
 import dev.hearsay.net.LocalPostgres;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,8 +45,8 @@ class SeedTableProcessesTest {
         public static void main(String[] arguments) throws IOException {
             try (var context = SpringApplication.run(Application.class, arguments)) {
                 Cluster cluster = context.getBean(Cluster.class);
-                Runnable print = () -> System.out.println("has started, and sees "
-                        + Pool.of(cluster).liveMembers().size());
+                Runnable print = () -> System.out.println(
+                        "has started, and sees " + cluster.pool().liveMembers().size());
                 cluster.listen(event -> print.run());
                 print.run();
                 // The input ends with the test, however that ends.

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.spring.join.FirstJoin;
 import java.time.Duration;
@@ -52,7 +51,8 @@ class SeedTableTest {
     void the_same_application_with_a_new_key_is_not_ready() {
         first.run(one -> withOtherKey("orders")
                 .run(other -> await().atMost(Duration.ofMinutes(1))
-                        .until(() -> Lifecycle.of(other.getBean(Cluster.class))
+                        .until(() -> other.getBean(Cluster.class)
+                                .lifecycle()
                                 .reason()
                                 .contains("refuses this member's key"))));
     }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
 import java.nio.file.Files;
@@ -309,7 +308,7 @@ class ShedLockTest {
                     assertThatThrownBy(() -> lock(context.getBean(LockProvider.class), "daily", Duration.ofMinutes(30)))
                             .hasMessageContaining("Cannot record lockAtLeastFor");
                     await().atMost(BOUND)
-                            .until(() -> !Cooldowns.of(cluster)
+                            .until(() -> !cluster.cooldowns()
                                     .isActive("shedlock:daily")
                                     .join());
                 });

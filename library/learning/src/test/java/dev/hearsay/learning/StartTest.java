@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.api.Lifecycle;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +93,7 @@ class StartTest {
     void aRestartedNodeWaitsUntilItHasJoinedAndGetsAPeersPost() {
         train(0, 1, 10);
         sim.crash(2).isolate(2);
-        var unused = Lifecycle.of(sim.restart(2)).hold();
+        var unused = sim.restart(2).lifecycle().hold();
         String message =
                 String.valueOf(failure(model(2).start(FRESH, ofSeconds(5), 1)).getMessage());
         assertTrue(message.startsWith("this member has not joined"), message);

@@ -9,10 +9,8 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.lease.Lease;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.topic.Topic;
@@ -96,7 +94,7 @@ class ActivityLogTest {
     void missingKeyIsExplainedOnce() {
         try (Cluster a = member("a").encrypt("AAAAAAAAAAAAAAAAAAAAAA==").start();
                 Cluster b = member("b").start()) {
-            Pool.of(b).seeds(Seeds.of(address(a)), List.of());
+            b.pool().seeds(Seeds.of(address(a)), List.of());
             awaitLine("member 'b' has the seeds [" + address(a));
             awaitLine("[join_refused]");
             assertEquals(1, count("this one has no key, so give it the key"), heard.list::toString);
@@ -123,8 +121,8 @@ class ActivityLogTest {
     @Test
     void leadershipIsLoggedAndAShortLockIsNot() {
         try (Cluster a = member("a").voters("a").start()) {
-            Leases.of(a).hold("lock").join().close();
-            try (Lease lease = Leases.of(a).hold("leader").join()) {
+            a.leases().hold("lock").join().close();
+            try (Lease lease = a.leases().hold("leader").join()) {
                 awaitLine("member 'a' holds the " + lease);
             }
             awaitLine("member 'a' no longer holds the lease 'leader'");

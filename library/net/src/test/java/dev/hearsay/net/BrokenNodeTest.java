@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.node.NodeHost;
@@ -97,6 +96,6 @@ class BrokenNodeTest {
         Exception failure =
                 assertThrows(ExecutionException.class, () -> node.closed().get(20, TimeUnit.SECONDS));
         assertTrue(failure.getMessage().contains(reason), failure::toString);
-        assertEquals("broken", Conditions.of(node).current().get(0).name());
+        assertEquals("broken", node.conditions().current().get(0).name());
     }
 }

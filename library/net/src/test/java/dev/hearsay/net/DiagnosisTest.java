@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.Hearsay;
 import dev.hearsay.TransportMode;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.PoolReport;
 import java.io.IOException;
@@ -55,7 +54,7 @@ class DiagnosisTest {
             probe.getOutputStream()
                     .write("GET /metrics HTTP/1.1\r\nHost: pod\r\n\r\n".getBytes(StandardCharsets.UTF_8));
             Await.until("the probe is counted", () -> "1".equals(a.stats().get("hearsay.dropped_unknown_kind")));
-            assertEquals(List.of(), Conditions.of(a).current());
+            assertEquals(List.of(), a.conditions().current());
         }
     }
 
@@ -85,7 +84,7 @@ class DiagnosisTest {
         try (Cluster a = startDenying(ca, "a", first);
                 Cluster b = startDenying(ca, "b", second)) {
             join(a, b).orThrow();
-            return Conditions.of(a).examinePool().join();
+            return a.conditions().examinePool().join();
         }
     }
 

@@ -62,7 +62,7 @@ class HandoverTest {
         AtomicInteger held = new AtomicInteger();
         try (Cluster last =
                 node("last").leaveOnClose(Duration.ofSeconds(leaveSeconds)).start()) {
-            Partitions.of(last)
+            last.partitions()
                     .count(2)
                     .onAcquire((partition, state) -> held.incrementAndGet())
                     .onRelease(partition -> {
@@ -190,7 +190,7 @@ class HandoverTest {
                 Cluster owner = node("owner").tag("weight", "1000000").start()) {
             owner.join("127.0.0.1:" + heir.self().address().getPort()).get().orThrow();
             Await.until("the heir knows the owner", () -> heir.members().size() == 2);
-            Partitions.of(owner)
+            owner.partitions()
                     .count(count)
                     .weightTag("weight")
                     .leaveTimeout(Duration.ofSeconds(leaveTimeout))
@@ -205,7 +205,7 @@ class HandoverTest {
                         return new byte[0];
                     })
                     .build();
-            Partitions sender = Partitions.of(heir)
+            Partitions sender = heir.partitions()
                     .count(count)
                     .weightTag("weight")
                     .onAcquire((partition, state) -> inherited.addAndGet(state.length))
@@ -234,7 +234,7 @@ class HandoverTest {
     }
 
     private static Partitions.Builder partitions(Cluster cluster, CompletableFuture<byte[]> acquired) {
-        return Partitions.of(cluster)
+        return cluster.partitions()
                 .count(1)
                 .weightTag("weight")
                 .leaveTimeout(Duration.ofSeconds(150))

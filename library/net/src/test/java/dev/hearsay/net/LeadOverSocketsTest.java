@@ -42,21 +42,21 @@ class LeadOverSocketsTest {
         try (Cluster a = Nodes.builder("a").voters("a").start();
                 Cluster b =
                         Nodes.builder("b").voters("a").seeds(Nodes.address(a)).start()) {
-            Cluster.Subscription leading = Leases.of(a).lead("job", first);
+            Cluster.Subscription leading = a.leases().lead("job", first);
             Lease earlier = first.began.get(60, SECONDS);
-            Leases.of(b).lead("job", second);
+            b.leases().lead("job", second);
 
             leading.close();
             first.interrupted.get(60, SECONDS);
             assertFalse(earlier.isHeld());
-            assertTrue(Leases.of(a).tryHold("job").get(60, SECONDS).isEmpty());
+            assertTrue(a.leases().tryHold("job").get(60, SECONDS).isEmpty());
             assertFalse(second.began.isDone());
 
             first.mayReturn.complete(null);
             assertTrue(second.began.get(60, SECONDS).token() > earlier.token());
             b.leave().get(60, SECONDS);
             assertTrue(second.interrupted.isDone());
-            assertTrue(Leases.of(a).tryHold("job").get(60, SECONDS).isPresent());
+            assertTrue(a.leases().tryHold("job").get(60, SECONDS).isPresent());
         } finally {
             first.mayReturn.complete(null);
         }
@@ -71,16 +71,16 @@ class LeadOverSocketsTest {
                     .seeds(Nodes.address(a))
                     .leaveOnClose(Duration.ofMinutes(2))
                     .start();
-            Leases.of(b).lead("job", job);
+            b.leases().lead("job", job);
             job.began.get(60, SECONDS);
             CompletableFuture<Void> closed = CompletableFuture.runAsync(b::close);
-            assertTrue(Leases.of(a)
+            assertTrue(a.leases()
                     .tryHold("job", Duration.ofSeconds(12))
                     .get(60, SECONDS)
                     .isEmpty());
             job.mayReturn.complete(null);
             closed.get(60, SECONDS);
-            assertTrue(Leases.of(a).tryHold("job").get(60, SECONDS).isPresent());
+            assertTrue(a.leases().tryHold("job").get(60, SECONDS).isPresent());
         } finally {
             job.mayReturn.complete(null);
         }

@@ -12,7 +12,6 @@ import ch.qos.logback.core.AppenderBase;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.callback.FallbackExecutor;
 import java.time.Duration;
@@ -83,7 +82,7 @@ class LeaveWithBlockingCallbacksTest {
             Cluster goes = join(Nodes.builder("goes").executor(executor));
             CompletableFuture<Void> returned = new CompletableFuture<>();
             // With one thread, this listener is queued behind the handler.
-            Lifecycle.of(goes).watch(phase -> {});
+            goes.lifecycle().watch(phase -> {});
             goes.onRequest("stop", request -> {
                 if (closes) {
                     goes.close();
@@ -136,7 +135,7 @@ class LeaveWithBlockingCallbacksTest {
             goes.topic("orders").publish(new byte[1]).get();
         }
         CompletableFuture<Void> closed = CompletableFuture.runAsync(goes::close);
-        Await.until("it drains", () -> Lifecycle.of(goes).phase().departing());
+        Await.until("it drains", () -> goes.lifecycle().phase().departing());
         mayReturn.complete(null);
         closed.get();
         assertEquals(500, stays.state().counter("handled").value());
@@ -147,7 +146,7 @@ class LeaveWithBlockingCallbacksTest {
         ExecutorService executor = Executors.newSingleThreadExecutor();
         Cluster goes = join(Nodes.builder("goes").executor(executor));
         executor.execute(mayReturn::join);
-        Lifecycle.of(goes).watch(phase -> {});
+        goes.lifecycle().watch(phase -> {});
         executor.shutdownNow();
         goes.leave().get(25, SECONDS);
     }
@@ -159,7 +158,7 @@ class LeaveWithBlockingCallbacksTest {
             goes.onRequestAsync(RequestType.of(name), request -> new CompletableFuture<>());
             stays.send("goes", name, new byte[0]).get();
         }
-        Lifecycle.of(goes).watch(phase -> mayReturn.join());
+        goes.lifecycle().watch(phase -> mayReturn.join());
         goes.gracefulLeave().budget(Duration.ofSeconds(2));
         goes.close();
         assertEquals(1, logged("abandons").size(), lines::toString);

@@ -10,8 +10,6 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Admission;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.Conditions;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.Request;
@@ -50,7 +48,7 @@ class LinksOverSocketsTest {
         server = nodes.start(both.apply(Nodes.builder("server").config(Config.lan())));
         server.onRequest("echo", Request::payload);
         Nodes.join(client, server);
-        Pool.of(client).joined().join();
+        client.pool().joined().join();
     }
 
     @AfterEach
@@ -107,11 +105,11 @@ class LinksOverSocketsTest {
         client = nodes.start(Nodes.builder("client").config(Config.lan()).bind("127.0.1.1", 0));
         Cluster inside = nodes.start(Nodes.builder("inside").config(Config.lan()));
         Nodes.join(inside, server);
-        Pool.of(inside).joined().join();
+        inside.pool().joined().join();
         assertArrayEquals(ONE, inside.request("server", "echo", ONE).join());
         Nodes.join(client, inside);
         assertTrue(refusal().contains("does not admit this address"));
-        assertTrue(Conditions.of(server).current().toString().contains("for requests from 127.0.1.1"));
+        assertTrue(server.conditions().current().toString().contains("for requests from 127.0.1.1"));
         assertEquals(1, Nodes.stat(server, "hearsay.links_opened"), "only the link from inside");
     }
 

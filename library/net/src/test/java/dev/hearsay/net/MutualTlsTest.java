@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.TlsConfig;
 import dev.hearsay.TransportMode;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Address;
@@ -61,8 +60,8 @@ class MutualTlsTest {
 
     private static void awaitCondition(Cluster node, String name, String detail) {
         Await.until(
-                () -> name + " with '" + detail + "' in " + Conditions.of(node).current(),
-                () -> Conditions.of(node).current().stream()
+                () -> name + " with '" + detail + "' in " + node.conditions().current(),
+                () -> node.conditions().current().stream()
                         .anyMatch(each ->
                                 each.name().equals(name) && each.detail().contains(detail)));
     }

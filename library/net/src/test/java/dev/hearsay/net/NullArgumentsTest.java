@@ -144,9 +144,9 @@ class NullArgumentsTest {
         samples.put(RequestHandler.class, (RequestHandler<?, ?>) request -> null);
         samples.put(Entities.Loader.class, (Entities.Loader<?>) key -> key);
         samples.put(Seeds.class, Seeds.of());
-        samples.put(Lifecycle.class, Lifecycle.of(cluster));
+        samples.put(Lifecycle.class, cluster.lifecycle());
         samples.put(GracefulLeave.class, cluster.gracefulLeave());
-        samples.put(Pool.class, Pool.of(cluster));
+        samples.put(Pool.class, cluster.pool());
         samples.put(QueryRequest.class, QueryRequest.named("q"));
         samples.put(QueryListener.class, QueryListener.SILENT);
         samples.put(StateListener.class, (StateListener) change -> {});

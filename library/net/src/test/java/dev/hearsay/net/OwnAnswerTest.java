@@ -7,7 +7,6 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
-import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Seeds;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -63,13 +62,13 @@ class OwnAnswerTest {
         Cluster old = nodes.start("old");
         old.state().map("m", Codec.TEXT).put("k", "v").join();
         Cluster starting = nodes.start("starting");
-        Lifecycle.of(starting).bootstrap(Bootstrap.NEVER);
+        starting.lifecycle().bootstrap(Bootstrap.NEVER);
         Cluster node = nodes.start("new");
         try (PortMapping balancer = new PortMapping(nodes.loop())) {
             balancer.divert(Nodes.port(node), Nodes.port(node), Nodes.port(starting), Nodes.port(node));
             balancer.to(Nodes.port(old));
             node.seeds(Seeds.of("127.0.0.1:" + balancer.port()));
-            Lifecycle.of(node).ready().get(20, TimeUnit.SECONDS);
+            node.lifecycle().ready().get(20, TimeUnit.SECONDS);
             assertEquals("v", node.state().map("m", Codec.TEXT).get("k"));
         }
     }
@@ -80,8 +79,8 @@ class OwnAnswerTest {
         try (PortMapping balancer = new PortMapping(nodes.loop())) {
             balancer.to(Nodes.port(node));
             node.seeds(Seeds.of("127.0.0.1:" + balancer.port()));
-            Lifecycle.of(node).ready().get(20, TimeUnit.SECONDS);
-            assertTrue(Lifecycle.of(node).founded());
+            node.lifecycle().ready().get(20, TimeUnit.SECONDS);
+            assertTrue(node.lifecycle().founded());
         }
     }
 

@@ -45,10 +45,10 @@ class RejectedCallbacksTest {
             node.state().watch(change -> heard.add("state"));
             node.services().watchAll(names -> heard.add("service"));
             node.topic("news").subscribe(message -> heard.add("topic"));
-            Partitions.of(node)
+            node.partitions()
                     .onAcquire((partition, state) -> heard.add("acquire"))
                     .build();
-            Partitions tagged = Partitions.of(node).among("role", "a").build();
+            Partitions tagged = node.partitions().among("role", "a").build();
             tagged.listen(change -> heard.add("map"));
 
             node.tags(Map.of("role", "a")).get();

@@ -109,7 +109,7 @@ class RequestInterceptorTest {
     }
 
     private static Partitions partitions(Cluster node) {
-        return Partitions.of(node)
+        return node.partitions()
                 .among("role", "holder")
                 .onRequest(ASK, request -> node.self().name() + " " + CONTEXT.get())
                 .build();

@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.lease.Grant;
-import dev.hearsay.api.lease.Leases;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
@@ -68,8 +66,8 @@ final class Story {
         String[] words = command.split(" ");
         switch (words[0]) {
             case "nodes" -> start(Integer.parseInt(words[1]), words.length > 2);
-            case "hold" -> await(words[1], Leases.of(cluster(words[1])).hold("job"));
-            case "claim" -> await(words[1], Leases.of(cluster(words[1])).claim(List.of("job")));
+            case "hold" -> await(words[1], cluster(words[1]).leases().hold("job"));
+            case "claim" -> await(words[1], cluster(words[1]).leases().claim(List.of("job")));
             case "release" -> grants.get(words[1]).close();
             case "run" -> {
                 showsFrames = words.length == 2;
@@ -131,7 +129,8 @@ final class Story {
 
     private void partitions(String node) {
         Map<Integer, String> states = new HashMap<>();
-        Partitions.of(cluster(node))
+        cluster(node)
+                .partitions()
                 .count(2)
                 .onAcquire((partition, state) -> {
                     states.put(partition, new String(state, UTF_8));

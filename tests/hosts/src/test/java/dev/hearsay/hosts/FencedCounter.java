@@ -32,7 +32,7 @@ final class FencedCounter {
                 .start());
         Cluster cluster =
                 Hearsay.builder().bind(args[0]).seeds(args[1]).voters(args[2]).start();
-        Leases leases = Leases.of(cluster);
+        Leases leases = cluster.leases();
         leases.lead("counter", lease -> counter.raise(cluster.self().name(), lease));
         leases.ready().join();
         System.out.println("ready");

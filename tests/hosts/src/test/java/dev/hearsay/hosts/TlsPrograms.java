@@ -10,7 +10,6 @@ import dev.hearsay.api.Delegate;
 import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.net.Await;
 import dev.hearsay.net.HearsayRuntime;
 import dev.hearsay.net.TestCa;
@@ -61,7 +60,7 @@ final class TlsPrograms {
                         .join());
         node.listen(
                 event -> System.out.println(event.kind() + " " + event.member().name()));
-        Partitions.of(node)
+        node.partitions()
                 .count(9)
                 .onAcquire((partition, state) -> System.out.println("acquired " + partition + " " + System.nanoTime()))
                 .onRelease(partition -> {

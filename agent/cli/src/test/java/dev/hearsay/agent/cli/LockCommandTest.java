@@ -100,7 +100,7 @@ class LockCommandTest {
     }
 
     private static Leases leases() {
-        return Leases.of(voter.cluster());
+        return voter.cluster().leases();
     }
 
     @Test

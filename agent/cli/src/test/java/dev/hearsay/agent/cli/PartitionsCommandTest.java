@@ -11,7 +11,6 @@ import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.PartitionsBody;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.partition.PartitionMap;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.net.Await;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +42,8 @@ class PartitionsCommandTest {
                 .start()) {
             agent.type("join", "127.0.0.1:" + application.self().address().getPort());
             Await.until("b knows a", () -> application.members().size() == 2);
-            PartitionMap map = Partitions.of(application)
+            PartitionMap map = application
+                    .partitions()
                     .count(40)
                     .replicas(2)
                     .load(1)

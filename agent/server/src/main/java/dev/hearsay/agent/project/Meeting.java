@@ -6,8 +6,6 @@ import dev.hearsay.agent.project.ProjectFolder.Sibling;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.JoinResult;
-import dev.hearsay.api.Lifecycle;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
@@ -64,7 +62,7 @@ final class Meeting {
         this.copied = copied;
         this.seeds = seeds;
         // An assistant works on beside a seed that refuses it, and gets a warning.
-        Lifecycle.of(cluster).ignoreRefusals();
+        cluster.lifecycle().ignoreRefusals();
     }
 
     /** Returns the processes that {@link #await} has given up on. */
@@ -137,8 +135,7 @@ final class Meeting {
             first.complete(result);
         }));
         try {
-            first.thenCompose(
-                            result -> result.contacted() > 0 ? Pool.of(cluster).joined() : completedFuture(null))
+            first.thenCompose(result -> result.contacted() > 0 ? cluster.pool().joined() : completedFuture(null))
                     .get((siblings.isEmpty() ? SEED_PATIENCE : SHORT_PATIENCE).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("Starting without the state of the seeds", e);
@@ -164,7 +161,7 @@ final class Meeting {
                     + ". Tasks, notes and claims from there may be missing. Hearsay keeps trying.");
         } else if (asked != null
                 && asked.contacted() > 0
-                && Lifecycle.of(cluster).phase().arriving()) {
+                && cluster.lifecycle().phase().arriving()) {
             all.add("The board is still arriving from " + String.join(", ", seeds) + ". Look again in a moment.");
         }
         return all;

@@ -8,7 +8,6 @@ import dev.hearsay.agent.http.json.LeasesBody;
 import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.QueryRequest;
@@ -83,7 +82,7 @@ final class RpcActions {
             case TOPIC_PUBLISH -> done(new RpcMessages(cluster).publish(body));
             case TOPIC_SUBSCRIBERS -> done(new RpcMessages(cluster).subscribers(body));
             case DOCTOR ->
-                done(map("JSON", Json.bytes(await(Conditions.of(cluster).examinePool()))));
+                done(map("JSON", Json.bytes(await(cluster.conditions().examinePool()))));
             case RELOAD -> done(reload());
             case LEASES -> done(leases());
             case MODELS_LIST -> done(new RpcModels(cluster).list(body));
@@ -200,7 +199,7 @@ final class RpcActions {
         if (!mistakes.isEmpty()) {
             throw new RpcException(String.join("\n", mistakes));
         }
-        String unapplied = Conditions.of(cluster).current().stream()
+        String unapplied = cluster.conditions().current().stream()
                 .filter(condition -> condition.name().equals(ConditionKind.RESTART_NEEDED.text()))
                 .map(condition -> condition.detail() + ": " + condition.remedy())
                 .findAny()
@@ -209,7 +208,7 @@ final class RpcActions {
     }
 
     private Map<String, @Nullable Object> leases() throws RpcException {
-        Leases leases = Leases.of(cluster);
+        Leases leases = cluster.leases();
         return map("JSON", Json.bytes(LeasesBody.of(await(leases.status()), leases.claims())));
     }
 

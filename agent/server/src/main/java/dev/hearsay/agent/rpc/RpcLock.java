@@ -60,7 +60,7 @@ final class RpcLock implements AutoCloseable {
     private boolean told;
 
     private RpcLock(Cluster cluster, RpcMap body) {
-        this.leases = Leases.of(cluster);
+        this.leases = cluster.leases();
         this.name = body.text("Name");
         this.term = body.number("Term") == 0 ? Leases.TERM : Duration.ofNanos(body.number("Term"));
         boolean once = body.flag("Try");
@@ -87,7 +87,7 @@ final class RpcLock implements AutoCloseable {
 
     /** Releases the grant and completes empty if an earlier cooldown lasts, or the client has given up. */
     private CompletableFuture<Optional<Grant>> startCooldown(Cluster cluster, Grant grant, long nanos) {
-        Cooldowns cooldowns = Cooldowns.of(cluster);
+        Cooldowns cooldowns = cluster.cooldowns();
         return cooldowns
                 .isActive(name)
                 .thenCompose(active -> {

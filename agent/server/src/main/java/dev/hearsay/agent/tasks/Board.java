@@ -174,7 +174,7 @@ public final class Board implements AutoCloseable {
         subscriptions.add(plan.serve(cluster));
         subscriptions.add(peers.serve());
         subscriptions.add(work.serve());
-        subscriptions.add(Leases.of(cluster).onClaimsChanged(this::changed));
+        subscriptions.add(cluster.leases().onClaimsChanged(this::changed));
         subscriptions.add(cluster.listen(event -> changed()));
         subscriptions.add(cluster.state().watch(new StateListener() {
             @Override

@@ -36,7 +36,7 @@ final class Holdings {
         this.exchange = exchange;
         this.ofKind = ofKind;
         this.prefix = ItemMap.PREFIX + kind + "/";
-        this.leases = Leases.of(cluster);
+        this.leases = cluster.leases();
         this.self = cluster.self().name();
         this.loop = loop;
         this.onLost = onLost;

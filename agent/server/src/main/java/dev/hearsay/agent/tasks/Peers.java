@@ -7,7 +7,6 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.lease.Claim;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.message.UnsupportedMemberException;
@@ -66,7 +65,7 @@ final class Peers {
 
     /** Runs an operation while no live member, this one included, runs another under that name. */
     <T> CompletableFuture<T> exclusively(String name, Supplier<CompletableFuture<T>> operation) {
-        CompletableFuture<Claim> lock = Leases.of(cluster).claim(List.of(ItemMap.PREFIX + "lock/" + name));
+        CompletableFuture<Claim> lock = cluster.leases().claim(List.of(ItemMap.PREFIX + "lock/" + name));
         var timer = loop.schedule(() -> lock.cancel(false), LOCK_SECONDS, TimeUnit.SECONDS);
         return lock.handleAsync((claim, failure) -> timer.cancel(false), loop).thenCompose(decided -> {
             if (lock.isCancelled()) {

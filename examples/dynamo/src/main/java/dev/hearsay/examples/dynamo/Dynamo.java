@@ -19,7 +19,7 @@ public final class Dynamo {
     private Dynamo() {}
 
     static Partitions ring(Cluster cluster) {
-        return Partitions.of(cluster)
+        return cluster.partitions()
                 .among("role", "^dynamo$")
                 .count(64)
                 .replicas(N)

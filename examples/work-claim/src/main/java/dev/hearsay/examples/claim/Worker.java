@@ -31,7 +31,7 @@ final class Worker implements AutoCloseable {
 
     /** All workers need the same count of shards. Closing the worker shuts its thread down. */
     Worker(Cluster cluster, int count, Work work, Consumer<String> print, ScheduledExecutorService thread) {
-        this.shards = Partitions.of(cluster).among(ROLE, '^' + WORKER + '$').count(count);
+        this.shards = cluster.partitions().among(ROLE, '^' + WORKER + '$').count(count);
         this.work = work;
         this.print = print;
         this.thread = thread;

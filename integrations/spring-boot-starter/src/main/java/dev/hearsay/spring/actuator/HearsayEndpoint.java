@@ -2,7 +2,6 @@ package dev.hearsay.spring.actuator;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.PoolReport;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ public final class HearsayEndpoint {
     /** {@code /actuator/hearsay/doctor}: the report of {@code hearsay doctor}. Any other part gives 404. */
     @ReadOperation
     public @Nullable PoolReport part(@Selector String part) {
-        return part.equals("doctor") ? Conditions.of(cluster).examinePool().join() : null;
+        return part.equals("doctor") ? cluster.conditions().examinePool().join() : null;
     }
 
     private List<Instance> instances(String service) {

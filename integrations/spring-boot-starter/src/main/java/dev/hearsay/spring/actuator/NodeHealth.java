@@ -2,8 +2,6 @@ package dev.hearsay.spring.actuator;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Condition;
-import dev.hearsay.api.Conditions;
-import dev.hearsay.api.Lifecycle;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +27,7 @@ record NodeHealth(String status, Map<String, Object> details) {
 
     private static void addPhase(Cluster cluster, Map<String, Object> details) {
         try {
-            details.put("phase", Lifecycle.of(cluster).phase().label());
+            details.put("phase", cluster.lifecycle().phase().label());
         } catch (UnsupportedOperationException wrapper) {
             details.put("phase", "unknown");
         }
@@ -37,9 +35,7 @@ record NodeHealth(String status, Map<String, Object> details) {
 
     private static List<Map<String, Object>> conditions(Cluster cluster) {
         try {
-            return Conditions.of(cluster).current().stream()
-                    .map(Condition::toMap)
-                    .toList();
+            return cluster.conditions().current().stream().map(Condition::toMap).toList();
         } catch (UnsupportedOperationException e) {
             // The application's own bean may wrap the node.
             return List.of();

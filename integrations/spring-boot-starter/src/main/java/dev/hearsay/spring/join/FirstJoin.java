@@ -4,7 +4,6 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Lifecycle;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.StateChange;
@@ -67,7 +66,7 @@ public final class FirstJoin {
 
     private static @Nullable Lifecycle lifecycleOf(Cluster cluster) {
         try {
-            return Lifecycle.of(cluster);
+            return cluster.lifecycle();
         } catch (UnsupportedOperationException wrapper) {
             return null;
         }
@@ -148,7 +147,7 @@ public final class FirstJoin {
         if (search == null) {
             beginOnce(found);
         } else if (found.size() > sourcesGiven) {
-            Pool.of(cluster).seeds(search, found);
+            cluster.pool().seeds(search, found);
             sourcesGiven = found.size();
         }
     }
@@ -174,7 +173,7 @@ public final class FirstJoin {
         if (found.isEmpty()) {
             cluster.seeds(given);
         } else {
-            Pool.of(cluster).seeds(given, found);
+            cluster.pool().seeds(given, found);
         }
         search = given;
         sourcesGiven = found.size();

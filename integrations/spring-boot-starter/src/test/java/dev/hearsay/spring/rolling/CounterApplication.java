@@ -75,7 +75,7 @@ class CounterApplication {
 
     @Bean
     Partitions partitions(Cluster cluster, Counters counters) {
-        return Partitions.of(cluster)
+        return cluster.partitions()
                 .amongService(SERVICE)
                 .count(PARTITIONS)
                 .onAcquire(NUMBER, counters::acquire)

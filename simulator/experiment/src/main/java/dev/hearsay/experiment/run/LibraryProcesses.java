@@ -1,6 +1,5 @@
 package dev.hearsay.experiment.run;
 
-import dev.hearsay.api.Pool;
 import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.scenario.Deployment;
@@ -169,7 +168,7 @@ final class LibraryProcesses implements Processes {
     private void arrive(Instance instance) {
         Runnable act = () -> atArrival.forEach(action -> action.accept(instance));
         act.run();
-        var unused = Pool.of(instance.cluster()).joined().thenRun(act);
+        var unused = instance.cluster().pool().joined().thenRun(act);
     }
 
     void atArrival(Consumer<Instance> action) {

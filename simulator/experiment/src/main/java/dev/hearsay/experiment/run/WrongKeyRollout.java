@@ -60,7 +60,7 @@ final class WrongKeyRollout {
             if (over) {
                 return;
             }
-            if (Lifecycle.of(cluster.library().fixture.cluster(member)).phase() == Lifecycle.Phase.READY) {
+            if (cluster.library().fixture.cluster(member).lifecycle().phase() == Lifecycle.Phase.READY) {
                 restart(members.nextSetBit(member + 1));
             } else {
                 probe(member);

@@ -115,7 +115,7 @@ final class Application {
 
     /** Makes the calls of the Spring starter, which gives the member its seeds when all beans exist. */
     void joinLater(Runnable giveSeeds) {
-        Cluster.Subscription hold = Lifecycle.of(cluster).hold();
+        Cluster.Subscription hold = cluster.lifecycle().hold();
         pendingJoin = () -> {
             giveSeeds.run();
             hold.close();
@@ -221,7 +221,7 @@ final class Application {
 
     /** The readiness probe. */
     boolean isReady() {
-        return pendingJoin == null && Lifecycle.of(cluster).phase() == Lifecycle.Phase.READY;
+        return pendingJoin == null && cluster.lifecycle().phase() == Lifecycle.Phase.READY;
     }
 
     /** Returns whether this is a replica that a load balancer would choose. */

@@ -44,7 +44,7 @@ final class Carts {
         this.bugs = world.bugs();
         this.data =
                 Application.numbers(script.setup().hasLargeValues() ? Setup.PARTITION_BYTES / script.partitions() : 0);
-        Partitions.Builder builder = Partitions.of(cluster).among("role", Application.NAME);
+        Partitions.Builder builder = cluster.partitions().among("role", Application.NAME);
         if (!script.hasDefaultPartitions()) {
             builder.count(script.partitions()).concurrency(script.concurrency());
         }

@@ -80,7 +80,7 @@ final class Platform implements AutoCloseable {
     private List<Integer> lookUp(String name) {
         if (name.equals(READY_NAME)) {
             return endpoints().stream()
-                    .filter(machine -> Lifecycle.of(clusters.cluster(machine)).phase() == Lifecycle.Phase.READY)
+                    .filter(machine -> clusters.cluster(machine).lifecycle().phase() == Lifecycle.Phase.READY)
                     .toList();
         }
         return script.correctsRollout() && !installed ? replicas : endpoints();
@@ -118,10 +118,10 @@ final class Platform implements AutoCloseable {
             clusters.heal().partition(List.copyOf(newcomers), others);
         }
         if (installed && script.has(Trait.NEVER_BOOTSTRAPS_AGAIN)) {
-            Lifecycle.of(cluster).bootstrap(Bootstrap.NEVER);
+            cluster.lifecycle().bootstrap(Bootstrap.NEVER);
         } else if (script.setup().majority() && (installed || script.seeding() != Script.Seeding.ALL_REPLICAS)) {
             // A list of all replicas names future ones too, so the first replicas may be a minority of it.
-            Lifecycle.of(cluster).bootstrap(Bootstrap.MAJORITY);
+            cluster.lifecycle().bootstrap(Bootstrap.MAJORITY);
         }
         Seeds seeds = Seeds.of(seeds());
         return () -> cluster.seeds(seeds);

@@ -2,7 +2,6 @@ package dev.hearsay.experiment.workload;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Lifecycle;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.State;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
@@ -72,8 +71,8 @@ public final class ArrivalWorkload implements WorkloadType {
             for (int i = 0; i < keys; i++) {
                 var unused = map(process).put(String.valueOf(written++), "");
             }
-            var unused = Pool.of(process.cluster()).joined().thenRun(() -> onReady(process, seeds));
-            Lifecycle.of(process.cluster()).watch(phase -> {
+            var unused = process.cluster().pool().joined().thenRun(() -> onReady(process, seeds));
+            process.cluster().lifecycle().watch(phase -> {
                 if (phase == Lifecycle.Phase.READY) {
                     onReady(process, seeds);
                 }
@@ -89,7 +88,7 @@ public final class ArrivalWorkload implements WorkloadType {
                 return;
             }
             missing.andNot(held);
-            if (hasWrongKey(process) && Lifecycle.of(process.cluster()).founded()) {
+            if (hasWrongKey(process) && process.cluster().lifecycle().founded()) {
                 throw stage.violation(process, "it is ready although a seed refuses its key");
             } else if (!missing.isEmpty()) {
                 throw stage.violation(process, "it is ready without " + missing.cardinality() + " keys of the pool");
@@ -100,7 +99,7 @@ public final class ArrivalWorkload implements WorkloadType {
             Duration since = process.startedAt();
             if (stage.disturbedSince(since.minus(Conditions.BACKLOG), each -> LATE_TASKS.contains(each.kind()))) {
                 return Excuse.RECENT_FAULT;
-            } else if (!Lifecycle.of(process.cluster()).founded()) {
+            } else if (!process.cluster().lifecycle().founded()) {
                 return Excuse.NONE;
             }
             return trouble(process, since)
@@ -143,7 +142,7 @@ public final class ArrivalWorkload implements WorkloadType {
         public void verify() {
             for (Instance process : stage.active()) {
                 stage.checks(Promise.MEMBER_GETS_READY);
-                Lifecycle lifecycle = Lifecycle.of(process.cluster());
+                Lifecycle lifecycle = process.cluster().lifecycle();
                 if (lifecycle.phase().arriving()) {
                     throw stage.violation(process, "it never becomes ready\n" + lifecycle.reason());
                 }

@@ -223,7 +223,7 @@ public final class CacheWorkload implements WorkloadType {
         private void change(Instance writer) {
             // A cache retires with its node's last writes.
             if (!caches.containsKey(writer.id())
-                    || Lifecycle.of(writer.cluster()).phase().compareTo(Lifecycle.Phase.HANDING_OFF) >= 0) {
+                    || writer.cluster().lifecycle().phase().compareTo(Lifecycle.Phase.HANDING_OFF) >= 0) {
                 return;
             }
             Change change = new Change(changes.size(), writer, stage.now());

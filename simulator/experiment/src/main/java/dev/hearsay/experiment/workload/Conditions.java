@@ -46,7 +46,7 @@ final class Conditions {
     /** Returns whether a stopping process has said goodbye, and so closes its node at this instant. */
     static boolean isGone(Instance instance) {
         return instance.phase() != Instance.Phase.RUNNING
-                && Lifecycle.of(instance.cluster()).phase() == Lifecycle.Phase.GONE;
+                && instance.cluster().lifecycle().phase() == Lifecycle.Phase.GONE;
     }
 
     private static boolean bothSpared(Stage stage, Instance one, Instance other, Duration since, Set<Kind> kinds) {

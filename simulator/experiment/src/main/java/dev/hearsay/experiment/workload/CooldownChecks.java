@@ -1,6 +1,5 @@
 package dev.hearsay.experiment.workload;
 
-import dev.hearsay.api.lease.Cooldowns;
 import java.time.Duration;
 
 /** Starts cooldowns around each fault. Once a start has completed, no process may be told that there is none. */
@@ -35,7 +34,7 @@ final class CooldownChecks {
             Duration began = stage.now();
             Runnable askAll = () ->
                     stage.active().stream().filter(other -> !isStray(other)).forEach(other -> ask(other, job, began));
-            var unused = Cooldowns.of(process.cluster()).start(job, LIFETIME).thenRun(() -> {
+            var unused = process.cluster().cooldowns().start(job, LIFETIME).thenRun(() -> {
                 stage.after(Duration.ZERO, askAll);
                 stage.after(Duration.ofMillis(stage.dice().spread(10, 10_000)), askAll);
             });
@@ -44,7 +43,8 @@ final class CooldownChecks {
 
     private void ask(Instance process, String job, Duration began) {
         // On the stage, because a future would swallow the violation.
-        var unused = Cooldowns.of(process.cluster())
+        var unused = process.cluster()
+                .cooldowns()
                 .isActive(job)
                 .thenAccept(active -> stage.after(Duration.ZERO, () -> {
                     if (stage.owes(Promise.COOLDOWN_HOLDS, Excuse.FORGOTTEN.when(forgottenAt.compareTo(began) >= 0))

@@ -139,7 +139,8 @@ public final class LeasesWorkload implements WorkloadType {
 
         private void competeForLease(Instance instance) {
             Duration term = instance.machine() % 2 == 0 ? settings.maxLeaseTerm() : Leases.TERM;
-            var unused = Leases.of(instance.cluster())
+            var unused = instance.cluster()
+                    .leases()
                     .withTerm(term)
                     .hold(NAME)
                     .thenAccept(lease -> instance.scheduler().execute(() -> {
@@ -149,7 +150,8 @@ public final class LeasesWorkload implements WorkloadType {
         }
 
         private void competeForClaim(Instance instance) {
-            var unused = Leases.of(instance.cluster())
+            var unused = instance.cluster()
+                    .leases()
                     .claim(List.of(NAME))
                     .thenAccept(claim -> instance.scheduler().execute(() -> {
                         onClaim(instance, claim);
@@ -269,7 +271,7 @@ public final class LeasesWorkload implements WorkloadType {
                     .sorted()
                     .toList();
             for (Instance instance : all) {
-                List<String> listed = Leases.of(instance.cluster()).claims().stream()
+                List<String> listed = instance.cluster().leases().claims().stream()
                         .map(Holder::member)
                         .toList();
                 if (holders.size() != 1 || !listed.equals(holders)) {

@@ -48,7 +48,8 @@ final class PartitionsRun implements WorkloadRun {
 
     private Partitions partitions(PartitionWorker worker) {
         Instance instance = worker.instance;
-        Partitions.Builder builder = Partitions.of(instance.cluster())
+        Partitions.Builder builder = instance.cluster()
+                .partitions()
                 .count(settings.count())
                 .onAcquire((partition, state) -> handovers.onAcquire(worker, partition, state))
                 .onRelease(partition -> handovers.onRelease(worker, partition))

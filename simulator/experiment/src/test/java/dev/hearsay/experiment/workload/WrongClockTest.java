@@ -45,7 +45,7 @@ class WrongClockTest {
                     .scheduler(clusters.scheduler(node), () -> clusters.now().toNanos())
                     .start()
                     .cache("c"));
-            partitions.add(Partitions.of(cluster).amongService("web").build());
+            partitions.add(cluster.partitions().amongService("web").build());
             cluster.topic("t").subscribe(message -> heard.add(cluster.self().name()));
         }
         await(clusters.cluster(4).state().caughtUp());

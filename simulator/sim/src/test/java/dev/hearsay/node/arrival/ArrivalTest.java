@@ -14,13 +14,10 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Lifecycle.Phase;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.NoHandlerException;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.Config;
 import dev.hearsay.sim.Network;
@@ -156,11 +153,12 @@ class ArrivalTest {
         seeds(2, "n0", "n1");
         seeds(3, "n1");
         List<Integer> acquired = new ArrayList<>();
-        Partitions.of(pool.cluster(1))
+        pool.cluster(1)
+                .partitions()
                 .count(16)
                 .onAcquire((partition, state) -> acquired.add(partition))
                 .build();
-        var claim = Leases.of(pool.cluster(1)).claim(List.of("job"));
+        var claim = pool.cluster(1).leases().claim(List.of("job"));
         pool.run(ofMinutes(10));
         IntStream.of(1, 2, 3).forEach(node -> assertTrue(life(node).reason().contains("refuses")));
         assertEquals("1", pool.cluster(1).stats().get("hearsay.condition_join_refused"));
@@ -304,7 +302,7 @@ class ArrivalTest {
                 return foreign;
             }
         };
-        Pool.of(pool.wrongKey(1, true).cluster(1)).seeds(Seeds.of(), List.of(table));
+        pool.wrongKey(1, true).cluster(1).pool().seeds(Seeds.of(), List.of(table));
         pool.run(AT_ONCE);
         assertEquals(foreign ? Phase.READY : Phase.SEARCHING, life(1).phase());
     }
@@ -366,7 +364,7 @@ class ArrivalTest {
     }
 
     private CompletableFuture<Integer> keysWhenJoined(int node) {
-        return Pool.of(pool.cluster(node)).joined().thenApply(done -> map(node).size());
+        return pool.cluster(node).pool().joined().thenApply(done -> map(node).size());
     }
 
     private void awaitReady(int node, Duration within) {
@@ -378,7 +376,7 @@ class ArrivalTest {
     }
 
     private Lifecycle life(int node) {
-        return Lifecycle.of(pool.cluster(node));
+        return pool.cluster(node).lifecycle();
     }
 
     private void write(int node, String key) {

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.node.arrival.Deployment.Outcome;
@@ -235,7 +234,7 @@ class BootstrapTest {
         List<String> rows = new ArrayList<>(List.of("n0", "n1", "n2"));
         Cluster member = clusters.cluster(0);
         member.lifecycle().bootstrap(mode);
-        Pool.of(member).seeds(Seeds.of(), List.<SeedSource>of(self -> List.copyOf(rows)));
+        member.pool().seeds(Seeds.of(), List.<SeedSource>of(self -> List.copyOf(rows)));
         clusters.run(ofMinutes(5));
         assertEquals(readyBefore, member.ready().isDone());
         rows.retainAll(List.of("n0"));

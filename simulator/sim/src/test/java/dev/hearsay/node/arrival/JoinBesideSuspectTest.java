@@ -37,7 +37,8 @@ class JoinBesideSuspectTest {
     void aSuspectRemainsTheOnlyHolderOfItsPartitionsWhenTheSeedCrashes(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters = builder.seeds(0).start().crash(2);
         List<Integer> held = new ArrayList<>();
-        Partitions.of(clusters.cluster(1))
+        clusters.cluster(1)
+                .partitions()
                 .count(16)
                 .onAcquire((partition, state) -> held.add(partition))
                 .onRelease(partition -> {
@@ -49,7 +50,7 @@ class JoinBesideSuspectTest {
         Cluster newcomer = joinBesideSuspect(clusters);
         clusters.crash(0).after(Duration.ofSeconds(1), () -> clusters.resume(1));
         List<Integer> doubled = new ArrayList<>();
-        Partitions partitions = Partitions.of(newcomer)
+        Partitions partitions = newcomer.partitions()
                 .count(16)
                 .onAcquire((partition, state) -> {
                     if (held.contains(partition)) {

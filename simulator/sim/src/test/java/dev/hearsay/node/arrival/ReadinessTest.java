@@ -10,10 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Lifecycle;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -78,7 +76,7 @@ class ReadinessTest {
             assertTrue(life(node).reason().contains("does not vote yet"));
             clusters.await(ready, ofSeconds(2));
         }
-        clusters.crash(0).await(Leases.of(clusters.cluster(2)).hold("job"), ofSeconds(1));
+        clusters.crash(0).await(clusters.cluster(2).leases().hold("job"), ofSeconds(1));
     }
 
     @Test
@@ -296,7 +294,7 @@ class ReadinessTest {
         clusters.isolate(2, 3);
         var all = IntStream.range(0, 4).mapToObj(node -> start(node, "n0", "n2"));
         clusters.await(CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)), ofSeconds(11));
-        clusters.heal().await(() -> Pool.of(clusters.cluster(0)).liveMembers().size() == 4, ofSeconds(5));
+        clusters.heal().await(() -> clusters.cluster(0).pool().liveMembers().size() == 4, ofSeconds(5));
     }
 
     private CompletableFuture<Void> start(int node, String... seeds) {
@@ -320,7 +318,7 @@ class ReadinessTest {
     }
 
     private Lifecycle life(int node) {
-        return Lifecycle.of(clusters.cluster(node));
+        return clusters.cluster(node).lifecycle();
     }
 
     private State.SharedMap<String> map(int node) {

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.GracefulLeave;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.Operator;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -76,7 +75,7 @@ class SlowCallbacksTest {
     @Test
     void leaveInterruptsASleepingJob() {
         List<String> steps = new ArrayList<>();
-        Leases.of(clusters.cluster(0)).lead("billing", lease -> {
+        clusters.cluster(0).leases().lead("billing", lease -> {
             while (lease.isHeld()) {
                 steps.add("bills");
                 clusters.sleep(ofHours(1));

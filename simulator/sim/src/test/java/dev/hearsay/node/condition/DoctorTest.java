@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.PoolReport;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Prefer;
@@ -26,7 +25,7 @@ class DoctorTest {
     private final SimulatedClustersBuilder three = SimulatedClusters.of(3).together();
 
     private static PoolReport examine(SimulatedClusters pool) {
-        return pool.run(MINUTE).await(Conditions.of(pool.cluster(1)).examinePool(), MINUTE);
+        return pool.run(MINUTE).await(pool.cluster(1).conditions().examinePool(), MINUTE);
     }
 
     private static List<String> names(List<PoolReport.Finding> findings) {
@@ -49,7 +48,7 @@ class DoctorTest {
     }
 
     private static Partitions.Builder handover(Cluster node) {
-        return Partitions.of(node).count(64).onAcquire((partition, state) -> {}).onRelease(partition -> new byte[0]);
+        return node.partitions().count(64).onAcquire((partition, state) -> {}).onRelease(partition -> new byte[0]);
     }
 
     private static void useEverything(Cluster node) {
@@ -163,7 +162,8 @@ class DoctorTest {
     void mapsAmongDifferentMembersMayDiffer() {
         SimulatedClusters pool = three.tags(node -> Map.of("role", "r" + node)).start();
         IntStream.range(0, 3)
-                .forEach(node -> Partitions.of(pool.cluster(node))
+                .forEach(node -> pool.cluster(node)
+                        .partitions()
                         .among("role", "r" + node)
                         .count(8 + node)
                         .build());

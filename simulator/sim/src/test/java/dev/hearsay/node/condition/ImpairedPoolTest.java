@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.State;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
@@ -124,6 +123,6 @@ class ImpairedPoolTest {
     }
 
     private static List<String> conditions(Cluster node) {
-        return Conditions.of(node).current().stream().map(Condition::name).toList();
+        return node.conditions().current().stream().map(Condition::name).toList();
     }
 }

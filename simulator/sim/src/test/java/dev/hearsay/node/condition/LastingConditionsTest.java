@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.PoolReport;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.HealthStatus;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Conditions that must outlast what has shown their cause. */
 class LastingConditionsTest {
     private static List<String> conditions(SimulatedClusters pool, int member) {
-        return Conditions.of(pool.cluster(member)).current().stream()
+        return pool.cluster(member).conditions().current().stream()
                 .map(Condition::name)
                 .toList();
     }
@@ -47,7 +46,7 @@ class LastingConditionsTest {
             pool.await(pool.restart(2).join("n0"), ofSeconds(10));
             pool.run(ofMinutes(30));
 
-            PoolReport report = pool.await(Conditions.of(pool.cluster(2)).examinePool(), ofSeconds(10));
+            PoolReport report = pool.await(pool.cluster(2).conditions().examinePool(), ofSeconds(10));
             assertFalse(report.healthy());
             for (PoolReport.Finding finding : report.conditions()) {
                 assertEquals("entries_returned", finding.name());

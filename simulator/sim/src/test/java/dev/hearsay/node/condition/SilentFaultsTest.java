@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.sim.Network;
@@ -29,7 +28,7 @@ class SilentFaultsTest {
     private final List<SimNode> faulty = pool.simulation().nodes().subList(2, 3);
 
     private boolean has(int member, String condition) {
-        return Conditions.of(pool.cluster(member)).current().stream()
+        return pool.cluster(member).conditions().current().stream()
                 .anyMatch(each -> each.name().equals(condition));
     }
 
@@ -38,7 +37,7 @@ class SilentFaultsTest {
     }
 
     private List<String> notes() {
-        return pool.await(Conditions.of(pool.cluster(0)).examinePool(), MINUTE).notes().stream()
+        return pool.await(pool.cluster(0).conditions().examinePool(), MINUTE).notes().stream()
                 .map(note -> note.member() + " " + note.name())
                 .toList();
     }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -40,7 +39,7 @@ class SkippedWorkTest {
     private final Cluster other = clusters.cluster(1);
 
     private List<String> conditions() {
-        return Conditions.of(member).current().stream().map(Condition::name).toList();
+        return member.conditions().current().stream().map(Condition::name).toList();
     }
 
     /** The fixture passes a callback's exception on to the test. */
@@ -58,7 +57,7 @@ class SkippedWorkTest {
         });
         runIntoTheException();
         assertEquals(List.of("job_incomplete", "callback_failed"), conditions());
-        String remedy = Conditions.of(member).current().get(0).remedy();
+        String remedy = member.conditions().current().get(0).remedy();
         assertTrue(remedy.endsWith("from the map hearsay.cooldowns"), remedy);
 
         other.state().map("hearsay.cooldowns", Codec.TEXT).remove("report").join();

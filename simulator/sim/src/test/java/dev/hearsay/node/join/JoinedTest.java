@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
-import dev.hearsay.api.Pool;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -26,9 +24,9 @@ class JoinedTest {
     void aNodeThatIsItsOnlySeedWaitsForNobody() {
         Cluster first = clusters.crash(1).crash(0).restart(0);
 
-        clusters.await(Pool.of(first).joined(), Duration.ofSeconds(1));
+        clusters.await(first.pool().joined(), Duration.ofSeconds(1));
 
-        assertEquals(List.of(first.self()), Pool.of(first).liveMembers());
+        assertEquals(List.of(first.self()), first.pool().liveMembers());
     }
 
     @Test
@@ -36,7 +34,7 @@ class JoinedTest {
         clusters.run(MINUTE).crash(1).isolate(1);
         clusters.await(clusters.cluster(0).state().map("m", Codec.TEXT).put("k", "v"), MINUTE);
         Cluster newcomer = clusters.restart(1);
-        CompletableFuture<String> read = Pool.of(newcomer)
+        CompletableFuture<String> read = newcomer.pool()
                 .joined()
                 .thenApply(done -> newcomer.state().map("m", Codec.TEXT).get("k"));
 
@@ -44,8 +42,7 @@ class JoinedTest {
         assertFalse(read.isDone());
         assertEquals(2, clusters.cluster(0).members().size());
         assertEquals(
-                List.of(clusters.cluster(0).self()),
-                Pool.of(clusters.cluster(0)).liveMembers());
+                List.of(clusters.cluster(0).self()), clusters.cluster(0).pool().liveMembers());
 
         assertEquals("v", clusters.heal().await(read, MINUTE));
     }
@@ -54,7 +51,7 @@ class JoinedTest {
     void aFailedJoinDoesNotCountAsJoined() {
         SimulatedClusters two = SimulatedClusters.of(2).start().crash(0);
         assertEquals(0, two.await(two.cluster(1).join("n0"), MINUTE).contacted());
-        CompletableFuture<Void> joined = Pool.of(two.cluster(1)).joined();
+        CompletableFuture<Void> joined = two.cluster(1).pool().joined();
         two.run(MINUTE);
         assertFalse(joined.isDone());
 
@@ -66,7 +63,7 @@ class JoinedTest {
     void aCancelledJoinDoesNotCountAsJoined() {
         SimulatedClusters two = SimulatedClusters.of(2).start().powerOff(0);
         two.cluster(1).join("n0").cancel(false);
-        CompletableFuture<Void> joined = Pool.of(two.cluster(1)).joined();
+        CompletableFuture<Void> joined = two.cluster(1).pool().joined();
         two.run(MINUTE);
         assertFalse(joined.isDone());
     }
@@ -76,7 +73,7 @@ class JoinedTest {
         SimulatedClusters three = SimulatedClusters.of(3).start().crash(2);
         for (String seed : List.of("n0", "n1", "n2")) {
             three.await(three.cluster(0).join(seed), MINUTE);
-            three.await(Pool.of(three.cluster(0)).joined(), MINUTE);
+            three.await(three.cluster(0).pool().joined(), MINUTE);
         }
     }
 
@@ -86,8 +83,8 @@ class JoinedTest {
         SimulatedClusters voters =
                 SimulatedClusters.of(3).voters(0, 1, 2).start().pause(0);
         CompletableFuture<JoinResult> join = voters.cluster(1).join("n0");
-        CompletableFuture<Void> ready = Leases.of(voters.cluster(1)).ready();
-        voters.await(Leases.of(voters.cluster(2)).ready(), MINUTE);
+        CompletableFuture<Void> ready = voters.cluster(1).leases().ready();
+        voters.await(voters.cluster(2).leases().ready(), MINUTE);
         voters.run(Duration.ofSeconds(2));
         assertFalse(join.isDone() || ready.isDone());
 

@@ -3,8 +3,6 @@ package dev.hearsay.node.join;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.Conditions;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -22,7 +20,7 @@ class PoolSplitTest {
 
     @BeforeEach
     void listAll() {
-        Pool.of(pool.cluster(0)).seeds(Seeds.of(), List.of(new SeedSource() {
+        pool.cluster(0).pool().seeds(Seeds.of(), List.of(new SeedSource() {
             @Override
             public List<String> seeds(ClusterMember self) {
                 return List.of(pool.address(0), pool.address(1), pool.address(2));
@@ -36,7 +34,7 @@ class PoolSplitTest {
     }
 
     private String splitAfter(int minutes) {
-        return Conditions.of(pool.run(Duration.ofMinutes(minutes)).cluster(0)).current().stream()
+        return pool.run(Duration.ofMinutes(minutes)).cluster(0).conditions().current().stream()
                 .filter(each -> each.name().equals("pool_split"))
                 .map(each -> each.detail().replaceFirst(".*join: ", ""))
                 .collect(Collectors.joining());

@@ -10,12 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Condition;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.MemberEvent;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.IOException;
 import java.time.Duration;
@@ -88,7 +85,7 @@ class SeedSourcesTest {
     void aFailingSourceIsNotAnEmptyList() {
         stopped = true;
         startWithPartitions(0);
-        CompletableFuture<Void> joined = Pool.of(pool.cluster(0)).joined();
+        CompletableFuture<Void> joined = pool.cluster(0).pool().joined();
         pool.run(OUTAGE);
         assertEquals(0, held());
         assertFalse(joined.isDone());
@@ -148,9 +145,9 @@ class SeedSourcesTest {
     @Test
     void aHungSourceGetsOneCallAndDelaysNoOtherSeed() {
         pool.crash(2).delaySeedSources(0, OUTAGE);
-        Pool.of(pool.cluster(0)).seeds(Seeds.of("n1"), List.of(table));
+        pool.cluster(0).pool().seeds(Seeds.of("n1"), List.of(table));
         pool.awaitAgreement(ofSeconds(1));
-        pool.await(Pool.of(pool.cluster(0)).joined(), ofSeconds(11));
+        pool.await(pool.cluster(0).pool().joined(), ofSeconds(11));
         pool.run(ofMinutes(19));
         assertEquals(1, calls);
     }
@@ -181,12 +178,13 @@ class SeedSourcesTest {
     }
 
     private void start(int node) {
-        Pool.of(pool.cluster(node)).seeds(Seeds.of(), List.of(table));
+        pool.cluster(node).pool().seeds(Seeds.of(), List.of(table));
     }
 
     private void startWithPartitions(int node) {
         start(node);
-        Partitions.of(pool.cluster(node))
+        pool.cluster(node)
+                .partitions()
                 .count(holders.length)
                 .onAcquire((partition, state) -> assertEquals(1, ++holders[partition], "holders"))
                 .onRelease(partition -> {
@@ -201,7 +199,7 @@ class SeedSourcesTest {
     }
 
     private List<String> conditions(int node) {
-        return Conditions.of(pool.cluster(node)).current().stream()
+        return pool.cluster(node).conditions().current().stream()
                 .map(Condition::name)
                 .toList();
     }

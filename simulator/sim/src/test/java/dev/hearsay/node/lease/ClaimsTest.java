@@ -35,7 +35,7 @@ class ClaimsTest {
     }
 
     private Leases at(int node) {
-        return Leases.of(pool.cluster(node));
+        return pool.cluster(node).leases();
     }
 
     private Optional<Claim> tryClaim(int node, String... names) {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Holder;
@@ -50,7 +49,7 @@ class LeaseOperationsTest {
     }
 
     private Leases at(int node) {
-        return Leases.of(pool.cluster(node));
+        return pool.cluster(node).leases();
     }
 
     private <T> T await(CompletableFuture<T> future) {
@@ -63,7 +62,7 @@ class LeaseOperationsTest {
     }
 
     private List<String> conditions(int node) {
-        return Conditions.of(pool.cluster(node)).current().stream()
+        return pool.cluster(node).conditions().current().stream()
                 .map(Condition::name)
                 .toList();
     }
@@ -118,7 +117,8 @@ class LeaseOperationsTest {
         pool.run(ofSeconds(60));
         assertFalse(wanted.isDone());
         assertEquals(List.of("no_majority", "voters_differ"), conditions(0));
-        Conditions.of(pool.cluster(0))
+        pool.cluster(0)
+                .conditions()
                 .current()
                 .forEach(each -> assertTrue(each.toString().matches(".*n3.*force-leave.*"), each.toString()));
         await(pool.cluster(0).forceLeave("n3", false));
@@ -174,8 +174,8 @@ class LeaseOperationsTest {
         for (int node : List.of(0, 3, 4)) {
             await(at(node).hold("job"));
             assertEquals(List.of(), conditions(node));
-            assertFalse(await(Cooldowns.of(pool.cluster(node)).isActive("job")));
-            await(Cooldowns.of(pool.cluster(node)).start("job", ofSeconds(60)));
+            assertFalse(await(pool.cluster(node).cooldowns().isActive("job")));
+            await(pool.cluster(node).cooldowns().start("job", ofSeconds(60)));
             pool.run(ofSeconds(2));
         }
         assertEquals(Optional.empty(), await(at(5).tryHold("job")));
@@ -211,21 +211,21 @@ class LeaseOperationsTest {
     @Test
     void cooldownOutlivesItsProcessAndExpires() {
         start(4);
-        await(Cooldowns.of(pool.cluster(3)).start("daily", ofSeconds(60)));
+        await(pool.cluster(3).cooldowns().start("daily", ofSeconds(60)));
         pool.run(ofSeconds(1)).crash(3).restart(3);
         await(at(3).hold("daily"));
-        assertTrue(await(Cooldowns.of(pool.cluster(3)).isActive("daily")));
+        assertTrue(await(pool.cluster(3).cooldowns().isActive("daily")));
         pool.powerOff(0).run(ofSeconds(60));
-        assertFalse(await(Cooldowns.of(pool.cluster(3)).isActive("daily")));
+        assertFalse(await(pool.cluster(3).cooldowns().isActive("daily")));
     }
 
     @Test
     void cooldownIsUnknownWithoutAMajority() {
         start(4);
         pool.isolate(2, 3);
-        await(Cooldowns.of(pool.cluster(0)).start("daily", Duration.ofHours(1)));
+        await(pool.cluster(0).cooldowns().start("daily", Duration.ofHours(1)));
         for (String voters : List.of("silent", "failed")) {
-            var active = Cooldowns.of(pool.cluster(3)).isActive("daily");
+            var active = pool.cluster(3).cooldowns().isActive("daily");
             String message = assertThrows(CompletionException.class, () -> pool.await(active, ofSeconds(60)), voters)
                     .getMessage();
             assertTrue(message.contains("needs the state of 2 of [n0, n1, n2]"), message);
@@ -338,7 +338,7 @@ class LeaseOperationsTest {
                 .watch((key, value) -> heard.add(key + "=" + value.orElse("")));
         await(pool.cluster(1).state().map("other", Codec.TEXT).put("daily", "x"));
         for (int seconds : List.of(60, 0)) {
-            await(Cooldowns.of(pool.cluster(1)).start("daily", ofSeconds(seconds)));
+            await(pool.cluster(1).cooldowns().start("daily", ofSeconds(seconds)));
             pool.run(ofSeconds(2));
         }
         assertEquals(List.of("daily=n1", "daily="), heard);

@@ -3,7 +3,6 @@ package dev.hearsay.node.lease;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.Zones;
@@ -35,9 +34,9 @@ class LeaseRegionsTest {
                 .together()
                 .start()
                 .run(ofSeconds(8));
-        clusters.await(Leases.of(clusters.cluster(3 + region)).hold("job"), ofSeconds(10));
+        clusters.await(clusters.cluster(3 + region).leases().hold("job"), ofSeconds(10));
         CompletableFuture<?>[] waiting = IntStream.range(6, MEMBERS)
-                .mapToObj(node -> Leases.of(clusters.cluster(node)).hold("job"))
+                .mapToObj(node -> clusters.cluster(node).leases().hold("job"))
                 .toArray(CompletableFuture<?>[]::new);
         clusters.run(ofMillis(7100));
         IntStream.range(0, MEMBERS).filter(node -> node % 3 == region).forEach(clusters::powerOff);

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.lease.Lease;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +52,7 @@ class LeaseTimesTest {
 
     private void compete(int node) {
         ScheduledExecutorService scheduler = pool.scheduler(node);
-        Leases.of(pool.cluster(node)).hold("job").thenAccept(lease -> {
+        pool.cluster(node).leases().hold("job").thenAccept(lease -> {
             leases.put(node, lease);
             lease.ended().thenRun(() -> scheduler.execute(() -> compete(node)));
         });

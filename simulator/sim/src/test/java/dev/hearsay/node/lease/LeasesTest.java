@@ -42,7 +42,7 @@ class LeasesTest {
     }
 
     private Leases at(int node) {
-        return Leases.of(pool.cluster(node));
+        return pool.cluster(node).leases();
     }
 
     private Optional<Lease> tryHold(int node) {

@@ -55,7 +55,7 @@ class PeriodicJobTest {
     }
 
     private Subscription schedule(int node) {
-        return Leases.of(clusters.cluster(node)).every("report", period, lease -> {
+        return clusters.cluster(node).leases().every("report", period, lease -> {
             runs.add(new Run(node, clusters.now()));
             if (!work.isZero()) {
                 clusters.sleep(work);
@@ -127,7 +127,7 @@ class PeriodicJobTest {
             clusters.await(clusters.terminate(node), PATIENCE);
             clusters.restart(node);
             schedule(node);
-            clusters.await(Leases.of(clusters.cluster(node)).ready(), PATIENCE);
+            clusters.await(clusters.cluster(node).leases().ready(), PATIENCE);
         }
         clusters.run(period);
         assertRunsApart(2, period, ofMillis(150));
@@ -237,12 +237,12 @@ class PeriodicJobTest {
     @Test
     void unusableArgumentsAreRefusedAtTheCall() {
         clusters = builder.start();
-        Leases leases = Leases.of(clusters.cluster(0));
+        Leases leases = clusters.cluster(0).leases();
         for (Duration wrong : List.of(ofMillis(999), ofHours(-1), ofSeconds(Long.MAX_VALUE))) {
             assertThrows(IllegalArgumentException.class, () -> leases.every("report", wrong, lease -> {}));
         }
         assertThrows(IllegalArgumentException.class, () -> leases.every("x".repeat(513), period, lease -> {}));
-        Leases withoutVoters = Leases.of(SimulatedClusters.of(1).start().cluster(0));
+        Leases withoutVoters = SimulatedClusters.of(1).start().cluster(0).leases();
         assertThrows(IllegalStateException.class, () -> withoutVoters.every("report", period, lease -> {}));
     }
 }

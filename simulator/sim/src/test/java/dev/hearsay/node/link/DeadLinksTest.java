@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
@@ -147,12 +146,12 @@ class DeadLinksTest {
                 frames.add(chunk.duplicate());
             }
         });
-        pool.await(Leases.of(pool.cluster(0)).claim(List.of("job")), SECOND).close();
+        pool.await(pool.cluster(0).leases().claim(List.of("job")), SECOND).close();
         pool.run(SECOND).pause(0);
         Connection.Listener old = linkFromN0();
         linkFromN0().onChunk(frames.remove(frames.size() - 1));
         frames.forEach(old::onChunk);
-        assertEquals(List.of(), Leases.of(pool.run(SECOND).cluster(1)).claims(), "a released claim is listed");
+        assertEquals(List.of(), pool.run(SECOND).cluster(1).leases().claims(), "a released claim is listed");
     }
 
     private List<Byte> handled() {

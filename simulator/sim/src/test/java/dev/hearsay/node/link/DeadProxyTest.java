@@ -2,7 +2,6 @@ package dev.hearsay.node.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.detector.TcpPeers;
 import dev.hearsay.sim.Cut;
 import dev.hearsay.sim.Simulation;
@@ -33,7 +32,7 @@ class DeadProxyTest {
         List<Integer> held = new ArrayList<>();
         List<Integer> doubled = new ArrayList<>();
         pool.clusters()
-                .forEach(node -> Partitions.of(node)
+                .forEach(node -> node.partitions()
                         .count(9)
                         .onAcquire((partition, state) -> (held.contains(partition) ? doubled : held).add(partition))
                         .onRelease(partition -> {

@@ -88,7 +88,9 @@ class KeyRequestsTest {
             shards.start(
                     node, settings -> settings.among("role", "work").onRequest("echo", request -> request.payload()));
         }
-        Partitions client = Partitions.of(shards.clusters.cluster(2))
+        Partitions client = shards.clusters
+                .cluster(2)
+                .partitions()
                 .among("role", "work")
                 .count(Shards.COUNT)
                 .build();

@@ -118,7 +118,7 @@ class PartitionConflictTest {
     private void start(int node) {
         Map<Integer, String> mine = new TreeMap<>();
         held.add(mine);
-        settings.apply(Partitions.of(clusters.cluster(node)))
+        settings.apply(clusters.cluster(node).partitions())
                 .count(COUNT)
                 .onAcquire(Codec.TEXT, (partition, state) -> mine.put(partition, state.orElse(phase)))
                 .onRelease(Codec.TEXT, mine::remove)

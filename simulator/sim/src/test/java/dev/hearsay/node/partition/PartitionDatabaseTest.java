@@ -177,7 +177,8 @@ class PartitionDatabaseTest {
 
     private Partitions start(int node) {
         Map<Integer, Map<String, String>> memory = new HashMap<>();
-        Partitions partitions = Partitions.of(clusters.cluster(node))
+        Partitions partitions = clusters.cluster(node)
+                .partitions()
                 .count(16)
                 .onAcquire((partition, none) -> {
                     if (refuses) {

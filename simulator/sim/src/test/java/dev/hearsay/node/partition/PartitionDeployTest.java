@@ -121,7 +121,8 @@ class PartitionDeployTest {
     private void start(int node) {
         maps.put(
                 node,
-                Partitions.of(clusters.cluster(node))
+                clusters.cluster(node)
+                        .partitions()
                         .count(COUNT)
                         .leaveTimeout(ofSeconds(5))
                         .onAcquire(Codec.TEXT, (partition, state) -> {

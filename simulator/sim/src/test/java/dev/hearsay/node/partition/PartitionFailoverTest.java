@@ -246,7 +246,8 @@ class PartitionFailoverTest {
         SimulatedClusters clusters = twoHoldersAndRelays(builder).start();
         Set<Integer> arrived = new TreeSet<>();
         for (int node = 0; node < 2; node++) {
-            Partitions.of(clusters.cluster(node))
+            clusters.cluster(node)
+                    .partitions()
                     .among("role", "shard")
                     .count(32)
                     .onAcquire((partition, state) -> arrived.add(state.length == 0 ? -1 : partition))
@@ -308,12 +309,10 @@ class PartitionFailoverTest {
                 builder.network(Network.lan().withBandwidth(125_000)).start();
         byte[] state = new byte[1_600_000];
         Set<Integer> arrived = new TreeSet<>();
-        Partitions.of(clusters.cluster(0))
-                .count(16)
-                .onRelease(partition -> state)
-                .build();
+        clusters.cluster(0).partitions().count(16).onRelease(partition -> state).build();
         clusters.run(ofSeconds(1)).cluster(1).seeds(Seeds.of("n0"));
-        Partitions second = Partitions.of(clusters.cluster(1))
+        Partitions second = clusters.cluster(1)
+                .partitions()
                 .count(16)
                 .onAcquire((partition, bytes) -> {
                     assertEquals(state.length, bytes.length);

@@ -88,8 +88,7 @@ class PartitionLifecycleTest {
     @SimulatedTest(nodes = 2, seeds = 2)
     void aClosedHandoverLeavesOnlyItsOwnMapAndCanComeBack(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder).begin(2);
-        Partitions other =
-                Partitions.of(shards.clusters.cluster(0)).name("other").build();
+        Partitions other = shards.clusters.cluster(0).partitions().name("other").build();
         shards.maps.remove(1).close();
         shards.assertSettlesWithoutFaults(ofSeconds(2));
         shards.clusters.await(shards.clusters.cluster(1).tags(Map.of("a", "b")), LONG);
@@ -257,7 +256,7 @@ class PartitionLifecycleTest {
         SimulatedClusters clusters = builder.together().start();
         List<Optional<String>> states = new ArrayList<>();
         List<Partitions> both = clusters.clusters().stream()
-                .map(node -> Partitions.of(node)
+                .map(node -> node.partitions()
                         .count(1)
                         .onAcquire(Codec.TEXT, (partition, state) -> states.add(state))
                         .onRelease(Codec.TEXT, partition -> "é")

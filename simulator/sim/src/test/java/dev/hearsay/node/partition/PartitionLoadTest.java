@@ -165,7 +165,7 @@ class PartitionLoadTest {
 
     @Test
     void wrongConcurrencyIsRefused() {
-        Partitions.Builder builder = Partitions.of(clusters.cluster(0));
+        Partitions.Builder builder = clusters.cluster(0).partitions();
         assertThrows(IllegalArgumentException.class, () -> builder.concurrency(0));
         assertThrows(IllegalArgumentException.class, () -> builder.loadConcurrency(0));
         assertThrows(IllegalArgumentException.class, builder.concurrency(2).loadConcurrency(3)::build);
@@ -192,7 +192,8 @@ class PartitionLoadTest {
         if (node > 0) {
             clusters.cluster(node).seeds(Seeds.of("n0"));
         }
-        Partitions partitions = Partitions.of(clusters.cluster(node))
+        Partitions partitions = clusters.cluster(node)
+                .partitions()
                 .count(count)
                 .concurrency(concurrency)
                 .onAcquire((partition, state) -> {

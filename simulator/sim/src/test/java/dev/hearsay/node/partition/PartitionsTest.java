@@ -197,7 +197,7 @@ class PartitionsTest {
     }
 
     private Partitions.Builder orders(int node) {
-        return Partitions.of(clusters.cluster(node)).among("role", "^orders$").count(count);
+        return clusters.cluster(node).partitions().among("role", "^orders$").count(count);
     }
 
     private void start(int node) {

@@ -59,7 +59,8 @@ public final class Shards {
     public Partitions start(int node, UnaryOperator<Partitions.Builder> settings) {
         Set<Integer> mine = new TreeSet<>();
         held.put(node, mine);
-        Partitions.Builder builder = Partitions.of(clusters.cluster(node))
+        Partitions.Builder builder = clusters.cluster(node)
+                .partitions()
                 .count(COUNT)
                 .onAcquire((partition, state) -> {
                     held.forEach((other, theirs) -> {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -95,6 +94,6 @@ class PresenceTest {
     }
 
     private boolean isGone(int asker) {
-        return clusters.await(Pool.of(clusters.cluster(asker)).isGone("n1"), MINUTE);
+        return clusters.await(clusters.cluster(asker).pool().isGone("n1"), MINUTE);
     }
 }

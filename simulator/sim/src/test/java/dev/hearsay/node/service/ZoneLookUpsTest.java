@@ -93,7 +93,7 @@ class ZoneLookUpsTest {
     void aMemberFollowsItsTagsAndReportsAMissingOne() {
         offer(Prefer.ZONE, 1, 1, 1, 1);
         assertEquals(Set.of(0), zonesCalledBy(4));
-        Conditions conditions = Conditions.of(pool.cluster(4));
+        Conditions conditions = pool.cluster(4).conditions();
         await(pool.cluster(4).tags(Map.of()));
         assertEquals(Set.of(0, 1, 2, 3), zonesCalledBy(4));
         assertEquals("zone_unknown", conditions.current().get(0).name());

@@ -10,10 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.State;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
@@ -100,7 +98,7 @@ class DepartureTest {
     @EnumSource
     void writesAreKeptOrRefused(Way way) {
         everyTenMillis(300, i -> {
-            if (Lifecycle.of(leaver).phase() != Phase.GONE) {
+            if (leaver.lifecycle().phase() != Phase.GONE) {
                 count(map(1).put("k" + i, "paid"));
             }
         });
@@ -171,12 +169,12 @@ class DepartureTest {
         pool.await(leaver.services().register(Service.of("web", 80)), MINUTE);
         pool.await(() -> pool.cluster(0).services().instances("web").size() == 1, MINUTE);
         assertTrue(leaver.gracefulLeave().admit(delay(5000)));
-        Lifecycle.of(leaver).watch(phases::add);
+        leaver.lifecycle().watch(phases::add);
 
         CompletableFuture<Void> left = leaver.leave();
         pool.run(ofSeconds(1));
         assertEquals(List.of(), pool.cluster(0).services().instances("web"));
-        assertEquals(Phase.DRAINING, Lifecycle.of(leaver).phase());
+        assertEquals(Phase.DRAINING, leaver.lifecycle().phase());
         assertFalse(leaver.gracefulLeave().admit(new CompletableFuture<>()));
 
         pool.await(left, ofSeconds(6));
@@ -190,7 +188,7 @@ class DepartureTest {
     void partitionsAndLastWritesSurviveABystandersPause(Way way) {
         Map<Integer, String> states = new TreeMap<>();
         pool.clusters()
-                .forEach(each -> Partitions.of(each)
+                .forEach(each -> each.partitions()
                         .count(64)
                         .onAcquire(Codec.TEXT, (partition, state) -> states.put(partition, state.orElse("")))
                         .onRelease(Codec.TEXT, partition -> {
@@ -242,7 +240,7 @@ class DepartureTest {
     @EnumSource
     void budgetHoldsWhenEveryStepIsStuck(Way way) {
         pool.clusters()
-                .forEach(each -> Partitions.of(each)
+                .forEach(each -> each.partitions()
                         .count(16)
                         .onRelease(partition -> new byte[1])
                         .build());
@@ -287,7 +285,7 @@ class DepartureTest {
     @ValueSource(ints = {5, 7})
     void verdictOnAPausedMemberFailsNoOpenCall(int seconds) {
         List<Partitions> all = pool.clusters().stream()
-                .map(each -> Partitions.of(each)
+                .map(each -> each.partitions()
                         .count(64)
                         .onRequest("add", request -> new byte[0])
                         .build())
@@ -304,7 +302,7 @@ class DepartureTest {
     private Map<Integer, String> startCarts(UnaryOperator<Partitions.Builder> settings) {
         Map<Integer, String> states = new TreeMap<>();
         pool.clusters()
-                .forEach(each -> settings.apply(Partitions.of(each))
+                .forEach(each -> settings.apply(each.partitions())
                         .count(64)
                         .onAcquire(Codec.TEXT, (partition, state) -> states.put(partition, state.orElse("")))
                         .onRelease(Codec.TEXT, partition -> String.valueOf(states.remove(partition)))
@@ -358,9 +356,9 @@ class DepartureTest {
     @Test
     void runningJobKeepsItsLockWhileThePartitionsMove() {
         Map<Integer, String> states = startCarts(defaults -> defaults);
-        pool.await(Leases.of(leaver).claim(List.of("report")), MINUTE);
+        pool.await(leaver.leases().claim(List.of("report")), MINUTE);
         leaver.gracefulLeave().admit(new CompletableFuture<>());
-        CompletableFuture<?> rival = Leases.of(pool.cluster(0)).claim(List.of("report"));
+        CompletableFuture<?> rival = pool.cluster(0).leases().claim(List.of("report"));
 
         leaver.leave();
         pool.run(ofSeconds(29));

@@ -33,7 +33,7 @@ class CooldownsTest {
     }
 
     private Cooldowns at(int node) {
-        return Cooldowns.of(pool.cluster(node));
+        return pool.cluster(node).cooldowns();
     }
 
     private <T> T await(CompletableFuture<T> future) {

@@ -9,7 +9,6 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Lease;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -53,7 +52,7 @@ class LiftedRateTest {
         List<Lease> leases = new ArrayList<>();
         List<MemberEvent> events = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            leases.add(pool.await(Leases.of(pool.cluster(i)).hold("job" + i), ofMinutes(1)));
+            leases.add(pool.await(pool.cluster(i).leases().hold("job" + i), ofMinutes(1)));
             pool.cluster(i).listen(events::add);
         }
 

@@ -8,10 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Lease;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -53,7 +51,7 @@ class SharedCollectionsTest {
     }
 
     private String conditions(int node) {
-        return Conditions.of(pool.cluster(node)).current().toString();
+        return pool.cluster(node).conditions().current().toString();
     }
 
     private <T> T await(CompletableFuture<T> future) {
@@ -168,7 +166,7 @@ class SharedCollectionsTest {
     void slowLinkPacesAWriterThatKeepsItsLease(int members, int seed) {
         start(SimulatedClusters.of(members).seed(seed).voters(0, 1, 2));
         pool.network(Network.lan().withBandwidth(625_000));
-        Lease lease = await(Leases.of(pool.cluster(0)).hold("import"));
+        Lease lease = await(pool.cluster(0).leases().hold("import"));
 
         pool.await(map(0).putAll(values(600, 20_000)), ofMinutes(5));
         int arrived = map(1).size();

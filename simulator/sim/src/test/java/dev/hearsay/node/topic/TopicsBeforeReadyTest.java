@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -99,6 +98,6 @@ class TopicsBeforeReadyTest {
         Throwable cause = assertThrows(CompletionException.class, () -> clusters.await(publishAtStart(), PATIENCE))
                 .getCause();
         assertInstanceOf(TimeoutException.class, cause);
-        assertTrue(cause.getMessage().contains(Lifecycle.of(clusters.cluster(1)).reason()), cause::getMessage);
+        assertTrue(cause.getMessage().contains(clusters.cluster(1).lifecycle().reason()), cause::getMessage);
     }
 }

@@ -82,7 +82,7 @@ class BlockedCallbackTest {
     private static void assertNamed(String method, Leases.Job job, boolean threads, Duration limit) {
         SimulatedClustersBuilder builder = SimulatedClusters.of(1).voters(0).blockingLimit(limit);
         try (SimulatedClusters clusters = (threads ? builder.callbackThreads() : builder).start()) {
-            Leases.of(clusters.cluster(0)).lead("billing", job);
+            clusters.cluster(0).leases().lead("billing", job);
             String message = assertThrows(InvariantViolation.class, () -> clusters.run(Duration.ofMinutes(1)))
                     .getMessage();
             String callback = BlockedCallbackTest.class.getName() + "." + method + "(BlockedCallbackTest.java:";

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.agent.cluster.ClusterConformanceTest.Kind;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.message.HandlerFailedException;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
@@ -65,7 +64,7 @@ class RequestConformanceTest {
         });
         InetSocketAddress seed = server.self().address();
         ground.await(client.join(seed.getHostString() + ":" + seed.getPort())).orThrow();
-        ground.await(Pool.of(client).joined());
+        ground.await(client.pool().joined());
         arrivalRequests = stat(server, "requests_in");
     }
 

@@ -39,7 +39,7 @@ class ToMapTest {
     @Test
     void aPartitionMapHasItsOwners() throws Exception {
         try (InsideAgent agent = InsideAgent.start("one", Map.of());
-                Partitions partitions = Partitions.of(agent.cluster()).count(2).build()) {
+                Partitions partitions = agent.cluster().partitions().count(2).build()) {
             PartitionMap map =
                     PartitionMap.of(agent.cluster().members(), partitions.map().settings());
             JsonNode json = mapper.valueToTree(map.toMap());

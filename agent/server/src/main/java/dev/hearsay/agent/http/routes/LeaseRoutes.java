@@ -25,7 +25,7 @@ final class LeaseRoutes {
     }
 
     private void leases(Call call) throws IOException, Problem {
-        Leases leases = Leases.of(cluster);
+        Leases leases = cluster.leases();
         call.reply(200, LeasesBody.of(call.await(leases.status()), leases.claims()));
     }
 }
