@@ -15,6 +15,7 @@ import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 /** A request to a key, as it travels. library/wire/design/wire-format.md has the format. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -44,23 +45,29 @@ record KeyCall(String key, String name, byte[] payload) {
         return new BinaryWriter().text(key).text(name).raw(payload).toArray();
     }
 
-    /** The application's handler of one name. */
-    record Handler<Q, R>(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> code) {
+    /**
+     * The application's handler of one name.
+     *
+     * @param onFailure gets the sender's name and what the handler has thrown, unless that is a refusal
+     */
+    record Handler<Q, R>(
+            RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> code, BiConsumer<String, Throwable> onFailure) {
         boolean isNested(KeyCall call) {
             return code instanceof QueuingHandler<?, ?> queuing && queuing.isNested(call.payload);
         }
 
         /** Runs on the application's executor, and completes with the reply's bytes or fails with a {@link Refusal}. Never throws. */
         CompletableFuture<byte[]> handle(KeyCall call, int partition, Request<?> carrier) {
+            if (carrier.isCancelled()) {
+                return CompletableFuture.completedFuture(Outcome.FAILED.reply("the request was cancelled"));
+            }
             CompletableFuture<R> result = new CompletableFuture<>();
             try {
-                CompletionStage<R> stage = carrier.isCancelled()
-                        ? CompletableFuture.failedFuture(new IllegalStateException("the request was cancelled"))
-                        : code.handle(new Received<>(
-                                call.key,
-                                partition,
-                                requireNonNull(type.request().decode(call.payload), "the codec returned null"),
-                                carrier));
+                CompletionStage<R> stage = code.handle(new Received<>(
+                        call.key,
+                        partition,
+                        requireNonNull(type.request().decode(call.payload), "the codec returned null"),
+                        carrier));
                 var unused = requireNonNull(stage, "the handler returned no stage")
                         .whenComplete((value, failure) -> {
                             if (failure == null) {
@@ -75,14 +82,15 @@ record KeyCall(String key, String name, byte[] payload) {
             return result.thenApply(value -> BinaryWriter.tagged(
                             Outcome.REPLY.ordinal(),
                             value == null ? new byte[0] : type.reply().encode(value)))
-                    .exceptionally(failure -> replyTo(Promises.cause(failure)));
+                    .exceptionally(failure -> replyTo(carrier.from(), Promises.cause(failure)));
         }
 
-        private static byte[] replyTo(Throwable failure) {
+        private byte[] replyTo(String from, Throwable failure) {
             if (failure instanceof Refusal refusal) {
                 // The carrier is refused like any request, which releases up to 0.7 read as a failed handler.
                 throw refusal;
             }
+            onFailure.accept(from, failure);
             return Outcome.FAILED.reply(failure.toString());
         }
     }

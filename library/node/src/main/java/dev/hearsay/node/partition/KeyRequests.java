@@ -140,14 +140,19 @@ final class KeyRequests {
                     }
                 }
                 case NO_HANDLER ->
-                    fail(new NoHandlerException(
+                    onFailedThere(new NoHandlerException(
                             member,
                             "member '" + member + "' has no handler for '" + type.name() + "': give one to "
                                     + (subject.isEntities() ? "Entities" : "Partitions") + ".Builder.onRequest"));
                 case FAILED ->
-                    fail(new HandlerFailedException(
+                    onFailedThere(new HandlerFailedException(
                             member, this + " failed at '" + member + "': " + new String(rest, UTF_8)));
             }
+        }
+
+        void onFailedThere(RequestException failure) {
+            host.context().feature(Requests.class).onCarriedRequestFailed();
+            fail(failure);
         }
 
         void onFailure(String member, Throwable failure) {

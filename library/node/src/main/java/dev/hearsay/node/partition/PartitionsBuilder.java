@@ -11,6 +11,7 @@ import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.QueuingHandler;
 import dev.hearsay.node.request.Interception;
+import dev.hearsay.node.request.Requests;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -144,7 +145,10 @@ final class PartitionsBuilder implements Partitions.Builder {
         KeyHandler<Q, CompletionStage<R>> intercepted = handler instanceof QueuingHandler
                 ? handler
                 : request -> interception.handle(type.name(), request, () -> handler.handle(request));
-        if (handlers.putIfAbsent(type.name(), new KeyCall.Handler<>(type, intercepted)) != null) {
+        BiConsumer<String, Throwable> onFailure = (from, failure) -> host.context()
+                .feature(Requests.class)
+                .onCarriedHandlerFailed("request '" + type.name() + "' to " + new Subject(name), from, failure);
+        if (handlers.putIfAbsent(type.name(), new KeyCall.Handler<>(type, intercepted, onFailure)) != null) {
             throw new IllegalArgumentException("'" + type.name() + "' already has a handler: each name must have one");
         }
         handsOver = true;

@@ -35,6 +35,7 @@ final class IncomingCalls {
     private final Links links;
     private final Callbacks callbacks;
     private final InFlight inFlight;
+    private final HandlerFailures failures;
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
 
@@ -47,8 +48,9 @@ final class IncomingCalls {
     private record Handler<Q, R>(
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code, boolean untilLeave) {}
 
-    IncomingCalls(Links links, InFlight inFlight, Callbacks callbacks) {
+    IncomingCalls(Links links, InFlight inFlight, Callbacks callbacks, HandlerFailures failures) {
         this.links = links;
+        this.failures = failures;
         this.callbacks = callbacks;
         this.inFlight = inFlight;
     }
@@ -291,10 +293,16 @@ final class IncomingCalls {
             Throwable cause = Promises.cause(failure);
             if (cause instanceof Refusal refusal) {
                 links.counters.add(LinkCount.REQUESTS_IN_REFUSED, 1);
-                finish(() -> decline(refusal));
+                String text = "refused with " + refusal.code() + ": " + refusal.reason();
+                finish(() -> answerIfDue(text, RefusalCodec.encode(refusal)));
                 return;
             }
             String reason = cause.toString();
+            if (sequence == null && !Interception.isInternal(handler.type().name())) {
+                failures.report("request '" + handler.type().name() + "'", from(), cause);
+                finish(() -> answerIfDue(reason, Frame.EMPTY));
+                return;
+            }
             finish(() -> fail(CallHead.Type.HANDLER_FAILED, reason));
             if (sequence != null) {
                 // The sender of a message does not hear of it.
@@ -345,10 +353,10 @@ final class IncomingCalls {
             }
         }
 
-        private void decline(Refusal refusal) {
+        /** Tells the caller what the handler has thrown, which has been counted already. */
+        private void answerIfDue(String text, byte[] refusal) {
             if (takeTurnToAnswer()) {
-                String text = "refused with " + refusal.code() + ": " + refusal.reason();
-                answer(key, CallHead.Type.HANDLER_FAILED, text, RefusalCodec.encode(refusal));
+                answer(key, CallHead.Type.HANDLER_FAILED, text, refusal);
             }
         }
 

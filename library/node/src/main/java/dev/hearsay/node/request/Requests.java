@@ -31,13 +31,15 @@ public final class Requests implements HandsOver, Links.Receiver {
     private final Interception interception;
     private final OutgoingCalls outgoing;
     private final IncomingCalls incoming;
+    private final HandlerFailures failures;
 
     /** Starts nothing. Any thread. */
     public Requests(FeatureContext context) {
         this.links = context.links();
         this.interception = context.feature(Interception.class);
         this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this);
-        this.incoming = new IncomingCalls(links, newInFlight(context), context.callbacks());
+        this.failures = new HandlerFailures(links);
+        this.incoming = new IncomingCalls(links, newInFlight(context), context.callbacks(), failures);
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
     }
 
@@ -79,6 +81,16 @@ public final class Requests implements HandsOver, Links.Receiver {
     private <Q, R> RequestHandler<Q, CompletionStage<R>> intercepted(
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
         return request -> interception.handle(type.name(), request, () -> handler.handle(request));
+    }
+
+    /** Counts and logs the failure of a request that a feature carries inside one of its own, which succeeds. Any thread. */
+    public void onCarriedHandlerFailed(String request, String from, Throwable failure) {
+        failures.report(request, from, failure);
+    }
+
+    /** Counts such a failure at its caller. Any thread. */
+    public void onCarriedRequestFailed() {
+        links.counters.add(LinkCount.REQUESTS_OUT_FAILED, 1);
     }
 
     @Override
