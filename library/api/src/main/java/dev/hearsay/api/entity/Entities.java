@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The database has the truth: nothing is handed over, and a handler saves its changes before it replies. An entity is
  * loaded at its first request. It is dropped when its key moves or may have had a second owner, when a handler fails,
- * and at the limits of the {@link Builder}. The next request loads it again.
+ * by {@link #drop}, and at the limits of the {@link Builder}. The next request loads it again.
  *
  * <p>Any thread may call any method, and none blocks. Nothing may be null.
  *
@@ -41,8 +41,8 @@ public interface Entities<E> extends AutoCloseable {
     int MAX_PAYLOAD_BYTES = 8 << 20;
 
     /**
-     * Sends a request to a key's owner, and completes with its handler's reply. The handler runs at most once, and does not
-     * start once the owner knows that the caller has timed out or cancelled. While the key moves or has no owner, the
+     * Sends a request to a key's owner, and completes with its handler's reply. The handler runs at most once, unless it
+     * throws {@link StaleEntityException}, and does not start once the owner knows that the caller has timed out or cancelled. While the key moves or has no owner, the
      * request waits within the type's timeout. Requests that wait for a move may overtake each other.
      *
      * <p>The future fails with a {@link dev.hearsay.api.message.RequestException}, or with {@link IllegalStateException}
@@ -52,6 +52,19 @@ public interface Entities<E> extends AutoCloseable {
      * @throws IllegalArgumentException if the key or the payload is too large
      */
     <Q, R> CompletableFuture<R> request(String key, RequestType<Q, R> type, Q payload);
+
+    /**
+     * Makes a key's owner drop its entity. Call it after a write that has bypassed the entity has committed. A handler that
+     * starts after the future has completed gets an entity that was loaded after this call. A running handler keeps its
+     * own, so a handler may drop its own key. A key that is not loaded stays so.
+     *
+     * <p>The future fails as that of {@link #request} does, within the default timeout of a request.
+     *
+     * @throws IllegalArgumentException if the key is too large
+     */
+    default CompletableFuture<Void> drop(String key) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement drop");
+    }
 
     /**
      * Returns the name of a key's owner, as this member sees it. The key may still be on its way there.
@@ -100,6 +113,7 @@ public interface Entities<E> extends AutoCloseable {
          * Returns the reply, which is encoded before the key's next request starts. Null is sent as zero bytes.
          *
          * @throws dev.hearsay.api.message.Refusal to decline the request. The entity stays loaded, so refuse before changing it
+         * @throws StaleEntityException to run once more, on a newly loaded entity
          * @throws Exception to fail the request with {@link dev.hearsay.api.message.HandlerFailedException}, and drop the entity
          */
         @Nullable R handle(E entity, Q payload) throws Exception;

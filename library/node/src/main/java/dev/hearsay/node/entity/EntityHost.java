@@ -2,6 +2,7 @@ package dev.hearsay.node.entity;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.entity.StaleEntityException;
 import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.KeyRequest;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * outlives the time in which this member was its key's only owner.
  */
 final class EntityHost<E> {
-    /** An abandoned handler that ends after all may have written behind the back of the key's next entity. */
-    private static final RequestType<byte[], byte[]> EXPIRE = RequestType.of("hearsay.expire");
+    /** Drops a key's entity: for the application, and after an abandoned handler that may have written behind its back. */
+    static final RequestType<byte[], byte[]> EXPIRE = RequestType.of("hearsay.expire");
 
     /** The partitions' calls are short, except for a release that waits. A guess at how many of those leave room. */
     private static final int PARTITION_CONCURRENCY = 32;
@@ -61,6 +62,7 @@ final class EntityHost<E> {
         Partitions partitions = builder.concurrency(PARTITION_CONCURRENCY)
                 .onRequest(EXPIRE, request -> {
                     table.expire(request.partition(), request.key());
+                    wakeWorkers();
                     return null;
                 })
                 .onReleaseWithoutData(this::release)
@@ -193,7 +195,20 @@ final class EntityHost<E> {
             return entity;
         }
 
+        private boolean repeatIfStale(Throwable failure) {
+            Job<E> job = turn.job;
+            return failure instanceof StaleEntityException
+                    && handlerStarted
+                    && job != null
+                    && !job.repeated()
+                    && table.repeat(turn, job);
+        }
+
         void end(byte[] reply, @Nullable Throwable failure) {
+            if (failure != null && repeatIfStale(Promises.cause(failure))) {
+                wakeWorkers();
+                return;
+            }
             boolean keepEntity = failure == null || !handlerStarted || Promises.cause(failure) instanceof Refusal;
             if (!table.end(turn, keepEntity)) {
                 if (handlerStarted) {

@@ -28,6 +28,12 @@ final class EntitySender<E> implements Entities<E> {
         return partitions.request(key, Envelope.carrier(type), Envelope.request(bytes, EntityThread.isCurrent()));
     }
 
+    @Override
+    public CompletableFuture<Void> drop(String key) {
+        checkSize("key", requireNonNull(key, "key is null").getBytes(UTF_8).length, MAX_KEY_BYTES);
+        return partitions.request(key, EntityHost.EXPIRE, new byte[0]).thenApply(empty -> null);
+    }
+
     private static void checkSize(String what, int bytes, int most) {
         if (bytes > most) {
             throw new IllegalArgumentException(what + " has " + bytes + " bytes: must have at most " + most);

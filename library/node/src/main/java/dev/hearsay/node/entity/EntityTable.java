@@ -8,12 +8,12 @@ import dev.hearsay.node.entity.EntityReports.Figure;
 import dev.hearsay.node.feature.FeatureContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +59,7 @@ final class EntityTable<E> {
         @Nullable E dropped;
 
         /** Null while the key is idle, to save memory. */
-        @Nullable Queue<Job<E>> jobs;
+        @Nullable Deque<Job<E>> jobs;
 
         @Nullable Turn<E> turn;
 
@@ -132,8 +132,8 @@ final class EntityTable<E> {
 
     /** Queues a request to a partition that this member holds, and returns its reply. */
     synchronized CompletableFuture<byte[]> add(Job.Handler<E, ?, ?> handler, KeyRequest<byte[]> request) {
-        Job<E> job =
-                new Job<>(handler, request, Envelope.isNested(request.payload()), ticks, new CompletableFuture<>());
+        Job<E> job = new Job<>(
+                handler, request, Envelope.isNested(request.payload()), ticks, false, new CompletableFuture<>());
         Partition<E> partition = partitions.computeIfAbsent(request.partition(), absent -> new Partition<>());
         Key<E> key = partition.keys.computeIfAbsent(request.key(), name -> new Key<>(name, partition));
         if (key.jobs == null) {
@@ -178,7 +178,9 @@ final class EntityTable<E> {
     synchronized void expire(int partition, String name) {
         Partition<E> held = partitions.get(partition);
         Key<E> key = held == null ? null : held.keys.get(name);
-        if (key != null) {
+        if (key != null && idle.contains(key)) {
+            dropIdle(key);
+        } else if (key != null) {
             key.expiresAt = context.loop().nanoTime();
         }
     }
@@ -264,6 +266,24 @@ final class EntityTable<E> {
         List<Job<E>> jobs = key.jobs == null ? List.of() : List.copyOf(key.jobs);
         key.jobs = null;
         return jobs;
+    }
+
+    /** Ends a turn, drops its entity, and puts its request first in the queue. Returns false if the turn has been abandoned. */
+    synchronized boolean repeat(Turn<E> turn, Job<E> job) {
+        if (isAbandoned(turn)) {
+            return false;
+        }
+        Key<E> key = turn.key;
+        reports.add(Figure.ENTITY_REQUESTS_WAITING, 1);
+        if (key.partition.drained != null) {
+            shed(job);
+        } else {
+            if (key.jobs == null) {
+                key.jobs = new ArrayDeque<>(1);
+            }
+            key.jobs.addFirst(job.repeat());
+        }
+        return end(turn, false);
     }
 
     /** Ends a turn. Returns false if the turn has been abandoned. */
