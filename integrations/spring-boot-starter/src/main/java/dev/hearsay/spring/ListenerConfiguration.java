@@ -9,9 +9,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
@@ -32,9 +32,10 @@ final class ListenerConfiguration {
                 Partitions.class, Entities.class, Cluster.Subscription.class);
     }
 
+    /** An application that injects its own interceptor by type still gets that one. */
     @Bean
+    @Fallback
     @ConditionalOnClass(name = "io.micrometer.tracing.Tracer")
-    @ConditionalOnMissingBean(RequestInterceptor.class)
     RequestTracing hearsayTracing(ObjectProvider<ObservationRegistry> registries) {
         return new RequestTracing(registries);
     }
@@ -42,9 +43,9 @@ final class ListenerConfiguration {
     /** Comes first, so that the application's customizers can override it. */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
-    HearsayCustomizer hearsayCallbacks(Environment environment, ObjectProvider<RequestInterceptor> interceptor) {
+    HearsayCustomizer hearsayCallbacks(Environment environment, ObjectProvider<RequestInterceptor> interceptors) {
         return builder -> {
-            interceptor.ifAvailable(builder::interceptor);
+            interceptors.orderedStream().reduce(RequestInterceptor::andThen).ifPresent(builder::interceptor);
             // This is Boot's Threading.VIRTUAL, which has another package in Boot 4.
             if (environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
                     && Runtime.version().feature() >= 21) {

@@ -14,6 +14,7 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.RefusedException;
 import dev.hearsay.api.message.Request;
+import dev.hearsay.api.message.RequestInterceptor;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.topic.Gap;
@@ -29,12 +30,15 @@ import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -82,14 +86,43 @@ class ListenerCallsTest {
     static class App {
         @Bean
         Partitions partitions(Cluster cluster) {
-            return Partitions.of(cluster)
+            return cluster.partitions()
                     .onRequest(text("trace"), request -> MDC.get("traceId"))
                     .build();
         }
 
         @Bean
+        RequestInterceptor user() {
+            return new Passing("user");
+        }
+
+        @Bean
+        RequestInterceptor tenant() {
+            return new Passing("tenant");
+        }
+
+        @Bean
         Codec<Price> prices(HearsayCodecs codecs) {
             return codecs.of(Price.class);
+        }
+    }
+
+    /** Carries one value of the MDC to the handler. */
+    record Passing(String key) implements RequestInterceptor {
+        @Override
+        public <R> CompletableFuture<R> send(String name, Function<Map<String, String>, CompletableFuture<R>> send) {
+            return send.apply(MDC.get(key) == null ? Map.of() : Map.of(key, MDC.get(key)));
+        }
+
+        @Override
+        public <R> CompletionStage<R> handle(String name, Request<?> request, Callable<CompletionStage<R>> handler)
+                throws Exception {
+            MDC.put(key, request.headers().get(key) + (MDC.get("traceId") == null ? " untraced" : " traced"));
+            try {
+                return handler.call();
+            } finally {
+                MDC.remove(key);
+            }
         }
     }
 
@@ -153,6 +186,11 @@ class ListenerCallsTest {
         @HearsayListener("trace")
         String trace(Request<String> request) {
             return MDC.get("traceId");
+        }
+
+        @HearsayListener("context")
+        String context(Request<String> request) {
+            return MDC.get("user") + ", " + MDC.get("tenant");
         }
 
         @HearsayListener("reactive-trace")
@@ -283,9 +321,9 @@ class ListenerCallsTest {
     void a_reactive_listener_keeps_the_order_and_an_unreadable_message_is_a_gap() {
         Topic<Price> prices =
                 node(caller).topic("prices", caller.getBean(HearsayCodecs.class).of(Price.class));
-        prices.publish(new Price("slow", 200));
-        node(caller).topic("prices", Codec.TEXT).publish("no JSON");
-        prices.publish(new Price("quick", 0));
+        var unusedSlow = prices.publish(new Price("slow", 200));
+        var unused = node(caller).topic("prices", Codec.TEXT).publish("no JSON");
+        var unusedQuick = prices.publish(new Price("quick", 0));
         eventually(() -> assertThat(handler.getBean(Results.class).heard).containsExactly("slow", "gap 2", "quick"));
     }
 
@@ -303,12 +341,22 @@ class ListenerCallsTest {
                                     .request(remoteKey(partitions).orElseThrow(), text("trace"), "")
                                     .join())
                             .isEqualTo(trace);
-                    node(caller).topic("trace", Codec.TEXT).publish("");
+                    var unused = node(caller).topic("trace", Codec.TEXT).publish("");
                     assertThat(handler.getBean(Results.class).topicTrace)
                             .succeedsWithin(PATIENCE)
                             .isNotNull()
                             .isNotEqualTo(trace);
                 });
+    }
+
+    @Test
+    void all_interceptors_of_the_application_run_within_the_trace() {
+        MDC.setContextMap(Map.of("user", "ann", "tenant", "acme"));
+        try {
+            assertThat(ask(text("context"), "")).isEqualTo("ann traced, acme traced");
+        } finally {
+            MDC.clear();
+        }
     }
 
     private static Optional<String> remoteKey(Partitions partitions) {

@@ -1,5 +1,8 @@
 package dev.hearsay.api.message;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -32,4 +35,32 @@ public interface RequestInterceptor {
      */
     <R> CompletionStage<R> handle(String name, Request<?> request, Callable<CompletionStage<R>> handler)
             throws Exception;
+
+    /**
+     * Returns an interceptor in which this one surrounds another, at the caller and at the handler. A request has the headers
+     * of both. If both set a header, the inner one's value counts.
+     */
+    default RequestInterceptor andThen(RequestInterceptor inner) {
+        requireNonNull(inner, "inner is null");
+        RequestInterceptor outer = this;
+        return new RequestInterceptor() {
+            @Override
+            public <R> CompletableFuture<R> send(
+                    String name, Function<Map<String, String>, CompletableFuture<R>> send) {
+                return outer.send(
+                        name,
+                        outerHeaders -> inner.send(name, innerHeaders -> {
+                            Map<String, String> headers = new LinkedHashMap<>(outerHeaders);
+                            headers.putAll(innerHeaders);
+                            return send.apply(headers);
+                        }));
+            }
+
+            @Override
+            public <R> CompletionStage<R> handle(String name, Request<?> request, Callable<CompletionStage<R>> handler)
+                    throws Exception {
+                return outer.handle(name, request, () -> inner.handle(name, request, handler));
+            }
+        };
+    }
 }
