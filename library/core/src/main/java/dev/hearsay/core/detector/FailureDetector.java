@@ -223,13 +223,15 @@ public final class FailureDetector implements Suspicions.Prober {
 
     /**
      * Tries helpers and a stream at once if a ping could not leave this machine. If the packets to the helpers fail as
-     * well, their missing nacks count against this node's health.
+     * well, their missing nacks count against this node's health. A roll call waits, because nobody has answered it yet.
      */
     public void onSendFailed(Address to, long now, Outbox out) {
         Probe probe = probes.unaskedAt(to);
         if (probe != null) {
             counters.count(Counter.PINGS_UNSENT);
-            askOthers(probe, now, out);
+            if (probe.reason() != Probe.Reason.ROLL_CALL) {
+                askOthers(probe, now, out);
+            }
         }
     }
 
