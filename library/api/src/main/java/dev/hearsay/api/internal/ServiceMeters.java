@@ -31,9 +31,11 @@ public final class ServiceMeters {
         }
     }
 
+    /** Last known instances do not count, because their hosts may have died. */
     private static long down(Services services) {
         return services.names().stream()
-                .filter(name -> services.instances(name).isEmpty())
+                .filter(name ->
+                        services.allInstances(name).stream().allMatch(each -> each.status() == HealthStatus.CRITICAL))
                 .count();
     }
 

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
  * services.roundRobin("orders").ifPresent(instance -> System.out.println(instance.authority()));
  * }</pre>
  *
- * <p>A member that loses all other members at once, and at least two, is probably the one that is cut off. Unless it has a healthy
- * instance of a service itself, {@link #instances} and all that chooses among them then keep the last known instances.
+ * <p>A member that loses at least half of its cluster at once, and at least two members, may be the one that is cut off. If a service
+ * then has no healthy instance left, {@link #instances} and all that chooses among them keep the last known instances.
  *
  * <p>Any thread may call any method, and none blocks. Returned collections are immutable. Names match in any letter case.
  *

@@ -52,6 +52,8 @@ final class Examination {
             String name = member.name();
             if (member.status().live()) {
                 waiting.add(name);
+            } else if (missing.contains(name) && presence.doubt().members().contains(name)) {
+                unanswered.put(name, new Absent(name, "it may be running beyond a split. Check the network first"));
             } else if (missing.contains(name)) {
                 unanswered.put(name, new Absent(name, "it has failed. Restart it, or force-leave it"));
             } else if (member.status() != ClusterMember.Status.LEFT) {

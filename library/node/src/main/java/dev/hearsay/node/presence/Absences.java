@@ -185,10 +185,13 @@ final class Absences {
 
     /** Returns the names of the listed members since whose failure the cluster has not regained its size. */
     List<String> missing() {
-        return listed.entrySet().stream()
-                .filter(each -> each.getValue().is(Stage.MISSING))
-                .map(Map.Entry::getKey)
-                .toList();
+        return listed.keySet().stream().filter(this::isMissing).toList();
+    }
+
+    /** Returns whether the member is among the {@link #missing} ones. */
+    boolean isMissing(String name) {
+        Absence absence = listed.get(name);
+        return absence != null && absence.is(Stage.MISSING);
     }
 
     /** Returns the address of a silent member that only others have named, or null. */

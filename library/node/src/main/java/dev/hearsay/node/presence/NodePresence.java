@@ -36,8 +36,10 @@ public final class NodePresence implements Feature, UnlistedMembers {
     private final NodeLoop loop;
     private final Absences absences;
     private final Briefings briefings;
+    private final Isolation isolation;
     private final Map<String, Dials> dials = new TreeMap<>();
     private final List<Consumer<String>> subscribers = new CopyOnWriteArrayList<>();
+    private final List<Runnable> doubtSubscribers = new CopyOnWriteArrayList<>();
     private volatile long missingCount;
     private volatile Map<String, Long> unlistedSince = Collections.emptyMap();
 
@@ -47,6 +49,11 @@ public final class NodePresence implements Feature, UnlistedMembers {
         this.loop = context.loop();
         this.absences = new Absences(context, joins);
         this.briefings = new Briefings(context, absences);
+        this.isolation = new Isolation(
+                loop,
+                context.setup().config().protocolPeriodNanos(),
+                absences::isMissing,
+                () -> doubtSubscribers.forEach(Runnable::run));
     }
 
     /** Returns a member's state. */
@@ -102,6 +109,16 @@ public final class NodePresence implements Feature, UnlistedMembers {
     /** Returns the listed members since whose failure the cluster has not regained its size. */
     public List<String> missing() {
         return absences.missing();
+    }
+
+    /** Returns what this member cannot tell at present. Any thread. */
+    public Doubt doubt() {
+        return isolation.doubt();
+    }
+
+    /** Runs the action on the loop after each change of the {@link #doubt}. Any thread may subscribe. */
+    public void onDoubt(Runnable action) {
+        doubtSubscribers.add(action);
     }
 
     /**
@@ -190,6 +207,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
             unlistedSince = absences.unlistedSince();
             changes.forEach(briefings::onEvent);
         }
+        isolation.onEvents(events);
     }
 
     @Override

@@ -17,6 +17,9 @@
  * members tell it their <i>absentees</i>: the members that share state, miss pings, and are expected back. The cluster
  * stops expecting a member once it has had its former size again for 30 s, unless the seeds show signs of a split.
  *
+ * <p>A member that has just lost at least half of its cluster <i>cannot tell</i> whether the others run. {@code Isolation}
+ * has that rule.
+ *
  * <p><b>Internal:</b> it may change in any release.
  */
 @NullMarked

@@ -9,6 +9,7 @@ public enum ConditionKind {
     JOIN_REFUSED,
     CUT_OFF,
     POOL_SPLIT,
+    SPLIT_SUSPECTED,
     BOUND_TO_LOOPBACK,
     ADDRESS_LOST,
     UNREACHABLE,

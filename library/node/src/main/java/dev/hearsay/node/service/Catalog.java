@@ -13,6 +13,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
+import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -60,6 +61,7 @@ public final class Catalog {
     private record Provider(long process, Host host, TreePMap<String, ServiceInstance> instances) {}
 
     private final NodeLoop loop;
+    private final String self;
     private final LongSupplier factMillis;
     private final Consumer<Set<String>> onChange;
     private final Consumer<Set<String>> onUnlistedChange;
@@ -73,8 +75,8 @@ public final class Catalog {
     /** Their instances by name. */
     private final Map<String, Listing> failedListings = new TreeMap<>();
 
-    private volatile Isolation.Doubt doubt = Isolation.none("");
-    private boolean doubtChanged;
+    /** The doubt that the listings were made with. */
+    private Doubt doubt = Doubt.NONE;
 
     /** The folded names of the services of each damped member, which runs them although they are not listed. */
     private final Map<String, Set<String>> unlisted = new ConcurrentHashMap<>();
@@ -90,10 +92,12 @@ public final class Catalog {
      */
     public Catalog(
             NodeLoop loop,
+            String self,
             LongSupplier factMillis,
             Consumer<Set<String>> onChange,
             Consumer<Set<String>> onUnlistedChange) {
         this.loop = loop;
+        this.self = self;
         this.factMillis = factMillis;
         this.onChange = onChange;
         this.onUnlistedChange = onUnlistedChange;
@@ -133,8 +137,16 @@ public final class Catalog {
                 : provider.instances.values().stream().map(Outage::critical).toList();
     }
 
-    Isolation.Doubt doubt() {
-        return doubt;
+    /** Returns the instances of a failed member that a look-up of their service gets as they were last known. */
+    List<ServiceInstance> lastKnownOn(String member) {
+        Provider provider = failedProviders.get(member);
+        return provider == null
+                ? List.of()
+                : provider.instances.values().stream()
+                        .filter(each -> listing(each.service().name())
+                                .discover(any -> true)
+                                .has(each))
+                        .toList();
     }
 
     public List<ServiceInstance> instancesOn(String member) {
@@ -174,23 +186,20 @@ public final class Catalog {
         }
     }
 
-    void doubtChanged(Isolation.Doubt next) {
-        if (next.members().isEmpty()) {
-            doubt.members().forEach(this::stale);
-        }
-        doubt = next;
-        doubtChanged = true;
-    }
-
     private Set<String> stale(String member) {
         return stale.computeIfAbsent(member, name -> new TreeSet<>());
     }
 
     /** Publishes what has changed. */
-    public void refresh(NavigableMap<EntryId, Entry> entries) {
+    public void refresh(NavigableMap<EntryId, Entry> entries, Doubt present) {
+        boolean doubtChanged = !present.equals(doubt);
         if (stale.isEmpty() && !doubtChanged) {
             return;
         }
+        if (present.members().isEmpty()) {
+            doubt.members().forEach(this::stale);
+        }
+        doubt = present;
         Map<String, Listing> changed = new TreeMap<>();
         Set<String> changedUnlisted = new TreeSet<>();
         boolean any = false;
@@ -200,13 +209,13 @@ public final class Catalog {
         }
         stale.clear();
         if (doubtChanged) {
-            doubtChanged = false;
             failedListings.keySet().forEach(name -> changed.computeIfAbsent(name, this::published));
         }
         changed.forEach((name, listing) -> {
             Listing failed = failedListings.get(name);
             listings.compute(
-                    name, (key, before) -> listing.isEmpty() && failed == null ? null : listing.beside(failed, doubt));
+                    name,
+                    (key, before) -> listing.isEmpty() && failed == null ? null : listing.beside(failed, doubt, self));
         });
         if (any || !changed.isEmpty()) {
             onChange.accept(changed.keySet());

@@ -3,6 +3,7 @@ package dev.hearsay.node.service;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.core.Prng;
+import dev.hearsay.node.presence.Doubt;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,9 +52,9 @@ public final class Listing {
     }
 
     /** Returns this listing beside the service's instances on failed members, if there are any. */
-    Listing beside(@Nullable Listing failed, Isolation.Doubt doubt) {
+    Listing beside(@Nullable Listing failed, Doubt doubt, String self) {
         Listing live = outage == null ? this : new Listing(instances, position, null);
-        return failed == null ? live : new Listing(instances, position, new Outage(live, failed, doubt));
+        return failed == null ? live : new Listing(instances, position, new Outage(live, failed, doubt, self));
     }
 
     /** See {@link Outage#usable}. */
@@ -73,6 +74,11 @@ public final class Listing {
 
     private static String key(ServiceInstance instance) {
         return instance.member() + '\0' + instance.service().id();
+    }
+
+    /** Returns whether the listing has that instance, with that status. */
+    boolean has(ServiceInstance instance) {
+        return instance.equals(instances.get(key(instance)));
     }
 
     boolean isEmpty() {

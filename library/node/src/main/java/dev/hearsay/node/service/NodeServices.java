@@ -20,6 +20,8 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
+import dev.hearsay.node.presence.Doubt;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Locality;
@@ -47,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeServices implements Services, HandsOver {
     private final FeatureContext context;
     private final Catalog catalog;
-    private final Isolation isolation;
+    private final NodePresence presence;
     private volatile boolean lacksCatalog;
     private boolean fetchesCatalog;
     private final AtomicBoolean reportedLack = new AtomicBoolean();
@@ -59,24 +61,23 @@ public final class NodeServices implements Services, HandsOver {
 
     public NodeServices(FeatureContext context, CheckRunner runner) {
         this.context = context;
+        this.presence = context.feature(NodePresence.class);
         this.preference = new PreferenceTracker(context);
         this.catalog = new Catalog(
                 context.loop(),
+                context.name(),
                 context::factMillis,
                 names -> {
                     tellFollowers(names);
                     watches.forEach(watch -> watch.offer(names));
                 },
                 this::tellFollowers);
-        this.isolation = new Isolation(
-                context.loop(), context.name(), context.setup().config().protocolPeriodNanos(), doubt -> {
-                    catalog.doubtChanged(doubt);
-                    catalog.refresh(context.entries());
-                });
         this.registry =
                 new Registry(context.loop(), runner, context.setup().state().maxValueBytes());
         this.draws = new AtomicLong(
                 Prng.mix(context.name().hashCode() ^ context.loop().nanoTime()));
+        // A doubt ends at a timer, outside of any turn.
+        presence.onDoubt(() -> context.loop().command(this::onTurnEnd));
     }
 
     private void tellFollowers(Set<String> names) {
@@ -116,7 +117,6 @@ public final class NodeServices implements Services, HandsOver {
             }
         }
         seekCatalog();
-        isolation.onEvents(events);
         onTurnEnd();
     }
 
@@ -157,7 +157,7 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public void onTurnEnd() {
-        catalog.refresh(context.entries());
+        catalog.refresh(context.entries(), presence.doubt());
         registry.confirm(context.name());
     }
 
@@ -230,13 +230,18 @@ public final class NodeServices implements Services, HandsOver {
     }
 
     /**
-     * Like {@link #instancesWithFailed}, for a client that routes calls. If this member is cut off and none of its own
-     * healthy instances is wanted, the other members' instances have their last known status. Any thread.
+     * Like {@link #instancesWithFailed}, for a client that routes calls. If no healthy instance is wanted, the
+     * instances of members whose failure is in {@link Doubt} have their last known status. Any thread.
      *
      * @param wanted the client's selection, which the caller still has to apply
      */
     public List<ServiceInstance> discover(String name, Predicate<ServiceInstance> wanted) {
         return requireKnown(listing(name).discover(wanted).all(), wanted);
+    }
+
+    /** Returns the instances of a failed member that {@link #discover} gives their last known status. Any thread. */
+    public List<ServiceInstance> lastKnownOn(String member) {
+        return catalog.lastKnownOn(member);
     }
 
     /**
@@ -290,8 +295,8 @@ public final class NodeServices implements Services, HandsOver {
 
     /** Returns whether this member has lost all others, and several at once. Any thread. */
     public boolean isCutOffFromSeveral() {
-        Isolation.Doubt doubt = catalog.doubt();
-        return doubt.cutOff() && doubt.fromSeveral();
+        Doubt doubt = presence.doubt();
+        return doubt.alone() && doubt.fromSeveral();
     }
 
     @Override

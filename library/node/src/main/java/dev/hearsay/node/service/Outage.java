@@ -2,6 +2,7 @@ package dev.hearsay.node.service;
 
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.presence.Doubt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -10,23 +11,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * One service that has instances on failed members, at one moment. The first reader makes the listings. Any thread.
  *
- * <p>Those instances are critical. But if the node {@linkplain Isolation doubts} a failure, and a look-up finds no
- * healthy instance that is known to be reachable, the look-up gets the instances as they were last known.
+ * <p>Those instances are critical. But if the node {@linkplain Doubt doubts} a failure, and a look-up finds no
+ * healthy instance, the look-up gets the instances as they were last known. A node that is alone counts only its own
+ * instances as healthy, so that calls do not gather on the member that fails last.
  */
 final class Outage {
     private final Listing live;
     private final Listing failed;
-    private final Isolation.Doubt doubt;
+    private final Doubt doubt;
+    private final String self;
 
     private volatile @Nullable Listing usable;
     private @Nullable Listing withCritical;
     private @Nullable Listing withLastKnown;
 
     /** {@code failed} has the instances as they were before their members failed. */
-    Outage(Listing live, Listing failed, Isolation.Doubt doubt) {
+    Outage(Listing live, Listing failed, Doubt doubt, String self) {
         this.live = live;
         this.failed = failed;
         this.doubt = doubt;
+        this.self = self;
     }
 
     /** Returns the listing that an application picks from. One of two members takes the other's failure for real. */
@@ -61,7 +65,7 @@ final class Outage {
     private boolean lacksReachable(Predicate<ServiceInstance> wanted) {
         return !doubt.members().isEmpty()
                 && live.healthy().stream()
-                        .filter(instance -> !doubt.cutOff() || instance.member().equals(doubt.self()))
+                        .filter(instance -> !doubt.alone() || instance.member().equals(self))
                         .noneMatch(wanted);
     }
 

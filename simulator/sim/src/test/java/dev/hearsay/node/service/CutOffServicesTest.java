@@ -97,6 +97,17 @@ class CutOffServicesTest {
                         .toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"3,1", "3,2", "3,3", "4,1", "4,2", "4,3"})
+    void aForcedLeaveIsNoSignOfContact(int size, long seed) {
+        start(size, seed, 1);
+        pool.isolate(0);
+        pool.await(() -> !caller.allInstances("web").iterator().hasNext(), ofMinutes(1));
+        var unused = pool.cluster(0).forceLeave("n2", false);
+        pool.run(ofMinutes(2));
+        assertEquals(List.of("n1"), found());
+    }
+
     @Test
     void anEarlierFailureIsNotDoubted() {
         start(4, 1, 1, 2);

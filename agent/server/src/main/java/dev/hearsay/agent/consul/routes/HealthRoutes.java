@@ -90,7 +90,7 @@ public final class HealthRoutes {
             }
             return near.sort(Selection.allMembers(cluster), ClusterMember::name).stream()
                     .filter(Selection.members(request))
-                    .map(member -> MemberCatalog.of(cluster.services(), member))
+                    .map(member -> MemberCatalog.forRouting(cluster, member))
                     .toList();
         };
         return new Lookup<>(CATALOG, source, members -> request.replyEach(() -> checksOf(members.stream(), filter)));

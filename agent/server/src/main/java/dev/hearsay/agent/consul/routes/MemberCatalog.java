@@ -7,6 +7,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.node.service.NodeServices;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -16,6 +17,18 @@ import java.util.stream.Stream;
 record MemberCatalog(ClusterMember member, List<CheckState> memberChecks, List<ServiceInstance> instances) {
     static MemberCatalog of(Services services, ClusterMember member) {
         return new MemberCatalog(member, services.memberChecks(member.name()), services.instancesOn(member.name()));
+    }
+
+    /** Like {@link #of}, but a failed member passes with those of its instances that look-ups get as last known. */
+    static MemberCatalog forRouting(Cluster cluster, ClusterMember member) {
+        List<ServiceInstance> lastKnown = cluster.feature(NodeServices.class).lastKnownOn(member.name());
+        if (lastKnown.isEmpty()) {
+            return of(cluster.services(), member);
+        }
+        List<CheckState> checks = lastKnown.get(0).checks().stream()
+                .filter(check -> check.serviceId().equals(Services.WHOLE_MEMBER))
+                .toList();
+        return new MemberCatalog(member, checks, lastKnown);
     }
 
     /** Reads the member that the request names, in any letter case. */

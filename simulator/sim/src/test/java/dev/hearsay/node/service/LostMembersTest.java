@@ -1,0 +1,222 @@
+package dev.hearsay.node.service;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Condition;
+import dev.hearsay.api.PoolReport;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.sim.SimNode;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * What n0 finds when it loses the members with the highest numbers. Each of those has a service of its own, named like
+ * the member. They all share "web", and they share "mixed" with the last member that stays.
+ */
+class LostMembersTest {
+    private enum Loss {
+        /** A firewall drops the packets. */
+        DROPPED,
+        /** A firewall on each machine fails its sends. */
+        REJECTED,
+        /** The machines refuse connections, as a firewall that resets them does too. */
+        KILLED,
+        POWERED_OFF
+    }
+
+    /** Who keeps the last known instances. The agent's DNS, Consul's API and Prometheus' discovery call {@code discover}. */
+    private enum Keeps {
+        NOBODY,
+        AGENT,
+        AGENT_AND_JAVA
+    }
+
+    private SimulatedClusters pool;
+    private Cluster caller;
+    private List<Integer> near;
+    private List<Integer> far;
+
+    static Stream<Arguments> table() {
+        return Stream.of(Loss.values())
+                .flatMap(loss -> Stream.of(
+                        Arguments.of(1, 1, loss, Keeps.AGENT, "cut_off"),
+                        Arguments.of(2, 1, loss, Keeps.NOBODY, ""),
+                        Arguments.of(3, 2, loss, Keeps.NOBODY, ""),
+                        Arguments.of(2, 2, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
+                        Arguments.of(2, 3, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
+                        Arguments.of(5, 5, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
+                        Arguments.of(2, 10, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
+                        Arguments.of(1, 4, loss, Keeps.AGENT_AND_JAVA, "cut_off")));
+    }
+
+    @ParameterizedTest(name = "{0} stay, {1} are lost: {2}")
+    @MethodSource("table")
+    void onlyALookUpThatWouldBeEmptyGetsLastKnownInstances(
+            int staying, int lost, Loss loss, Keeps keeps, String condition) {
+        start(staying, lost);
+        lose(loss);
+        for (int tick = 0; tick < 300; tick++) {
+            pool.run(ofMillis(200));
+            if (keeps == Keeps.AGENT_AND_JAVA) {
+                far.forEach(node -> assertEquals(names(List.of(node)), inJava("n" + node), "at " + pool.now()));
+            }
+        }
+        assertEquals(keeps == Keeps.AGENT_AND_JAVA ? names(far) : List.of(), inJava("web"));
+        assertEquals(keeps == Keeps.NOBODY ? List.of() : names(far), atAgent("web", any -> true));
+        List<String> healthy = names(List.of(staying - 1));
+        assertEquals(healthy, inJava("mixed"));
+        assertEquals(healthy, atAgent("mixed", any -> true));
+        assertEquals(condition, conditions());
+
+        PoolReport report = pool.await(caller.conditions().examinePool(), ofMinutes(1));
+        assertEquals(lost, report.unanswered().size());
+        report.unanswered()
+                .forEach(absent ->
+                        assertEquals(keeps != Keeps.NOBODY, absent.toString().contains("split")));
+
+        if (loss == Loss.DROPPED || loss == Loss.REJECTED) {
+            List<List<ServiceInstance>> heard = new ArrayList<>();
+            caller.services().watch("web", heard::add);
+            pool.heal().run(ofMinutes(2));
+            assertEquals(keeps != Keeps.AGENT_AND_JAVA, heard.contains(List.of()));
+            assertEquals(names(far), members(caller.services().allInstances("web")));
+            assertEquals("", conditions());
+        }
+    }
+
+    @Test
+    void aSelectionThatNoHealthyInstanceMatchesGetsLastKnownOnes() {
+        start(2, 2);
+        lose(Loss.DROPPED).run(ofMinutes(1));
+        assertEquals(List.of("n3"), atAgent("mixed", each -> each.member().equals("n3")));
+    }
+
+    @Test
+    void aRestartOrAGoodbyeOnThisSideKeepsTheDoubt() {
+        start(3, 3);
+        lose(Loss.DROPPED).run(ofMinutes(1));
+        pool.await(pool.terminate(1), ofMinutes(1));
+        pool.run(ofSeconds(20));
+        pool.await(pool.restart(1).join(List.of(pool.address(0)), false), ofMinutes(1));
+        pool.await(pool.terminate(2), ofMinutes(1));
+        pool.run(ofMinutes(1));
+        assertEquals(names(far), inJava("web"));
+    }
+
+    @Test
+    void forcedLeavesEndTheCondition() {
+        start(2, 3);
+        lose(Loss.KILLED).run(ofMinutes(1));
+        pool.await(caller.forceLeave("n4", false), ofSeconds(30));
+        pool.run(ofSeconds(15));
+        assertEquals(List.of("n2", "n3"), inJava("web"));
+        pool.await(caller.forceLeave("n3", true), ofSeconds(30));
+        pool.run(ofSeconds(15));
+        assertEquals("", conditions());
+        assertEquals(List.of(), inJava("web"));
+    }
+
+    @Test
+    void failuresFarApartAreNotOneLoss() {
+        start(2, 3);
+        far.forEach(node -> pool.crash(node).run(ofSeconds(30)));
+        assertEquals(List.of(), atAgent("web", any -> true));
+        assertEquals("", conditions());
+    }
+
+    @Test
+    void aRolloutThatKillsEachMemberIsNoSplit() {
+        pool = SimulatedClusters.of(8).seed(1).start();
+        caller = pool.cluster(0);
+        IntStream.range(1, 4).forEach(this::join);
+        for (int old = 1; old < 5; old++) {
+            pool.crash(old).run(ofSeconds(4));
+            assertEquals("", conditions());
+            join(old + 3);
+        }
+        assertTrue(caller.member("n4").isPresent());
+    }
+
+    private void join(int node) {
+        pool.await(pool.cluster(node).join(List.of(pool.address(0)), false), ofMinutes(1));
+        pool.run(ofSeconds(2));
+    }
+
+    private void start(int staying, int lost) {
+        pool = SimulatedClusters.of(staying + lost).seed(1).together().start();
+        caller = pool.cluster(0);
+        near = IntStream.range(0, staying).boxed().toList();
+        far = IntStream.range(staying, staying + lost).boxed().toList();
+        offer(staying - 1, "mixed");
+        far.forEach(node -> offer(node, "web", "mixed", "n" + node));
+        pool.run(ofSeconds(5));
+    }
+
+    private void offer(int node, String... services) {
+        for (String name : services) {
+            pool.await(pool.cluster(node).services().register(Service.of(name, 80)), ofSeconds(1));
+        }
+    }
+
+    private SimulatedClusters lose(Loss loss) {
+        switch (loss) {
+            case DROPPED -> pool.partition(near, far);
+            case REJECTED -> {
+                pool.simulation().cuts().routes(machines(near), machines(far));
+                pool.simulation().cuts().routes(machines(far), machines(near));
+            }
+            case KILLED -> far.forEach(pool::crash);
+            case POWERED_OFF -> far.forEach(pool::powerOff);
+        }
+        return pool;
+    }
+
+    @AfterEach
+    void stop() {
+        pool.close();
+    }
+
+    private List<SimNode> machines(List<Integer> nodes) {
+        return nodes.stream().map(pool.simulation()::node).toList();
+    }
+
+    private List<String> names(List<Integer> nodes) {
+        return nodes.stream().map(pool::name).sorted().toList();
+    }
+
+    private static List<String> members(List<ServiceInstance> instances) {
+        return instances.stream().map(ServiceInstance::member).toList();
+    }
+
+    private List<String> inJava(String service) {
+        return members(caller.services().instances(service));
+    }
+
+    private List<String> atAgent(String service, Predicate<ServiceInstance> selected) {
+        Predicate<ServiceInstance> wanted = selected.and(each -> each.status() == HealthStatus.PASSING);
+        return members(caller.feature(NodeServices.class).discover(service, wanted).stream()
+                .filter(wanted)
+                .toList());
+    }
+
+    private String conditions() {
+        return String.join(
+                " ", caller.conditions().current().stream().map(Condition::name).toList());
+    }
+}
