@@ -582,8 +582,8 @@ public final class Hearsay {
 
         /**
          * Has {@link Cluster#close()} leave the cluster first, as {@link Cluster#leave()} does, so that the others see
-         * this member as left and not as failed. An idle member leaves within a second. The time is a budget for all steps,
-         * as in {@link dev.hearsay.api.GracefulLeave#budget}: 25 seconds fit Kubernetes' default grace period.
+         * this member as left and not as failed. An idle member leaves within a second. The time limits all steps, and
+         * counts from the call of {@code close}: 25 seconds fit Kubernetes' default grace period.
          * Default zero: only a member from {@link #open} leaves.
          *
          * @throws IllegalArgumentException if the time is negative

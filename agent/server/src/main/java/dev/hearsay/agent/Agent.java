@@ -120,6 +120,7 @@ public final class Agent {
         }
     }
 
+    @SuppressWarnings("deprecation") // The setting leave_budget needs it.
     private int startAndWait() {
         startSyslog();
         List<String> remembered = Joining.remembered(settings);

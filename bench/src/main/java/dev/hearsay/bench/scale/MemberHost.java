@@ -49,7 +49,7 @@ public final class MemberHost {
             case "start" -> start(arguments);
             case "complete" ->
                 members.values().stream()
-                        .filter(member -> member.pool().liveMembers().size() == size)
+                        .filter(member -> member.liveMembers().size() == size)
                         .count();
             case "sum" ->
                 members.values().stream()

@@ -31,6 +31,7 @@ final class ClusterFactory {
         this.environment = environment;
     }
 
+    @SuppressWarnings("deprecation") // The property leave-budget needs it.
     Cluster start(List<HearsayCustomizer> customizers, @Nullable SslBundles bundles) {
         Hearsay.Builder builder = builder().bootstrap(properties.bootstrap());
         Optional.ofNullable(properties.transport()).ifPresent(builder::transport);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
 import org.springframework.util.unit.DataSize;
@@ -77,6 +78,14 @@ record HearsayProperties(
         @DefaultValue Stomp stomp,
         @DefaultValue Bus bus,
         @DefaultValue Registration registration) {
+
+    // No "replacement": tools would move the value unchanged, and so shorten the shutdown.
+    @DeprecatedConfigurationProperty(
+            reason = "Use hearsay.shutdown-timeout, and add the drain and the destruction of beans to the time.")
+    @Override
+    public Duration leaveBudget() {
+        return leaveBudget;
+    }
 
     /**
      * Mutual TLS between members.

@@ -138,6 +138,7 @@ class BeforeJoinTest {
         return argumentSet(name, isRight);
     }
 
+    @SuppressWarnings("deprecation") // Programs still call joined().
     static Stream<Arguments> waits() {
         return Stream.of(
                 call("ready", Cluster::ready),

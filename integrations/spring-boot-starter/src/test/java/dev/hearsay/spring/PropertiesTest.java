@@ -187,6 +187,10 @@ class PropertiesTest {
 
         assertThat(properties.findValuesAsText("name")).contains("hearsay.seeds", "hearsay.state.file");
         assertThat(properties).allMatch(property -> property.has("description"));
+        assertThat(properties)
+                .filteredOn(property -> property.has("deprecation"))
+                .extracting(property -> property.get("name").asText())
+                .containsExactly("hearsay.leave-budget");
     }
 
     @Test

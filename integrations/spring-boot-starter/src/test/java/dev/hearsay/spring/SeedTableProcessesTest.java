@@ -46,7 +46,7 @@ class SeedTableProcessesTest {
             try (var context = SpringApplication.run(Application.class, arguments)) {
                 Cluster cluster = context.getBean(Cluster.class);
                 Runnable print = () -> System.out.println(
-                        "has started, and sees " + cluster.pool().liveMembers().size());
+                        "has started, and sees " + cluster.liveMembers().size());
                 cluster.listen(event -> print.run());
                 print.run();
                 // The input ends with the test, however that ends.

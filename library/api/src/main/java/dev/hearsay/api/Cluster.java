@@ -63,8 +63,17 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Returns all members that this member knows, ordered by name: itself, live, failed and departed ones. Immutable.
+     * Most programs want {@link #liveMembers}.
      */
     List<ClusterMember> members();
+
+    /**
+     * Returns the members that have neither failed nor left, ordered by name. This member is among them until it has
+     * left. Immutable.
+     */
+    default List<ClusterMember> liveMembers() {
+        return members().stream().filter(member -> member.status().live()).toList();
+    }
 
     /** Returns the member with this name, if this member knows it. */
     default Optional<ClusterMember> member(String name) {
@@ -369,27 +378,28 @@ public interface Cluster extends AutoCloseable {
 
     /** Returns this member's phase, and why it is not ready. */
     default Lifecycle lifecycle() {
-        return Lifecycle.of(this);
+        return feature(Lifecycle.class);
     }
 
     /** Returns distributed locks, leader election and scheduled jobs. */
     default Leases leases() {
-        return Leases.of(this);
+        return feature(Leases.class);
     }
 
     /** Returns the cooldowns, which keep a job from repeating too soon. */
+    @SuppressWarnings("deprecation") // The only way to make them from another package.
     default Cooldowns cooldowns() {
         return Cooldowns.of(this);
     }
 
     /** Returns what is wrong with this member. */
     default Conditions conditions() {
-        return Conditions.of(this);
+        return feature(Conditions.class);
     }
 
-    /** Returns the live members and the seed sources. */
+    /** Returns the controls of this member's search for others. */
     default Pool pool() {
-        return Pool.of(this);
+        return feature(Pool.class);
     }
 
     /** Returns the controls of this member's shutdown, which frameworks need. */

@@ -44,7 +44,10 @@ public interface Lifecycle {
      * Returns the life cycle of a member.
      *
      * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
+     * @deprecated use {@link Cluster#lifecycle}
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
     static Lifecycle of(Cluster cluster) {
         return requireNonNull(cluster, "cluster is null").feature(Lifecycle.class);
     }

@@ -179,6 +179,7 @@ class HandoverTest {
     @Tag("slow")
     @ParameterizedTest(name = "a budget of {0} s, a leaveTimeout of {1} s, releases of {2} ms")
     @CsvSource({"0, 16, 0", "22, 150, 0", "0, 20, 110"})
+    @SuppressWarnings("deprecation") // Programs still set a budget.
     void aBacklogThatOutlastsTheLeaveCostsNoStateAndNoRequest(int budget, int leaveTimeout, int releaseMillis)
             throws Exception {
         int count = 128;

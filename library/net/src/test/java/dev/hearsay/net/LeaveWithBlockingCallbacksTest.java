@@ -152,6 +152,7 @@ class LeaveWithBlockingCallbacksTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Programs still set a budget.
     void oneWarningCountsWhatIsAbandoned() throws Exception {
         Cluster goes = join(Nodes.builder("goes"));
         for (String name : List.of("one", "two")) {
@@ -177,6 +178,7 @@ class LeaveWithBlockingCallbacksTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @SuppressWarnings("deprecation") // Programs still set a budget.
     void leaveWaitsForTheRunningCallOfAStateOrMemberListenerButNotForItsBacklog(boolean state) throws Exception {
         Cluster goes = join(Nodes.builder("goes"));
         Semaphore calls = new Semaphore(0);

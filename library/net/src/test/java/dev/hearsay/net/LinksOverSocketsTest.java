@@ -48,7 +48,7 @@ class LinksOverSocketsTest {
         server = nodes.start(both.apply(Nodes.builder("server").config(Config.lan())));
         server.onRequest("echo", Request::payload);
         Nodes.join(client, server);
-        client.pool().joined().join();
+        client.ready().join();
     }
 
     @AfterEach
@@ -105,7 +105,7 @@ class LinksOverSocketsTest {
         client = nodes.start(Nodes.builder("client").config(Config.lan()).bind("127.0.1.1", 0));
         Cluster inside = nodes.start(Nodes.builder("inside").config(Config.lan()));
         Nodes.join(inside, server);
-        inside.pool().joined().join();
+        inside.ready().join();
         assertArrayEquals(ONE, inside.request("server", "echo", ONE).join());
         Nodes.join(client, inside);
         assertTrue(refusal().contains("does not admit this address"));

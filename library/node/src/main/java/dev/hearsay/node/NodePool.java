@@ -32,6 +32,7 @@ final class NodePool implements Pool, Feature {
         this.joins = joins;
     }
 
+    @Deprecated
     @Override
     public List<ClusterMember> liveMembers() {
         return context.members().all().stream()
@@ -39,6 +40,7 @@ final class NodePool implements Pool, Feature {
                 .toList();
     }
 
+    @Deprecated
     @Override
     public CompletableFuture<Void> joined() {
         context.lifecycle().beginJoin();

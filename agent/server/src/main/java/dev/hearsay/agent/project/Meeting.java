@@ -135,7 +135,7 @@ final class Meeting {
             first.complete(result);
         }));
         try {
-            first.thenCompose(result -> result.contacted() > 0 ? cluster.pool().joined() : completedFuture(null))
+            first.thenCompose(result -> result.contacted() > 0 ? cluster.ready() : completedFuture(null))
                     .get((siblings.isEmpty() ? SEED_PATIENCE : SHORT_PATIENCE).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("Starting without the state of the seeds", e);

@@ -28,7 +28,12 @@ public final class Cooldowns {
         this.store = cluster.feature(CooldownStore.class);
     }
 
-    /** Returns the cooldowns as a member sees them. */
+    /**
+     * Returns the cooldowns as a member sees them.
+     *
+     * @deprecated use {@link Cluster#cooldowns}
+     */
+    @Deprecated
     public static Cooldowns of(Cluster cluster) {
         return new Cooldowns(requireNonNull(cluster, "cluster is null"));
     }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * </ul>
  *
  * <pre>{@code
- * Leases leases = Leases.of(cluster);
+ * Leases leases = cluster.leases();
  * leases.every("report", Duration.ofHours(1), lease -> sendReport());
  * leases.lead("billing", lease -> {
  *     while (lease.isHeld()) bill(lease.token());
@@ -59,7 +59,10 @@ public interface Leases {
      * Returns the leases and claims of a member.
      *
      * @throws IllegalStateException on bare memberlist
+     * @deprecated use {@link Cluster#leases}
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
     static Leases of(Cluster cluster) {
         return requireNonNull(cluster, "cluster is null").feature(Leases.class);
     }
@@ -269,6 +272,11 @@ public interface Leases {
      */
     default CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names, Duration timeout) {
         throw new UnsupportedOperationException("these leases cannot time out");
+    }
+
+    /** Waits until the name is free, for as long as it takes, and claims it; see {@link #tryClaim(Collection)}. */
+    default CompletableFuture<Claim> claim(String name) {
+        return claim(List.of(requireNonNull(name, "name is null")));
     }
 
     /** Waits until all of the names are free, for as long as it takes, and claims them. */

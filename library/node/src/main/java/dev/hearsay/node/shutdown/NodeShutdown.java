@@ -241,6 +241,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         return (time.toDays() > 0 ? Duration.ofDays(1) : time).toNanos();
     }
 
+    @Deprecated
     @Override
     public void budget(Duration time) {
         intent.budget = toNanos("time", time);

@@ -71,6 +71,7 @@ public final class ArrivalWorkload implements WorkloadType {
             for (int i = 0; i < keys; i++) {
                 var unused = map(process).put(String.valueOf(written++), "");
             }
+            @SuppressWarnings("deprecation") // Checks the promise of joined(), which programs still call.
             var unused = process.cluster().pool().joined().thenRun(() -> onReady(process, seeds));
             process.cluster().lifecycle().watch(phase -> {
                 if (phase == Lifecycle.Phase.READY) {

@@ -363,6 +363,7 @@ class ArrivalTest {
         return pool.await(pool.cluster(1).request("n0", request, new byte[0]), BOUND);
     }
 
+    @SuppressWarnings("deprecation") // Programs still call joined().
     private CompletableFuture<Integer> keysWhenJoined(int node) {
         return pool.cluster(node).pool().joined().thenApply(done -> map(node).size());
     }

@@ -294,7 +294,7 @@ class ReadinessTest {
         clusters.isolate(2, 3);
         var all = IntStream.range(0, 4).mapToObj(node -> start(node, "n0", "n2"));
         clusters.await(CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)), ofSeconds(11));
-        clusters.heal().await(() -> clusters.cluster(0).pool().liveMembers().size() == 4, ofSeconds(5));
+        clusters.heal().await(() -> clusters.cluster(0).liveMembers().size() == 4, ofSeconds(5));
     }
 
     private CompletableFuture<Void> start(int node, String... seeds) {

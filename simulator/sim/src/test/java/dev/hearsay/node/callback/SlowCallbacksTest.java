@@ -141,6 +141,7 @@ class SlowCallbacksTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Programs still set a budget.
     void supervisorKillsAfterThirtySeconds() {
         GracefulLeave leave = clusters.cluster(2).gracefulLeave();
         leave.budget(ofMinutes(5));

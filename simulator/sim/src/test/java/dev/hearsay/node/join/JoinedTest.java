@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings("deprecation") // Tests the deprecated methods of Pool.
 class JoinedTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

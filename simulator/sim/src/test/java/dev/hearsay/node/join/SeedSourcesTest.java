@@ -82,6 +82,7 @@ class SeedSourcesTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Programs still call joined().
     void aFailingSourceIsNotAnEmptyList() {
         stopped = true;
         startWithPartitions(0);
@@ -143,6 +144,7 @@ class SeedSourcesTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Programs still call joined().
     void aHungSourceGetsOneCallAndDelaysNoOtherSeed() {
         pool.crash(2).delaySeedSources(0, OUTAGE);
         pool.cluster(0).pool().seeds(Seeds.of("n1"), List.of(table));

@@ -225,6 +225,7 @@ class DepartureTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Programs still set a budget.
     void stuckHandlerLeavesTimeForStateAndGoodbye() {
         leaver.onRequestAsync(WORK, request -> new CompletableFuture<>());
         everyTenMillis(3, i -> count(pool.cluster(0).send("n1", WORK, new byte[1])));
@@ -238,6 +239,7 @@ class DepartureTest {
 
     @ParameterizedTest
     @EnumSource
+    @SuppressWarnings("deprecation") // Programs still set a budget.
     void budgetHoldsWhenEveryStepIsStuck(Way way) {
         pool.clusters()
                 .forEach(each -> each.partitions()
@@ -252,6 +254,7 @@ class DepartureTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Programs still set a budget.
     void timeAfterADrainDoesNotCount() {
         leaver.gracefulLeave().budget(ofSeconds(2));
         pool.await(leaver.gracefulLeave().drain(MINUTE), MINUTE);

@@ -64,7 +64,7 @@ class RequestConformanceTest {
         });
         InetSocketAddress seed = server.self().address();
         ground.await(client.join(seed.getHostString() + ":" + seed.getPort())).orThrow();
-        ground.await(client.pool().joined());
+        ground.await(client.ready());
         arrivalRequests = stat(server, "requests_in");
     }
 
