@@ -62,6 +62,8 @@
     <module>examples/agents</module>
     <module>examples/learning</module>
     <module>bench</module>
+    <module>tests/jpa</module>
+    <module>tests/jpa/boot-3</module>
     <module>tests/repository</module>
     <module>tests/compatibility</module>
     <module>tests/rules</module>
