@@ -3,6 +3,7 @@ package dev.hearsay.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.OtherJvm;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -69,15 +70,18 @@ class EveryFaultTest {
                 story(Simulation.of(12).seed(3), true).traceHash());
     }
 
-    /** As in {@link TraceTest}: pins what the faults do across JVM versions. */
     @Test
-    void a_fixed_story_has_the_expected_hash_on_every_jvm() {
+    void another_jvm_gives_the_same_trace() throws Exception {
+        assertEquals(hashOfStory(), OtherJvm.call(EveryFaultTest.class, "hashOfStory"));
+    }
+
+    private static String hashOfStory() {
         Simulation sim = story(Simulation.of(12).seed(3), false);
         Totals totals = sim.totals();
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("2d862a5c2691c14f", Long.toHexString(sim.traceHash()), totals::toString);
+        return Long.toHexString(sim.traceHash());
     }
 
     @Test

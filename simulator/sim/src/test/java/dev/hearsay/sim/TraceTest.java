@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.OtherJvm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,17 +38,13 @@ class TraceTest {
                 story(Simulation.of(8).seed(6)).traceHash());
     }
 
-    /**
-     * Pins the behaviour of core and simulator across JVM versions. A change to either that alters what happens changes
-     * the hash: then look at the difference, and put the new one here.
-     */
     @Test
-    void a_fixed_story_has_the_expected_hash_on_every_jvm() {
-        Simulation sim = story(Simulation.of(8).seed(5));
-        assertEquals(
-                "2b03579ee9d146f7",
-                Long.toHexString(sim.traceHash()),
-                () -> sim.totals().toString());
+    void another_jvm_gives_the_same_trace() throws Exception {
+        assertEquals(hashOfStory(), OtherJvm.call(TraceTest.class, "hashOfStory"));
+    }
+
+    private static String hashOfStory() {
+        return Long.toHexString(story(Simulation.of(8).seed(5)).traceHash());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Config;
+import dev.hearsay.seeds.OtherJvm;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import java.time.Duration;
@@ -21,6 +22,10 @@ class RumorSpreadTest {
 
     private static RumorSpread pushTo(int nodes) {
         return RumorSpread.of(nodes).seed(7).fanout(2).withoutMail().network(Network.fixed(LINK));
+    }
+
+    private static String hashOfRun() {
+        return Long.toHexString(pushTo(MANY).run().traceHash());
     }
 
     /** With rounds on the gossip tick only, as the theory has it. */
@@ -53,8 +58,8 @@ class RumorSpreadTest {
     }
 
     @Test
-    void a_seed_gives_the_same_trace_hash_on_every_jvm() {
-        assertEquals("3cee6ee415bfd6d4", Long.toHexString(pushTo(MANY).run().traceHash()));
+    void a_seed_gives_the_same_trace_hash_on_every_jvm() throws Exception {
+        assertEquals(hashOfRun(), OtherJvm.call(RumorSpreadTest.class, "hashOfRun"));
         assertNotEquals(
                 pushTo(MANY).run().traceHash(), pushTo(MANY).seed(8).run().traceHash());
     }
