@@ -253,7 +253,7 @@ public final class Node {
      */
     public void onLoad(Load load, long now, Outbox out) {
         health.report(load, now, out);
-        suspicions.planCatchUp(now, out);
+        suspicions.catchUp().planIfPaused(now, out);
         state.onPause(load.lagNanos(), now);
     }
 

@@ -178,7 +178,13 @@ final class Router implements Message.Receiver, Timer.Handler {
     @Override
     public void onSuspicionTimeout(Timer.SuspicionTimeout timer, long now, Outbox out) {
         node.suspicions.onTimeout(timer, now, out);
-        if (node.suspicions.catchUpDue(now, out)) {
+        // A late timer shows a further pause, which postpones the catch-up.
+        onCatchUp(now, out);
+    }
+
+    @Override
+    public void onCatchUp(long now, Outbox out) {
+        if (node.suspicions.catchUp().isDue(now, out)) {
             node.antiEntropy.catchUp(out);
         }
     }

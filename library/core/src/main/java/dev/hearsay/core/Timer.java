@@ -83,6 +83,14 @@ public sealed interface Timer {
         }
     }
 
+    /** A period has passed since a pause in which this node may have missed a refutation. */
+    record CatchUp() implements Judging {
+        @Override
+        public void fire(Handler to, long now, Outbox out) {
+            to.onCatchUp(now, out);
+        }
+    }
+
     /** Time to gossip what is still hot. */
     record GossipTick() implements Timer {
         @Override
@@ -216,6 +224,8 @@ public sealed interface Timer {
         void onRelayTimeout(RelayTimeout timer, long now, Outbox out);
 
         void onSuspicionTimeout(SuspicionTimeout timer, long now, Outbox out);
+
+        void onCatchUp(long now, Outbox out);
 
         void onGossipTick(long now, Outbox out);
 

@@ -1,5 +1,7 @@
 package dev.hearsay.core.membership;
 
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.Timer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,6 +26,7 @@ final class Suspicion {
     private static final long MILLI = 1_000_000;
     private static final long NEVER = Long.MIN_VALUE;
 
+    private final String member;
     private final long incarnation;
     private final long since;
     private final long min;
@@ -60,7 +63,8 @@ final class Suspicion {
     /** When this node will probe the member itself. */
     private long probeAt = NEVER;
 
-    Suspicion(long incarnation, String accuser, long since, long min, long max, int wanted) {
+    Suspicion(String member, long incarnation, String accuser, long since, long min, long max, int wanted) {
+        this.member = member;
         this.incarnation = incarnation;
         this.since = since;
         this.evidenceAt = since;
@@ -96,6 +100,15 @@ final class Suspicion {
         double share = StrictMath.log(confirmations + 1.0) / StrictMath.log(wanted + 1.0);
         long millis = (long) StrictMath.floor((max - share * (max - min)) / MILLI);
         return Math.max(min, millis * MILLI);
+    }
+
+    String member() {
+        return member;
+    }
+
+    /** Returns the timer for the deadline, for a planned probe and for the reminder alike. */
+    Timer timer() {
+        return new Timer.SuspicionTimeout(member, incarnation);
     }
 
     long incarnation() {
@@ -138,8 +151,8 @@ final class Suspicion {
         return goneTimeout > 0 && wasRefused() && lastRefusal - firstRefusal >= goneTimeout;
     }
 
-    boolean accusedBy(String member) {
-        return accusers.contains(member);
+    boolean accusedBy(String accuser) {
+        return accusers.contains(accuser);
     }
 
     /** Returns whether only this node accuses the member, and still waits for confirmations. */
@@ -232,9 +245,10 @@ final class Suspicion {
         return lastRefusal != firstRefusal && now - firstRefusal >= goneTimeout;
     }
 
-    /** Plans a probe at that time, unless an earlier one is planned. */
-    void probeAt(long time) {
-        probeAt = probeAt == NEVER ? time : Math.min(probeAt, time);
+    /** Plans a probe after that delay, unless an earlier one is planned. */
+    void probeIn(long delay, long now, Outbox out) {
+        probeAt = probeAt == NEVER ? now + delay : Math.min(probeAt, now + delay);
+        out.schedule(delay, timer());
     }
 
     /** Returns, once, whether the planned probe is due. */

@@ -8,11 +8,6 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.Timer;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,21 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The failure detectors only report what they see: {@link #onSilence}, {@link #onRefusal}, {@link #onAnswer}. Other
  * members accuse, too: {@link #onSuspect}, {@link #onDead}, {@link #onRemoteSuspicion}. {@link Suspicion} decides how
  * long a member has to refute, {@link Precedence} which of two claims wins, and {@link Reputation} whose accusations
- * count.
+ * count. {@link SecondOpinions} speed the verdict up, and {@link CatchUp} recovers what this node has missed.
  */
 public final class Suspicions {
-    /** Second opinions are spread over this time, so that they do not all probe at the same moment. A guess. */
-    private static final long OPINION_SPREAD_NANOS = 10_000_000;
-
-    /**
-     * How long news of a death without a suspicion waits for this node's own probe. Repeats cause no further probe. A
-     * guess.
-     */
-    private static final long UNSUSPECTED_NANOS = 10_000_000_000L;
-
-    /** Second opinions arrive within this many protocol periods, if anybody still lists the suspect. */
-    private static final int OPINION_PERIODS = 2;
-
     private final NodeContext node;
     private final Config config;
     private final MemberTable table;
@@ -56,24 +39,14 @@ public final class Suspicions {
     private final FlapDamping damping;
     private final Restarts restarts;
     private final Rumors rumors;
+    private final Doubts doubts = new Doubts();
+    private final CatchUp catchUp;
 
     @SuppressWarnings("NullAway.Init") // Set by lookWith().
     private Prober prober;
 
-    /** The current suspicions, by the name of the member. */
-    private final Map<String, Suspicion> suspicions = new LinkedHashMap<>();
-
-    /** Verdicts that wait for this node's own probe, one a member at most. */
-    private final Map<String, Death> unsuspected = new HashMap<>();
-
-    /** The members that have not answered since their {@link #challenge}. */
-    private final Set<String> challenged = new HashSet<>();
-
-    /** When a catch-up was planned; null if none is pending. */
-    private @Nullable Long catchUpPlannedAt;
-
-    /** The news, and when it came. */
-    private record Death(Message.Dead news, long at) {}
+    @SuppressWarnings("NullAway.Init") // Set by lookWith().
+    private SecondOpinions opinions;
 
     /** Probes members on request. The failure detector implements it. */
     public interface Prober {
@@ -97,21 +70,28 @@ public final class Suspicions {
         this.damping = damping;
         this.restarts = restarts;
         this.rumors = rumors;
+        this.catchUp = new CatchUp(node, doubts);
     }
 
     /** Sets the prober. Call it before the node starts. */
     public void lookWith(Prober detector) {
         prober = detector;
+        opinions = SecondOpinions.of(node, doubts, detector);
+    }
+
+    /** Returns the part that decides when this node needs another member's list. */
+    public CatchUp catchUp() {
+        return catchUp;
     }
 
     /** Number of suspicions in force. */
     public int size() {
-        return suspicions.size();
+        return doubts.suspects();
     }
 
     /** Returns the suspicion of the member of that name; null if there is none. */
     public @Nullable Suspected find(String member, long now) {
-        Suspicion suspicion = suspicions.get(member);
+        Suspicion suspicion = doubts.suspicion(member);
         return suspicion == null
                 ? null
                 : new Suspected(
@@ -120,19 +100,8 @@ public final class Suspicions {
 
     /** Returns whether the member is suspect, and has answered a probe without refuting. */
     public boolean answersOnly(Member member) {
-        Suspicion suspicion = suspicions.get(member.name());
+        Suspicion suspicion = doubts.suspicion(member.name());
         return suspicion != null && suspicion.hasAnswered();
-    }
-
-    /** Returns whether this node has had a long pause, or waits in vain for the confirmation of a suspicion. */
-    public boolean mayHaveMissedVerdict(long now) {
-        long patience = OPINION_PERIODS * config.protocolPeriodNanos();
-        return health.isCatchingUp(now)
-                || (config.secondOpinions() > 0
-                        && suspicions.values().stream()
-                                .filter(each -> each.isUnconfirmed(node.name()))
-                                .anyMatch(each ->
-                                        each.gone(config.goneTimeoutNanos()) || now - each.since() >= patience));
     }
 
     // ---- Evidence: what this node sees itself
@@ -148,7 +117,7 @@ public final class Suspicions {
      * the others have given the member up already, and have just refuted all other accusations of this node.
      */
     void challenge(Member member, long now, Outbox out) {
-        challenged.add(member.name());
+        doubts.challenge(member.name());
         check(member, now, out);
     }
 
@@ -160,15 +129,15 @@ public final class Suspicions {
      */
     public void onSilence(Member member, long waited, long now, Outbox out) {
         Message.Dead verdict = waitingVerdict(member, now);
-        unsuspected.remove(member.name());
+        doubts.dropVerdict(member.name());
         if (verdict != null && member.claimed() == MemberState.ALIVE) {
             accept(member, verdict, now, out);
         } else {
             accuse(new Message.Suspect(member.name(), member.incarnation(), node.name()), waited, now, out);
         }
-        Suspicion suspicion = suspicions.get(member.name());
-        if (suspicion != null && challenged.contains(member.name()) && suspicion.waiveConfirmations(now)) {
-            schedule(member.name(), suspicion, now, out);
+        Suspicion suspicion = doubts.suspicion(member.name());
+        if (suspicion != null && doubts.isChallenged(member.name())) {
+            waiveConfirmations(suspicion, now, out);
         }
     }
 
@@ -186,16 +155,16 @@ public final class Suspicions {
             return;
         }
         onSilence(member, 0, now, out);
-        Suspicion suspicion = suspicions.get(member.name());
+        Suspicion suspicion = doubts.suspicion(member.name());
         if (suspicion == null || config.goneTimeoutNanos() == 0) {
             return;
         }
         suspicion.refused(at, now);
         if (!suspicion.gone(config.goneTimeoutNanos())) {
             long next = suspicion.nextConnection(config.goneTimeoutNanos());
-            probeIn(Math.max(0, next - now), member.name(), suspicion, now, out);
+            suspicion.probeIn(Math.max(0, next - now), now, out);
         }
-        schedule(member.name(), suspicion, now, out);
+        schedule(suspicion, now, out);
     }
 
     /**
@@ -211,7 +180,7 @@ public final class Suspicions {
      * or those of the member whose verdict is waiting.
      */
     public boolean awaitsLastRefusal(Member member, long now) {
-        Suspicion suspicion = suspicions.get(member.name());
+        Suspicion suspicion = doubts.suspicion(member.name());
         return suspicion != null
                 && expectsRefusal(member, now)
                 && (suspicion.awaitsLastRefusal(config.goneTimeoutNanos(), now)
@@ -219,7 +188,7 @@ public final class Suspicions {
     }
 
     private boolean wasRefused(Member member) {
-        Suspicion suspicion = suspicions.get(member.name());
+        Suspicion suspicion = doubts.suspicion(member.name());
         return suspicion != null && suspicion.wasRefused();
     }
 
@@ -228,11 +197,11 @@ public final class Suspicions {
      * the shortest timeout again to refute.
      */
     public void onAnswer(String member, long now, Outbox out) {
-        challenged.remove(member);
-        Suspicion suspicion = suspicions.get(member);
+        doubts.endChallenge(member);
+        Suspicion suspicion = doubts.suspicion(member);
         if (suspicion != null) {
             suspicion.answered(now);
-            schedule(member, suspicion, now, out);
+            schedule(suspicion, now, out);
         }
     }
 
@@ -271,77 +240,40 @@ public final class Suspicions {
         int n = table.live();
         long min = Suspicion.minTimeout(config.suspicionMult(), n, config.protocolPeriodNanos());
         Suspicion suspicion = new Suspicion(
+                news.node(),
                 news.incarnation(),
                 news.accuser(),
                 now,
-                shortened(min, waited),
+                opinions.shortestTimeout(min, waited),
                 min * config.suspicionMaxMult(),
                 Suspicion.confirmationsWanted(config.confirmations(), n));
-        suspicions.put(news.node(), suspicion);
-        planCatchUp(now, out);
-        schedule(news.node(), suspicion, now, out);
-        if (!news.accuser().equals(node.name()) && givesOpinion(n) && !health.away(now, now, out)) {
-            probeIn(node.random().delayBelow(OPINION_SPREAD_NANOS), news.node(), suspicion, now, out);
+        doubts.suspect(suspicion);
+        catchUp.planIfPaused(now, out);
+        schedule(suspicion, now, out);
+        if (!news.accuser().equals(node.name())) {
+            opinions.onAccusation(suspicion, now, out);
         }
         shortenUnanimous(now, out);
-        if (config.secondOpinions() > 0) {
-            prober.onNewSuspect(now, out);
-        }
+        opinions.lookForOthers(now, out);
     }
 
-    /**
-     * Treats a suspicion as fully confirmed once all unsuspected members accuse, because nobody else can confirm it.
-     * That takes at least two members: a single one may be cut off.
-     */
     private void shortenUnanimous(long now, Outbox out) {
-        int survivors = table.live() - suspicions.size();
-        if (config.secondOpinions() == 0 || survivors < 2 || survivors > config.confirmations()) {
-            return;
+        for (Suspicion suspicion : opinions.unanimous()) {
+            waiveConfirmations(suspicion, now, out);
         }
-        suspicions.forEach((member, suspicion) -> {
-            if (aliveAccusers(suspicion) >= survivors && suspicion.waiveConfirmations(now)) {
-                schedule(member, suspicion, now, out);
-            }
-        });
     }
 
-    private int aliveAccusers(Suspicion suspicion) {
-        int alive = 0;
-        for (String name : suspicion.accusers()) {
-            Member accuser = table.find(name);
-            alive += accuser != null && accuser.claimed() == MemberState.ALIVE ? 1 : 0;
+    private void waiveConfirmations(Suspicion suspicion, long now, Outbox out) {
+        if (suspicion.waiveConfirmations(now)) {
+            schedule(suspicion, now, out);
         }
-        return alive;
-    }
-
-    /**
-     * Returns the shortest timeout, less the time that this node's probe has waited already. The timeout grows with the
-     * cluster so that gossip can reach the suspect. Second opinions tell it directly, so that growth may overlap the
-     * probe. The timeout of a small cluster always remains, and a node in poor health deducts nothing.
-     */
-    private long shortened(long min, long waited) {
-        if (config.secondOpinions() == 0 || health.score() > 0) {
-            return min;
-        }
-        long period = config.protocolPeriodNanos();
-        return Math.max(Suspicion.minTimeout(config.suspicionMult(), 1, period), min - Math.min(waited, period));
-    }
-
-    /**
-     * Draws whether this node probes the suspect at once. About {@link Config#secondOpinions()} of all members do, but
-     * none in poor health.
-     */
-    private boolean givesOpinion(int n) {
-        return config.secondOpinions() > 0
-                && health.score() == 0
-                && node.random().below(Math.max(1, n - 2)) < config.secondOpinions();
     }
 
     private void confirm(Message.Suspect news, long now, Outbox out) {
         damping.accused(news.node(), news.accuser(), now);
-        Suspicion suspicion = suspicions.get(news.node());
+        Suspicion suspicion = doubts.suspicion(news.node());
         if (suspicion != null && suspicion.confirm(news.accuser(), now)) {
-            schedule(news.node(), suspicion, now, out);
+            schedule(suspicion, now, out);
             rumors.spread(news);
             shortenUnanimous(now, out);
         } else {
@@ -359,11 +291,11 @@ public final class Suspicions {
      */
     void onRemoteSuspicion(Claim claim, long now, Outbox out) {
         Member known = table.find(claim.node());
-        MemberState said = config.secondOpinions() > 0 ? claim.state() : MemberState.SUSPECT;
+        MemberState said = opinions.countAs(claim.state());
         if (known != null && node.isSelf(known)) {
             membership.defend(claim.incarnation());
         } else if (claim.state() == MemberState.DEAD && health.isCatchingUp(now) && !health.away(now, now, out)) {
-            unsuspected.remove(claim.node());
+            doubts.dropVerdict(claim.node());
             onDead(new Message.Dead(claim.node(), claim.incarnation(), node.name()), now, out);
         } else if (known != null
                 && known.claimed().live()
@@ -393,7 +325,7 @@ public final class Suspicions {
      * be deaf, and take everybody for dead.
      */
     private boolean credible(String accuser, String accused, long now) {
-        if (accuser.equals(node.name()) && challenged.contains(accused)) {
+        if (accuser.equals(node.name()) && doubts.isChallenged(accused)) {
             return true;
         }
         Member known = table.find(accuser);
@@ -408,26 +340,23 @@ public final class Suspicions {
     // ---- Deadline
 
     private long deadline(Suspicion suspicion) {
-        boolean alone = table.live() - 1 <= suspicions.size();
+        boolean alone = table.live() - 1 <= doubts.suspects();
         return suspicion.deadline(config.goneTimeoutNanos(), node.name(), alone);
     }
 
     /** Sets the timers for a deadline that is new or may have moved. */
-    private void schedule(String member, Suspicion suspicion, long now, Outbox out) {
+    private void schedule(Suspicion suspicion, long now, Outbox out) {
         long delay = Math.max(0, deadline(suspicion) - now);
-        if (suspicion.accusedBy(node.name()) && delay > config.protocolPeriodNanos()) {
-            // An accuser probes again before the end, because it may have missed the refutation. The others rely on it.
-            probeIn(delay - config.protocolPeriodNanos(), member, suspicion, now, out);
-        } else if (delay > config.protocolPeriodNanos() && config.secondOpinions() > 0) {
-            long before = config.protocolPeriodNanos() - node.random().delayBelow(config.protocolPeriodNanos() / 2);
-            out.schedule(delay - before, new Timer.SuspicionTimeout(member, suspicion.incarnation()));
+        if (delay > config.protocolPeriodNanos()) {
+            if (suspicion.accusedBy(node.name())) {
+                // An accuser probes again before the end, because it may have missed the refutation. The others rely on
+                // it.
+                suspicion.probeIn(delay - config.protocolPeriodNanos(), now, out);
+            } else {
+                opinions.planReminder(suspicion, delay, out);
+            }
         }
-        out.schedule(delay, new Timer.SuspicionTimeout(member, suspicion.incarnation()));
-    }
-
-    private static void probeIn(long delay, String member, Suspicion suspicion, long now, Outbox out) {
-        suspicion.probeAt(now + delay);
-        out.schedule(delay, new Timer.SuspicionTimeout(member, suspicion.incarnation()));
+        out.schedule(delay, suspicion.timer());
     }
 
     /**
@@ -436,7 +365,7 @@ public final class Suspicions {
      * period.
      */
     public void onTimeout(Timer.SuspicionTimeout timer, long now, Outbox out) {
-        Suspicion suspicion = suspicions.get(timer.node());
+        Suspicion suspicion = doubts.suspicion(timer.node());
         Member member = table.find(timer.node());
         if (suspicion == null || member == null || suspicion.incarnation() != timer.incarnation()) {
             return;
@@ -451,20 +380,20 @@ public final class Suspicions {
         long deadline = deadline(suspicion);
         if (now < deadline) {
             if (now >= deadline - config.protocolPeriodNanos()) {
-                remind(member, suspicion, now, out);
+                opinions.remind(member, suspicion, now, out);
             }
         } else if (health.away(suspicion.deadline(), now, out) && now >= suspicion.deadline()) {
             suspicion.repeatLastLook();
             suspicion.notBefore(now + config.protocolPeriodNanos());
-            schedule(timer.node(), suspicion, now, out);
+            schedule(suspicion, now, out);
         } else if (now >= suspicion.deadline() && suspicion.lastLook()) {
             prober.probe(member, now, out);
             suspicion.notBefore(now + config.protocolPeriodNanos() * (health.score() + 1));
-            schedule(timer.node(), suspicion, now, out);
+            schedule(suspicion, now, out);
         } else {
             Message.Dead verdict = new Message.Dead(timer.node(), timer.incarnation(), node.name());
             onDead(verdict, now, out);
-            if (suspicions.containsKey(timer.node())) {
+            if (doubts.suspicion(timer.node()) != null) {
                 // This node has been wrong too often to trust its own verdict. That fades, and nothing else would end
                 // the suspicion.
                 out.schedule(config.protocolPeriodNanos() * config.suspicionMult(), timer);
@@ -476,46 +405,7 @@ public final class Suspicions {
         }
     }
 
-    /**
-     * Asks the member once before the deadline, unless this node is an accuser and probes it anyway. News misses each
-     * member with a probability of e^-m, at m sends a member (Demers et al. 1987, section 1.4). So among many
-     * suspicions, some node misses a refutation that all others have heard.
-     */
-    private void remind(Member member, Suspicion suspicion, long now, Outbox out) {
-        if (config.secondOpinions() > 0 && !suspicion.accusedBy(node.name()) && suspicion.reminderDue()) {
-            prober.remind(member, now, out);
-        }
-    }
-
     // ---- Refutation
-
-    /**
-     * Plans a push/pull for one period later if this node has suspects and has just been paused. Its full socket may have
-     * kept an accusation and dropped the refutation, and the reminder may find the suspect in a pause of its own.
-     */
-    public void planCatchUp(long now, Outbox out) {
-        if (catchUpPlannedAt == null
-                && !suspicions.isEmpty()
-                && config.secondOpinions() > 0
-                && health.away(now, now, out)) {
-            catchUpPlannedAt = now;
-            // A node never suspects itself, so this timer belongs to no suspicion.
-            out.schedule(config.protocolPeriodNanos(), new Timer.SuspicionTimeout(node.name(), 0));
-        }
-    }
-
-    /** Returns, once, whether the planned push/pull is due and still needed. A further pause postpones it. */
-    public boolean catchUpDue(long now, Outbox out) {
-        Long plannedAt = catchUpPlannedAt;
-        if (plannedAt == null || now - plannedAt < config.protocolPeriodNanos()) {
-            return false;
-        }
-        catchUpPlannedAt = null;
-        planCatchUp(now, out);
-        // The packets that have waited during the pause are read within a probe timeout.
-        return catchUpPlannedAt == null
-                && suspicions.values().stream().anyMatch(each -> each.since() - plannedAt < config.probeTimeoutNanos());
-    }
 
     /**
      * Ends the suspicion of a member that has announced a new incarnation. It counts as a flap or as the accuser's
@@ -532,9 +422,7 @@ public final class Suspicions {
 
     /** Forgets what is held against a member. */
     void forgotten(String member) {
-        suspicions.remove(member);
-        unsuspected.remove(member);
-        challenged.remove(member);
+        doubts.forget(member);
     }
 
     // ---- Verdict
@@ -576,21 +464,16 @@ public final class Suspicions {
     }
 
     private void probeFirst(Member known, Message.Dead news, long now, Outbox out) {
-        Death before = unsuspected.get(news.node());
-        if (before != null && before.news.incarnation() == news.incarnation() && now - before.at < UNSUSPECTED_NANOS) {
+        if (doubts.waitingVerdict(news.node(), news.incarnation(), now) != null) {
             counters.count(Counter.NEWS_STALE);
         } else {
-            unsuspected.put(news.node(), new Death(news, now));
+            doubts.holdVerdict(news, now);
             check(known, now, out);
         }
     }
 
-    /** Returns the verdict on this incarnation that waits for this node's probe; null if there is none. */
     private Message.@Nullable Dead waitingVerdict(Member member, long now) {
-        Death death = unsuspected.get(member.name());
-        return death != null && now - death.at < UNSUSPECTED_NANOS && death.news.incarnation() == member.incarnation()
-                ? death.news
-                : null;
+        return doubts.waitingVerdict(member.name(), member.incarnation(), now);
     }
 
     /** Gives a member up on a verdict that this node's probe has confirmed. */

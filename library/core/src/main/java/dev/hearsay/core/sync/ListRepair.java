@@ -72,7 +72,7 @@ public final class ListRepair {
         boolean arrived = membership.arrivals() != arrivalsCompared;
         arrivalsCompared = membership.arrivals();
         if (((arrived && node.table().live() > Gossip.MAIL)
-                        || membership.suspicions().mayHaveMissedVerdict(now))
+                        || membership.suspicions().catchUp().mayHaveMissedVerdict(now))
                 && node.config().pushPullIntervalNanos() > 0
                 && node.peers().can(membership.self(), Peers.Ability.DIFFERENCES)) {
             for (Member partner : antiEntropy.pickPartner()) {

@@ -33,7 +33,7 @@ class SuspicionTest {
 
     @Test
     void onlyIndependentAccusersConfirm() {
-        Suspicion suspicion = new Suspicion(1, "a", 0, 4 * SECOND, 24 * SECOND, 2);
+        Suspicion suspicion = new Suspicion("suspect", 1, "a", 0, 4 * SECOND, 24 * SECOND, 2);
         assertFalse(suspicion.confirm("a", 0));
         assertTrue(suspicion.confirm("b", 0));
         assertFalse(suspicion.confirm("b", 0));
@@ -44,7 +44,7 @@ class SuspicionTest {
 
     @Test
     void aProcessIsGoneIfRefusedForTheGoneTimeoutAndAccusedByAnother() {
-        Suspicion suspicion = new Suspicion(1, "me", 0, 4 * SECOND, 24 * SECOND, 3);
+        Suspicion suspicion = new Suspicion("suspect", 1, "me", 0, 4 * SECOND, 24 * SECOND, 3);
         long patient = 24 * SECOND;
         suspicion.refused(SECOND, SECOND);
         assertEquals(patient, suspicion.deadline(SECOND, "me", true));
@@ -62,13 +62,13 @@ class SuspicionTest {
 
     @Test
     void thisNodeLooksOnceMoreIfNobodyConfirmedOrTheMemberAnswered() {
-        Suspicion unconfirmed = new Suspicion(1, "a", 0, 4 * SECOND, 24 * SECOND, 1);
+        Suspicion unconfirmed = new Suspicion("suspect", 1, "a", 0, 4 * SECOND, 24 * SECOND, 1);
         assertTrue(unconfirmed.lastLook());
         assertFalse(unconfirmed.lastLook());
         unconfirmed.answered(SECOND);
         assertTrue(unconfirmed.lastLook());
 
-        Suspicion confirmed = new Suspicion(1, "a", 0, 4 * SECOND, 24 * SECOND, 1);
+        Suspicion confirmed = new Suspicion("suspect", 1, "a", 0, 4 * SECOND, 24 * SECOND, 1);
         confirmed.confirm("b", 0);
         assertFalse(confirmed.lastLook());
         confirmed.answered(SECOND);
@@ -77,7 +77,7 @@ class SuspicionTest {
 
     @Test
     void anExtensionMovesTheDeadlineAndNeverBack() {
-        Suspicion suspicion = new Suspicion(1, "a", 0, 4 * SECOND, 24 * SECOND, 0);
+        Suspicion suspicion = new Suspicion("suspect", 1, "a", 0, 4 * SECOND, 24 * SECOND, 0);
         suspicion.notBefore(9 * SECOND);
         assertEquals(9 * SECOND, suspicion.deadline());
         suspicion.notBefore(5 * SECOND);

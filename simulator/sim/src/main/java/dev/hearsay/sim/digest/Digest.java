@@ -284,6 +284,11 @@ public final class Digest implements Message.Receiver, StreamMessage.Receiver, T
     }
 
     @Override
+    public void onCatchUp(long now, Outbox out) {
+        see(19, 0, 0);
+    }
+
+    @Override
     public void onGossipTick(long now, Outbox out) {
         see(20, 0, 0);
     }
