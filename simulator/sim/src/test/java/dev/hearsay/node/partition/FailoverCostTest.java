@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Measures both sides of the failover delay, for the table in docs/reference/partitions.md. */
+/** Measures both sides of the failover delay, for the table in library/node/design/sharding.md. */
 class FailoverCostTest {
     private static final int SEEDS = 10;
 
@@ -31,7 +31,7 @@ class FailoverCostTest {
                 outage(delay, clusters -> clusters.crash(4)),
                 outage(delay, clusters -> clusters.powerOff(4)));
         assertTrue(
-                Files.readAllLines(Path.of("../../docs/reference/partitions.md"))
+                Files.readAllLines(Path.of("../../library/node/design/sharding.md"))
                         .contains(row),
                 "measured " + row);
     }
