@@ -10,33 +10,26 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
-import dev.hearsay.node.join.SeedOutcome;
-import dev.hearsay.node.presence.Absence.Stage;
+import dev.hearsay.node.presence.Absence.Sign;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members that miss pings, and whether the cluster expects them back. New members on one side of a split look like
- * replacements, so no member counts as replaced while the seeds suggest a split. On the loop.
+ * Keeps an {@link Absence} for each member that misses pings, from this member's events and from what older members tell.
+ * That record decides when a member is replaced, unless there are {@link SplitSigns}. On the loop.
  */
 final class Absences {
     /** How long before a failure a rollout may have started the replacement: a start and a grace period. A guess. */
     private static final long SURGE_NANOS = 300_000_000_000L;
-
-    /** How long gossip may take to bring a suspicion that another member has reported. A guess. */
-    private static final long REPORT_NANOS = 5_000_000_000L;
 
     private static final Logger log = LoggerFactory.getLogger(Absences.class);
 
@@ -48,10 +41,13 @@ final class Absences {
     private final Map<String, Absence> listed = new TreeMap<>();
 
     /** Those that older members have named; at most {@link Absentee#MAX_COUNT}. */
-    private final Map<String, Absence> unlisted = new TreeMap<>();
+    private final Map<String, Unlisted> unlisted = new TreeMap<>();
 
     /** When a member last joined while none was missing. */
     private @Nullable Long grownAt;
+
+    /** @param until when this member forgets the silent one */
+    private record Unlisted(Absence absence, long until) {}
 
     Absences(FeatureContext context, Joins joins) {
         this.context = context;
@@ -75,35 +71,22 @@ final class Absences {
             } else if (member.state() == MemberState.ALIVE) {
                 listed.remove(member.name());
             } else if (event instanceof Event.MemberSuspected) {
-                onSuspected(member, live + failed, now);
+                note(member, Sign.SUSPECTED, formerSize(live + failed), now);
             } else if (event instanceof Event.MemberFailed || event instanceof Event.MemberDamped) {
-                onFailed(member, live + failed, now);
+                note(member, Sign.FAILED, wasRolledOut(member, now) ? 0 : formerSize(live + failed), now);
             }
         }
-        listed.values().forEach(absence -> absence.update(live, now));
-        unlisted.values().forEach(absence -> absence.update(live, now));
+        listed.replaceAll((name, absence) -> absence.among(live, now));
+        unlisted.replaceAll((name, each) -> new Unlisted(each.absence.among(live, now), each.until));
     }
 
-    private void onSuspected(Member member, int live, long now) {
-        int size = formerSize(live);
-        Absence earlier = listed.get(member.name());
-        if (earlier != null && earlier.is(Stage.REPORTED) && now - earlier.since < REPORT_NANOS) {
-            size = Math.min(size, earlier.size);
-        }
-        listed.put(member.name(), new Absence(member.address(), Stage.SUSPECT, size, now));
+    private void note(Member member, Sign sign, int size, long now) {
+        listed.compute(member.name(), (name, earlier) -> Absence.after(earlier, sign, member.address(), size, now));
     }
 
-    private void onFailed(Member member, int liveBefore, long now) {
-        int size = formerSize(liveBefore);
-        Absence earlier = listed.get(member.name());
-        if (earlier != null && earlier.is(Stage.SUSPECT)) {
-            // A member that has joined since the suspicion began is a replacement.
-            size = Math.min(size, earlier.size);
-        }
-        // A rollout starts the replacement first. Without an announced shutdown, that looks like a scale-up and a
-        // failure.
-        boolean rolledOut = grownAt != null && now - grownAt < SURGE_NANOS && wasStopping(member);
-        listed.put(member.name(), new Absence(member.address(), Stage.MISSING, rolledOut ? 0 : size, now));
+    /** A rollout starts the replacement first. Without an announced shutdown, that looks like a scale-up and a failure. */
+    private boolean wasRolledOut(Member member, long now) {
+        return grownAt != null && now - grownAt < SURGE_NANOS && wasStopping(member);
     }
 
     private static boolean wasStopping(Member member) {
@@ -114,16 +97,15 @@ final class Absences {
     /** Returns the cluster's size before the first of the missing members failed. */
     private int formerSize(int live) {
         return listed.values().stream()
-                .filter(absence -> absence.is(Stage.MISSING))
-                .mapToInt(absence -> absence.size)
+                .filter(Absence::isMissing)
+                .mapToInt(Absence::formerSize)
                 .reduce(live, Math::max);
     }
 
-    /** A member that is given up needs no replacement. */
     private void giveUp(String name) {
         Absence gone = listed.remove(name);
-        if (gone != null && gone.is(Stage.MISSING)) {
-            listed.values().stream().filter(other -> other.is(Stage.MISSING)).forEach(other -> other.size--);
+        if (gone != null && gone.isMissing()) {
+            listed.replaceAll((other, absence) -> absence.withoutAnother());
         }
     }
 
@@ -133,38 +115,31 @@ final class Absences {
         long now = loop.nanoTime();
         for (Absentee absentee : absentees) {
             Member member = loop.member(absentee.name());
-            Absence known = member == null ? remember(absentee, replaced, now) : null;
-            if (known != null) {
-                known.until = now + Math.max(known.until - now, SECONDS.toNanos(absentee.seconds()));
-            } else if (member != null && member.claimed().live() && absentee.size() > 0) {
-                adoptSize(member, absentee.size(), now);
+            if (member == null) {
+                remember(absentee, replaced, now);
+            } else if (member.claimed().live() && absentee.size() > 0) {
+                note(member, Sign.REPORTED, absentee.size(), now);
             }
         }
     }
 
-    /** This member may have joined since the suspicion began, and so is not part of the former size. */
-    private void adoptSize(Member member, int size, long now) {
-        Absence known = listed.get(member.name());
-        if (known == null || known.is(Stage.REPORTED)) {
-            listed.put(member.name(), new Absence(member.address(), Stage.REPORTED, size, now));
-        } else if (known.is(Stage.SUSPECT)) {
-            known.size = Math.min(known.size, size);
-        }
-    }
-
-    /** Returns null if there is no room. An expected member takes precedence over replaced ones. */
-    private @Nullable Absence remember(Absentee absentee, boolean replaced, long now) {
+    /** An expected member takes precedence over replaced ones, also if there is no room for both. */
+    private void remember(Absentee absentee, boolean replaced, long now) {
         if (!replaced) {
             boolean full = unlisted.size() >= Absentee.MAX_COUNT;
             unlisted.entrySet()
-                    .removeIf(each -> each.getValue().is(Stage.REPLACED)
+                    .removeIf(each -> each.getValue().absence.sign() == Sign.REPLACED
                             && (full || each.getKey().equals(absentee.name())));
         }
-        if (!unlisted.containsKey(absentee.name()) && unlisted.size() < Absentee.MAX_COUNT) {
-            Absence absence =
-                    new Absence(absentee.address(), replaced ? Stage.REPLACED : Stage.MISSING, absentee.size(), now);
-            absence.update(loop.snapshot().live(), now);
-            unlisted.put(absentee.name(), absence);
+        long left = SECONDS.toNanos(absentee.seconds());
+        Unlisted known = unlisted.get(absentee.name());
+        if (known != null) {
+            unlisted.put(absentee.name(), new Unlisted(known.absence, now + Math.max(known.until - now, left)));
+        } else if (unlisted.size() < Absentee.MAX_COUNT) {
+            Sign sign = replaced ? Sign.REPLACED : Sign.FAILED;
+            Absence absence = Absence.after(null, sign, absentee.address(), absentee.size(), now);
+            unlisted.put(
+                    absentee.name(), new Unlisted(absence.among(loop.snapshot().live(), now), now + Math.max(0, left)));
             if (!replaced) {
                 log.info(
                         "member '{}' learns that '{}' at {} is silent and may still run",
@@ -173,12 +148,11 @@ final class Absences {
                         absentee.address());
             }
         }
-        return unlisted.get(absentee.name());
     }
 
     private void forgetOutdated() {
         if (!unlisted.isEmpty()) {
-            unlisted.values().removeIf(absence -> loop.nanoTime() - absence.until >= 0);
+            unlisted.values().removeIf(each -> loop.nanoTime() - each.until >= 0);
             loop.turn((node, now, out) -> unlisted.keySet().removeIf(node::hasUnlistedLeft));
         }
     }
@@ -191,31 +165,36 @@ final class Absences {
     /** Returns whether the member is among the {@link #missing} ones. */
     boolean isMissing(String name) {
         Absence absence = listed.get(name);
-        return absence != null && absence.is(Stage.MISSING);
+        return absence != null && absence.isMissing();
     }
 
     /** Returns the address of a silent member that only others have named, or null. */
     @Nullable Address unlistedAddress(String name) {
-        Absence absence = unlisted.get(name);
-        return absence == null ? null : absence.address;
+        Absence absence = unlistedAbsence(name);
+        return absence == null ? null : absence.address();
+    }
+
+    private @Nullable Absence unlistedAbsence(String name) {
+        Unlisted known = unlisted.get(name);
+        return known == null ? null : known.absence;
     }
 
     /** Returns when each unlisted member fell silent. Older members remember one for {@code reapFailedAfter} from then. */
     Map<String, Long> unlistedSince() {
         Map<String, Long> since = new TreeMap<>();
         long remembered = context.setup().config().reapFailedAfterNanos();
-        unlisted.forEach((name, absence) -> since.put(name, absence.until - remembered));
+        unlisted.forEach((name, each) -> since.put(name, each.until - remembered));
         return since;
     }
 
     /** Returns whether the member has failed, and the cluster does not expect the member back. */
     boolean isReplaced(String name) {
         Member member = loop.member(name);
-        Absence absence = member == null ? unlisted.get(name) : listed.get(name);
+        Absence absence = member == null ? unlistedAbsence(name) : listed.get(name);
         return absence != null
                 && (member == null || member.claimed() == MemberState.DEAD)
                 && absence.isReplaced(loop.nanoTime())
-                && !seedsSuggestSplit(absence);
+                && !new SplitSigns(joins.outcomes(), loop.snapshot().members()).concern(absence);
     }
 
     /** Returns the members that share state and miss pings, whether or not they are {@linkplain #isReplaced replaced}. */
@@ -228,7 +207,8 @@ final class Absences {
                 absentees.add(describe(member.name(), member.address(), listed.get(member.name()), reapedAt));
             }
         }
-        unlisted.forEach((name, absence) -> absentees.add(describe(name, absence.address, absence, absence.until)));
+        unlisted.forEach(
+                (name, each) -> absentees.add(describe(name, each.absence.address(), each.absence, each.until)));
         return absentees;
     }
 
@@ -246,41 +226,9 @@ final class Absences {
     /** The absence is null for a member that was already listed as failed at this member's start. */
     private Absentee describe(String name, Address address, @Nullable Absence absence, long until) {
         long now = loop.nanoTime();
-        int size = absence == null ? formerSize(loop.snapshot().live()) : absence.isReplaced(now) ? 0 : absence.size;
+        int size = absence == null
+                ? formerSize(loop.snapshot().live())
+                : absence.isReplaced(now) ? 0 : absence.formerSize();
         return new Absentee(name, address, size, (int) Math.min(NANOSECONDS.toSeconds(until - now), Integer.MAX_VALUE));
-    }
-
-    /** Returns whether the seeds may lead to the failed member, or to one that has started beside it since. */
-    private boolean seedsSuggestSplit(Absence absence) {
-        // A newcomer does not list members that have left either, so an unknown seed says nothing against its elders.
-        if (absence.is(Stage.REPLACED)) {
-            return isSeed(absence);
-        }
-        return isSeed(absence) || SeedOutcome.has(joins.outcomes(), SeedAnswer.LOOKUP_FAILED) || hasUnknownSilentSeed();
-    }
-
-    /** Returns whether the seeds list a failed member's address, and no other member has taken that address. */
-    private boolean isSeed(Absence absence) {
-        String text = absence.address.toString();
-        return joins.outcomes().stream()
-                        .anyMatch(seed -> seed.result().address().equals(text))
-                && loop.snapshot().members().stream()
-                        .noneMatch(other -> other.address().equals(absence.address)
-                                && (other.claimed().live() || other.since() - absence.since > 0));
-    }
-
-    private boolean hasUnknownSilentSeed() {
-        Set<String> silent = new TreeSet<>();
-        for (SeedOutcome seed : joins.outcomes()) {
-            if (seed.kind().unanswered() && !seed.result().address().isEmpty()) {
-                silent.add(seed.result().address());
-            }
-        }
-        if (!silent.isEmpty()) {
-            loop.snapshot()
-                    .members()
-                    .forEach(member -> silent.remove(member.address().toString()));
-        }
-        return !silent.isEmpty();
     }
 }
