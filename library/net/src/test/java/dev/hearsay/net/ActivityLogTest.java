@@ -83,6 +83,15 @@ class ActivityLogTest {
     }
 
     @Test
+    void memberThatGetsItsSeedsLaterDoesNotClaimToHaveNone() {
+        try (Cluster a = member("a").start()) {
+            awaitLine(address(a) + " (label: none;");
+            a.seeds(Seeds.of(address(a)));
+            awaitLine("member 'a' has the seeds [" + address(a) + "]");
+        }
+    }
+
+    @Test
     void seedWithoutAPortThatIsTheMemberItselfShowsAsANewCluster() {
         try (Cluster a = member("a").seeds("127.0.0.1").start()) {
             awaitLine(address(a) + " (seeds: [127.0.0.1]");

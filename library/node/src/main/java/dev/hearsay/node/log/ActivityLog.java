@@ -78,7 +78,8 @@ public final class ActivityLog implements Feature {
                 ? all.toString()
                 : all.subList(0, SEEDS_NAMED) + " and " + (all.size() - SEEDS_NAMED) + " more";
         if (loggedSeeds == null) {
-            logStart(all.isEmpty() ? "none yet" : seeds);
+            // Spring and the agent pass their seeds later.
+            logStart(all.isEmpty() ? "" : "seeds: " + seeds + "; ");
         } else if (!seeds.equals(loggedSeeds)) {
             log.info("member '{}' has the seeds {}", context.name(), seeds);
         }
@@ -89,7 +90,7 @@ public final class ActivityLog implements Feature {
         ClusterMember self = context.members().self();
         String label = new String(context.loop().wire().label().toArray(), StandardCharsets.UTF_8);
         log.info(
-                "member '{}' has started at {} (seeds: {}; label: {}; {})",
+                "member '{}' has started at {} ({}label: {}; {})",
                 context.name(),
                 HostPort.of(self.address()),
                 seeds,
