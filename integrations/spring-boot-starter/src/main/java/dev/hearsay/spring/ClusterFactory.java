@@ -5,6 +5,10 @@ import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.text.HostPort;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,10 +55,10 @@ final class ClusterFactory {
         try {
             return builder.start();
         } catch (HearsayException e) {
-            if (!portInUse(e)) {
+            HostPort address = bindAddress(properties.bind().strip());
+            if (!(e.getCause() instanceof BindException) || !hasFreePort(address.host())) {
                 throw e;
             }
-            HostPort address = bindAddress(properties.bind().strip());
             if (TestContexts.isTest(environment)) {
                 // Spring keeps the contexts of earlier test classes open.
                 return builder.bind(address.host(), 0).start();
@@ -68,9 +72,14 @@ final class ClusterFactory {
         }
     }
 
-    /** No exception type tells this cause from the others. */
-    private static boolean portInUse(HearsayException e) {
-        return String.valueOf(e.getMessage()).contains("already in use");
+    /** Tells a taken port from an address of another machine. The system's message would, but it is translated. */
+    private static boolean hasFreePort(String host) {
+        try {
+            new DatagramSocket(new InetSocketAddress(host, 0)).close();
+            return true;
+        } catch (SocketException e) {
+            return false;
+        }
     }
 
     private static HostPort bindAddress(String text) {

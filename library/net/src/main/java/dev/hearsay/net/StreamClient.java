@@ -147,6 +147,7 @@ final class StreamClient {
 
         private @Nullable Channel channel;
         private final SilenceTimer silence = new SilenceTimer(loop, timeoutNanos, this::timedOut);
+        private final long createdNanos = System.nanoTime();
         private boolean begun;
         private boolean asked;
         private boolean sent;
@@ -293,7 +294,8 @@ final class StreamClient {
                                 : SeedAnswer.REFUSED_CERTIFICATE);
                 fail(StreamFailure.REJECTED, "TLS failed: " + detail);
             } else if (cause instanceof ConnectTimeoutException
-                    || (cause instanceof ConnectException && detail.contains("timed out"))) {
+                    || (cause instanceof ConnectException slow
+                            && HearsayRuntime.TRANSPORT.timedOut(slow, System.nanoTime() - createdNanos))) {
                 fail(StreamFailure.TIMEOUT, "");
             } else if (cause instanceof ConnectException failure && HearsayRuntime.TRANSPORT.refused(failure)) {
                 fail(StreamFailure.REFUSED, "");

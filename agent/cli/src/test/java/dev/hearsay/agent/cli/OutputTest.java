@@ -71,6 +71,16 @@ class OutputTest {
         }
     }
 
+    /** Where the C library has no French messages, they stay English. */
+    @Test
+    void aReaderThatHasGoneIsNoErrorInAnyLanguage() throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(AgentProcess.hearsay("help"));
+        builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "fr"));
+        Process process = builder.start();
+        process.getInputStream().close();
+        assertEquals("", new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8));
+    }
+
     /** The agent has nothing to tell, so that no failure to write can end the command. */
     @ParameterizedTest
     @ValueSource(strings = {"monitor", "state watch"})

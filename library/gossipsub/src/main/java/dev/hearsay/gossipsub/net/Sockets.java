@@ -35,7 +35,7 @@ record Sockets(List<ServerSocketChannel> channels, List<Multiaddr> addresses) {
                 sockets.add(address.withoutPeerId(), listen);
             } catch (IOException | UnsupportedOperationException e) {
                 sockets.close();
-                throw new PeerException("cannot listen on " + address + ": " + describe(e) + advice(e), e);
+                throw new PeerException("cannot listen on " + address + ": " + describe(e) + advice(e, address), e);
             }
         }
         sockets.addresses.sort(Comparator.comparing(Multiaddr::isPrivate).thenComparing(Multiaddr::isLoopback));
@@ -68,13 +68,23 @@ record Sockets(List<ServerSocketChannel> channels, List<Multiaddr> addresses) {
                 : text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
     }
 
-    private static String advice(Exception e) {
+    private static String advice(Exception e, Multiaddr address) {
         if (!(e instanceof BindException)) {
             return "";
         }
-        return describe(e).contains("assign")
-                ? ". Use one of this machine's addresses, or 0.0.0.0 for all of them"
-                : ". Choose another port, or 0 for any free one";
+        return hasFreePort(address)
+                ? ". Choose another port, or 0 for any free one"
+                : ". Use one of this machine's addresses, or 0.0.0.0 for all of them";
+    }
+
+    /** A wrong address and a taken port give the same exception, with a message that the system translates. */
+    private static boolean hasFreePort(Multiaddr address) {
+        try (ServerSocketChannel trial = ServerSocketChannel.open()) {
+            trial.bind(new InetSocketAddress(resolve(address).get(0), 0));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private void add(Multiaddr address, List<Multiaddr> all) throws IOException {

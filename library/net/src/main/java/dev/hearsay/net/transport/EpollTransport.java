@@ -13,6 +13,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.Errors;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ThreadFactory;
@@ -26,9 +27,14 @@ final class EpollTransport implements Transport {
     private static final int IP_MTU_DISCOVER = 10;
     private static final int IP_PMTUDISC_DONT = 0;
 
+    // From asm-generic/errno.h.
+    private static final int ETIMEDOUT = 110;
+
     /** In the language of the process. */
     private final String connectionRefused =
             reason(Errors.newIOException("connect", Errors.ERROR_ECONNREFUSED_NEGATIVE));
+
+    private final String connectionTimedOut = reason(Errors.newIOException("connect", -ETIMEDOUT));
 
     static boolean available() {
         return Epoll.isAvailable();
@@ -76,6 +82,11 @@ final class EpollTransport implements Transport {
         return String.valueOf(failure.getMessage()).contains(connectionRefused);
     }
 
+    @Override
+    public boolean timedOut(ConnectException failure, long waitedNanos) {
+        return String.valueOf(failure.getMessage()).contains(connectionTimedOut);
+    }
+
     private interface Setup {
         void apply(Socket socket) throws IOException;
     }
@@ -90,10 +101,14 @@ final class EpollTransport implements Transport {
             return new BoundSocket<>(
                     socket.localAddress().getPort(), () -> channel.apply(descriptor), () -> false, socket::close);
         } catch (IOException | ChannelException e) {
-            if (socket != null) {
-                socket.close();
+            if (socket == null) {
+                throw new IOException(reason(e), e);
             }
-            throw new IOException(reason(e), e);
+            socket.close();
+            // As the JDK does, so that callers need not read the message, which the system translates.
+            BindException failure = new BindException(reason(e));
+            failure.initCause(e);
+            throw failure;
         }
     }
 

@@ -10,6 +10,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +77,14 @@ public interface Transport {
      * against a member.
      */
     boolean refused(ConnectException failure);
+
+    /**
+     * Returns whether the kernel has given up an attempt to connect. The JDK tells that from a refusal only in its
+     * message, which the system translates. But a refusal takes one round trip, and no kernel gives up within 3 s.
+     */
+    default boolean timedOut(ConnectException failure, long waitedNanos) {
+        return waitedNanos >= TimeUnit.SECONDS.toNanos(3);
+    }
 
     /** Has the kernel probe a connection that carries nothing. By default it would wait for two hours. */
     default void keepAlive(Channel channel) {

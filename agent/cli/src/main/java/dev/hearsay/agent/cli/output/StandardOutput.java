@@ -7,6 +7,8 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
 import java.nio.charset.Charset;
 
 /** An output that remembers why a write failed, which {@link PrintStream} hides. Thread-safe. */
@@ -41,7 +43,21 @@ public final class StandardOutput extends PrintStream {
 
     /** Returns whether the reader has gone, as {@code head} does when it has seen enough. */
     public boolean unread() {
-        return to.failure.endsWith("roken pipe");
+        return !to.failure.isEmpty() && to.failure.equals(brokenPipe());
+    }
+
+    /** Java has no exception for a broken pipe, and the system translates its message. So this breaks a pipe to read it. */
+    private static String brokenPipe() {
+        try {
+            Pipe pipe = Pipe.open();
+            try (Pipe.SinkChannel sink = pipe.sink()) {
+                pipe.source().close();
+                sink.write(ByteBuffer.allocate(1));
+            }
+            return "";
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
+        }
     }
 
     /** Starts a thread that runs the action once the reader has gone, even while nothing is written. */
