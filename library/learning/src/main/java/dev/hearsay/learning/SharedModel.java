@@ -90,7 +90,7 @@ public final class SharedModel {
      *
      * @param tensors the first weights, which should be equal on all members, or a checkpoint
      * @param limit how long to wait for other trainers, from zero to 30 days. A transfer takes its own time
-     * @param minMembers how many members must take part, this one included; 1 to 256
+     * @param minMembers how many members must take part, this one included; 1 to 256. A trainer that resumes does not wait for them
      * @return fails with {@link TooFewMembersException}, as {@link #fetch} does if peers have posted and none delivers, with
      *     {@link RunFinishedException} if the run has finished and this member has no part left in it, and with {@link IllegalStateException} if the
      *     member has not joined its cluster within the limit, the model is withdrawn or the member closes

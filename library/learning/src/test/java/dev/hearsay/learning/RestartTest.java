@@ -88,6 +88,23 @@ class RestartTest {
         assertEquals(List.of("n0", "n1", "n2"), theOneFinalModel().members());
     }
 
+    @Test
+    void aTrainerThatResumesDoesNotWaitForOneThatIsLost() {
+        killOneAfter(11);
+        sim.run(ofSeconds(10)).crash(2).run(ofSeconds(2));
+        sim.await(sim.restart(2).join("n0"), ofMinutes(1));
+        runs.set(2, train(2));
+        assertEquals(List.of("n0", "n1", "n2"), theOneFinalModel().members());
+    }
+
+    @Test
+    void aTrainerThatCallsStartAgainDoesNotWaitForOneThatIsLost() {
+        killOneAfter(11);
+        sim.run(ofSeconds(15));
+        InitialModel resumed = sim.await(model(2).start(vector(0), Duration.ZERO, 4), ofMinutes(1));
+        assertEquals(List.of("n0", "n1", "n2"), resumed.members());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"SAMPLES", "NONE"})
     void aTrainerGetsItsOwnCountBackAndItsWeightIfItTrustsThePeer(Trust trust) {
