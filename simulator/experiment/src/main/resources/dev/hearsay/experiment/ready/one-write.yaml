@@ -1,7 +1,8 @@
 name: one-write
 about: >
   One write spreads among 1,000 members, in rounds of a second, with one partner a round. Set config.state.mode to
-  push, pull, push-pull or push-then-pull, and compare the time until all members have the write.
+  push, pull, push-pull or push-then-pull, and compare the time until all members have the write. Exchanges
+  also help a push, so set config.state.exchange=1h to see push alone.
 headline: "The write reached all {members} members after {state-all.max}."
 duration: 30s
 

@@ -114,6 +114,19 @@ final class SimRumorCommand extends SimTask {
 
     private void print(RumorResult result, RumorResult plain, double seconds) {
         line(
+                "The rumor reached %s%,d members in %.1f rounds.",
+                plain.residue() == 0 ? "all " : String.format(Locale.ROOT, "%,d of ", plain.informed()),
+                plain.nodes(),
+                rounds(plain));
+        double theory = RumorResult.pittelRounds(result.nodes(), result.fanout());
+        line("Theory says %.1f rounds, if all march in step and never stop (Pittel 1987).", theory);
+        if (rounds(plain) < theory) {
+            line("The members beat the theory because their rounds overlap. Each has its own timer, so it passes the");
+            line("rumor on after half a round on average. In the theory, it waits for the next whole round.");
+        }
+        line("");
+        line("Production does not wait for a round before it first passes a rumor on. A second run does the same:");
+        line(
                 "%,d members, fan-out %d, seed %s; trace %016x",
                 result.nodes(), result.fanout(), seed, result.traceHash());
         for (double share : SHARES) {
@@ -129,19 +142,7 @@ final class SimRumorCommand extends SimTask {
         line("  %-22s %,d", "never hear", result.residue());
         line("  %-22s %.2f for each member, at most %d", "packets", result.sentPerNode(), result.mostSent());
         line("  %-22s %.0f for each member", "bytes", (double) result.bytes() / result.nodes());
-        line(
-                "  %-22s %,d, in %.1f s: %.1f million a second",
-                "packets and timers", result.events(), seconds, result.events() / seconds / 1e6);
-        line(
-                "  %-22s %.1f rounds to the last of %,d, in a second run that sends only once a round",
-                "measured", rounds(plain), plain.informed());
-        line(
-                "  %-22s %.1f rounds to the last, if all march in step and never stop (Pittel 1987)",
-                "theory", RumorResult.pittelRounds(result.nodes(), result.fanout()));
-        if (rounds(plain) < RumorResult.pittelRounds(result.nodes(), result.fanout())) {
-            line("The members beat the theory because their rounds overlap. Each has its own timer, so it passes the");
-            line("rumor on after half a round on average. In the theory, it waits for the next whole round.");
-        }
+        line("  %-22s %,d, simulated in %.1f s", "packets and timers", result.events(), seconds);
     }
 
     private static double rounds(RumorResult plain) {

@@ -31,16 +31,23 @@ class SimRumorTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
+    private static String traceLine(String output) {
+        return output.lines()
+                .filter(line -> line.startsWith("2,000 members, fan-out 3, seed 5; trace "))
+                .findFirst()
+                .orElseThrow();
+    }
+
     @Test
     void everybodyHearsAndTheSameSeedGivesTheSameTrace() {
         assertEquals(0, run("-members=2000", "-fanout=3", "-seed=5"), err::toString);
         String first = printed();
-        assertTrue(first.startsWith("2,000 members, fan-out 3, seed 5; trace "), first);
+        assertTrue(first.matches("(?s)The rumor reached all 2,000 members in \\d\\.\\d rounds\\.\\R.*"), first);
         assertTrue(first.contains("  never hear             0\n"), first);
         assertTrue(first.contains("beat the theory because their rounds overlap"), first);
         out.reset();
         assertEquals(0, run("--members", "2000", "--fanout", "3", "--seed", "5"), err::toString);
-        assertEquals(first.lines().findFirst(), printed().lines().findFirst());
+        assertEquals(traceLine(first), traceLine(printed()));
         out.reset();
         assertEquals(0, run("-members=2000", "-loss=25%", "-format=json"), err::toString);
         assertTrue(printed().contains("\"members\": 2000"), printed());
