@@ -58,6 +58,7 @@ final class Figures {
         Map<String, List<String>> topics = new LinkedHashMap<>();
         topics.put(
                 "Failures", List.of("agreement", "detection", "undetected", "false-", "live-", "suspicions", "health"));
+        topics.put("Not checked", List.of("excused-", "skipped-"));
         topics.put("User events", List.of("event"));
         topics.put("Shared state", List.of("state"));
         topics.put("Load", List.of());

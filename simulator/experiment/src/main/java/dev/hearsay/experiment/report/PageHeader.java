@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.report;
 
 import dev.hearsay.experiment.run.Metric.Unit;
+import dev.hearsay.experiment.run.Omissions;
 import dev.hearsay.experiment.run.RunResult;
 import dev.hearsay.experiment.scenario.Headline;
 import dev.hearsay.experiment.scenario.ScenarioException;
@@ -29,6 +30,9 @@ final class PageHeader {
         if (!about.isEmpty()) {
             top.element("p", about, "class", "about").line();
         }
+        Omissions.of(List.of(result.metrics()))
+                .forEach(
+                        sentence -> top.element("p", sentence, "class", "about").line());
         top.open("dl", "class", "facts");
         top.fact("Members", Unit.COUNT.show(result.members()), "");
         top.fact("Virtual time", Unit.SECONDS.show(result.seconds()), "");

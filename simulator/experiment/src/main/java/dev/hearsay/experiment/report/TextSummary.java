@@ -3,6 +3,7 @@ package dev.hearsay.experiment.report;
 import dev.hearsay.experiment.run.Infection.Curve;
 import dev.hearsay.experiment.run.Metric;
 import dev.hearsay.experiment.run.Metric.Unit;
+import dev.hearsay.experiment.run.Omissions;
 import dev.hearsay.experiment.run.RunResult;
 import dev.hearsay.experiment.run.Verdict;
 import dev.hearsay.experiment.scenario.Headline;
@@ -81,6 +82,7 @@ public final class TextSummary {
                             ? "."
                             : ": " + failed + " of " + result.verdicts().size() + "."));
         }
+        lines.addAll(Omissions.of(List.of(result.metrics())));
     }
 
     /** Draws how many members had heard of the first watched event, beside the theory. */

@@ -116,7 +116,11 @@ final class FaultInjector {
             return once(until -> churn(churn, among, random, until));
         } else if (action instanceof Fault.Pauses pauses) {
             BitSet who = choose(pauses.who(), random);
-            return once(until -> who.stream().forEach(member -> pauseLater(pauses, member, random, until)));
+            return until -> {
+                LongConsumer end = cluster.truth.expose(who);
+                who.stream().forEach(member -> pauseLater(pauses, member, random, until));
+                return () -> end.accept(cluster.now());
+            };
         }
         return action.needsLibrary() ? libraryInjection(action, random) : networkInjection(action, random);
     }
@@ -275,12 +279,12 @@ final class FaultInjector {
      * Marks these members as faulty, with {@code what} as the reason in the result. The returned action ends the fault.
      */
     private Runnable touching(BitSet members, Kind kind, String what, Consumer<BitSet> end) {
-        cluster.truth.touch(members, what);
+        LongConsumer release = cluster.truth.touch(members, kind, what);
         Runnable over = cluster.processes.disturb(kind, members);
         return () -> {
             end.accept(members);
             over.run();
-            cluster.truth.release(members, cluster.now());
+            release.accept(cluster.now());
         };
     }
 

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** Processes that run the library and the scenario's workloads. They join through their seeds, and leave as applications do. */
@@ -49,6 +50,8 @@ final class LibraryProcesses implements Processes {
     private final List<Disturbance> disturbances = new ArrayList<>();
     private final List<Consumer<Instance>> atArrival = new ArrayList<>();
     private int starts;
+    private LongSupplier excusedChecks = () -> 0;
+    private boolean hadFinalRound;
 
     /** @param supervisor kills a process that has not stopped in time, so that the run's records know of it */
     LibraryProcesses(Scenario scenario, Deployment deployment, long seed, IntConsumer supervisor) {
@@ -99,6 +102,8 @@ final class LibraryProcesses implements Processes {
 
     @Override
     public void begin(Coverage coverage) {
+        long ofEarlierRuns = coverage.excused();
+        excusedChecks = () -> coverage.excused() - ofEarlierRuns;
         Duration until = deployment
                 .workUntil()
                 .orElse(scenario.lastFault().plus(scenario.duration()).dividedBy(2));
@@ -123,9 +128,18 @@ final class LibraryProcesses implements Processes {
         if (settledSince(fixture.now())) {
             workloads.forEach(WorkloadRun::verify);
             workloads.forEach(WorkloadRun::probe);
+            hadFinalRound = true;
         } else {
             // A stop, and the start that waits for it, can outlast the scenario's last fault.
             fixture.after(Duration.ofSeconds(10), this::demandProgress);
+        }
+    }
+
+    @Override
+    public void report(Measurements measured) {
+        if (!workloads.isEmpty()) {
+            measured.put(Omissions.CHECKS, (double) excusedChecks.getAsLong());
+            measured.put(Omissions.FINAL_ROUND, hadFinalRound ? 0.0 : 1.0);
         }
     }
 

@@ -124,6 +124,9 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
                 "live-failures",
                 Unit.COUNT,
                 "failure reports about running members, for any reason, counted once per observer"));
+        table.add(neither(Omissions.FAILURES, "failure reports about running members that a fault had touched"));
+        table.add(neither(Omissions.CHECKS, "checks of guarantees that a fault had suspended"));
+        table.add(neither(Omissions.FINAL_ROUND, "1 if the run ended before the workloads' final round"));
         table.add(lower("suspicions", Unit.COUNT, "suspicions, true or false, counted once per observer"));
         table.add(lower("false-suspicions", Unit.COUNT, "suspicions of healthy members, counted once per accuser"));
         table.add(lower("undetected", Unit.COUNT, "stopped members whose failure was not known to all by the end"));
@@ -190,6 +193,10 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
 
     private static Metric higher(String name, Unit unit, String meaning) {
         return new Metric(name, unit, Better.HIGHER, meaning);
+    }
+
+    private static Metric neither(String name, String meaning) {
+        return new Metric(name, Unit.COUNT, Better.NEITHER, meaning);
     }
 
     private static List<Metric> spread(String name, Unit unit, String meaning) {

@@ -18,6 +18,9 @@ interface Processes {
     /** Lets everything happen up to that moment. */
     void runUntil(long nanos);
 
+    /** Adds what the workloads have left unchecked. */
+    default void report(Measurements measured) {}
+
     /** Kills a process, or takes the power from its machine. */
     void kill(int member, boolean power);
 

@@ -240,6 +240,7 @@ public final class ScenarioRun implements Simulation.Listener {
         sampler.report(measured, seconds);
         measured.put("false-failures", (double) falseFailures);
         measured.put("false-failures-well", (double) falseFailuresOfWell);
+        measured.put(Omissions.FAILURES, (double) excused.times());
         measured.put("live-failures", (double) (falseFailures + excused.times()));
         measured.put("suspicions", (double) suspicions);
         measured.put("false-suspicions", (double) falseSuspicions);
@@ -252,6 +253,7 @@ public final class ScenarioRun implements Simulation.Listener {
             measured.put("state-versions", (double) merge.versions());
         }
         merge.report(measured);
+        cluster.processes.report(measured);
         reportAgreement(measured);
         return new RunResult(
                 scenario.name(),

@@ -54,6 +54,9 @@ final class SweepPage {
         int missing = results.missing().size();
         String badge = failed == 0 ? "All as expected" : failed + " failed";
         Html top = Page.header("Hearsay sweep", results.plan().scenario(), badge, failed == 0);
+        SweepTable.omissions(results)
+                .forEach(
+                        sentence -> top.element("p", sentence, "class", "about").line());
         top.open("dl", "class", "facts");
         top.fact("Points", String.valueOf(rows.size()), "");
         top.fact("Seeds", results.plan().seeds().show(), "");

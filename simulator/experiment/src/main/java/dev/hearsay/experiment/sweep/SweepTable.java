@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.sweep;
 
 import dev.hearsay.experiment.run.Metric;
+import dev.hearsay.experiment.run.Omissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +118,11 @@ public final class SweepTable {
     /** Returns whether unfinished measurements are behind a metric's mean. */
     static boolean isLowerBound(String metric, List<Row> runs) {
         return runs.stream().anyMatch(run -> Metric.named(metric).isLowerBound(run.metrics()));
+    }
+
+    /** Returns sentences about what all runs together have excused or skipped. */
+    static List<String> omissions(Results results) {
+        return Omissions.of(results.rows().stream().map(Row::metrics).toList());
     }
 
     /** Returns the first failed runs, each with its reason, in lines. */

@@ -72,6 +72,7 @@ public final class SweepTool {
         List<String> files = ResultFiles.write(folder, results, shown);
         out.print(SweepTable.show(results, shown));
         out.println();
+        SweepTable.omissions(results).forEach(out::println);
         int failed = results.failed();
         out.println(results.rows().size() + " runs, " + (failed == 0 ? "all as expected" : failed + " failed") + ". In "
                 + folder + ": " + String.join(", ", files));

@@ -47,6 +47,13 @@ public final class Coverage {
         return (int) (100 * get(promise, Excuse.NONE) / Math.max(1, occasions(promise)));
     }
 
+    /** Returns how many checks of all promises were excused. */
+    public long excused() {
+        return Arrays.stream(Promise.values())
+                .mapToLong(promise -> occasions(promise) - get(promise, Excuse.NONE))
+                .sum();
+    }
+
     private long get(Promise promise, Excuse excuse) {
         return counts[promise.ordinal()][excuse.ordinal()];
     }

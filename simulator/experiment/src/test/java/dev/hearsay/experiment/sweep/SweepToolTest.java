@@ -94,6 +94,9 @@ class SweepToolTest {
         assertTrue(table.contains("runs  failed  live-failures  detection-first.mean"), table);
         assertTrue(table.contains("≥ 20 s"), table);
         String page = Files.readString(folder.resolve("report.html"));
+        for (String result : List.of(table, page)) {
+            assertTrue(result.contains("failure reports about running members that a fault had touched."), result);
+        }
         assertTrue(page.indexOf("<h3>live-failures over") < page.indexOf("<h3>detection-first.mean over"));
         assertTrue(page.contains("\"failed\":[1,0]") && page.contains("\"unfinished\":[false,true]"));
         assertTrue(page.contains("config.suspicionMult=2") && page.contains("not met: live-failures: 0"));
