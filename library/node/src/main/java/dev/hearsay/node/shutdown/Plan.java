@@ -6,11 +6,13 @@ import dev.hearsay.node.feature.Stage;
 /**
  * The deadlines of a shutdown, in nanoseconds since it began.
  *
- * <p>Each limit is a span of time after the drain period, in which each stage has a {@linkplain #secondsOf25 fixed
- * place}. A stage can therefore use what earlier stages have left over, but never what later ones need. The earliest
- * deadline applies. Only {@code byDefault} may be overrun.
+ * <p>The shutdown has one span, from the end of the drain period to the timeout. Its last second is for the goodbye, and
+ * the {@link Stages} share the rest in 24ths. With a timeout of 49 s and no drain period, each second of that table is two.
+ *
+ * @param isDefault whether the application has set no timeout. A step may then overrun its deadline, which postpones
+ *     the later ones
  */
-record Plan(Span byDefault, Span timeout, Span budget, Span leaveOnClose) {
+record Plan(Span span, boolean isDefault, OlderLimits older) {
     /** Fits a supervisor that kills after 30 s, as Kubernetes does. */
     static final Span DEFAULT = new Span(0, 25_000_000_000L);
 
@@ -26,19 +28,6 @@ record Plan(Span byDefault, Span timeout, Span budget, Span leaveOnClose) {
     /** Lets a healthy subscriber confirm, even if the shutdown is late. A guess. */
     private static final long MIN_PUBLISH_NANOS = 250_000_000;
 
-    /** A request's default timeout is 10 s, and the partitions' default {@code leaveTimeout} is 20 s. */
-    private static int secondsOf25(Stage stage) {
-        return switch (stage) {
-            case DRAIN -> 0;
-            case STOP_SERVERS, FINISH_WORK -> 10;
-            case MOVE_PARTITIONS -> 20;
-            case FINISH_LISTENERS -> 21;
-            case AWAIT_FRAMEWORK, LAST_WRITES -> 22;
-            case HAND_OFF, REPORT -> 24;
-            case GOODBYE, GONE, CLOSE -> 25;
-        };
-    }
-
     record Span(long begin, long end) {
         static final Span UNLIMITED = new Span(0, Long.MAX_VALUE);
 
@@ -50,7 +39,10 @@ record Plan(Span byDefault, Span timeout, Span budget, Span leaveOnClose) {
             }
             long goodbye = Math.min((end - begin) / 4, GOODBYE_NANOS);
             return stage.isBefore(Stage.GOODBYE)
-                    ? begin + (end - begin - goodbye) / secondsOf25(Stage.REPORT) * secondsOf25(stage)
+                    ? begin
+                            + (end - begin - goodbye)
+                                    / Stages.of(Stage.REPORT).second()
+                                    * Stages.of(stage).second()
                     : end - goodbye / 10;
         }
     }
@@ -59,9 +51,8 @@ record Plan(Span byDefault, Span timeout, Span budget, Span leaveOnClose) {
     static long drainPeriod(Intent intent, boolean hasCallers) {
         long byDefault = intent.drainsByDefault && hasCallers ? DEFAULT_DRAIN_NANOS : 0;
         long wanted = intent.drain == Intent.UNSET ? byDefault : intent.drain;
-        Span close = intent.leaveOnClose;
-        long halfOfClose = close.begin + (close.end - close.begin) / 2;
-        return Math.min(intent.timeout > 0 ? Math.min(wanted, intent.timeout / 2) : wanted, halfOfClose);
+        return Math.min(
+                intent.timeout > 0 ? Math.min(wanted, intent.timeout / 2) : wanted, OlderLimits.longestDrain(intent));
     }
 
     /**
@@ -69,25 +60,27 @@ record Plan(Span byDefault, Span timeout, Span budget, Span leaveOnClose) {
      * @param delay by how much earlier steps have overrun the default deadlines
      */
     static Plan of(Intent intent, long drained, long delay) {
-        Span close = intent.leaveOnClose;
-        // A framework closes the cluster late in its shutdown, so the time of leaveOnClose is no measure for the whole.
-        boolean explicit =
-                intent.timeout > 0 || intent.budget > 0 || (!close.equals(Span.UNLIMITED) && !intent.byFramework);
-        long defaultEnd = DEFAULT.end + Math.max(0, drained - DEFAULT_DRAIN_NANOS);
-        return new Plan(
-                explicit ? Span.UNLIMITED : new Span(drained + delay, defaultEnd + delay),
-                intent.timeout > 0 ? new Span(drained, intent.timeout) : Span.UNLIMITED,
-                intent.budget > 0 ? new Span(drained, drained + intent.budget) : Span.UNLIMITED,
-                new Span(Math.max(drained, close.begin), close.end));
+        OlderLimits older = OlderLimits.of(intent, drained);
+        if (intent.timeout > 0) {
+            return new Plan(new Span(drained, intent.timeout), false, older);
+        } else if (OlderLimits.replaceDefault(intent)) {
+            return new Plan(Span.UNLIMITED, false, older);
+        }
+        long end = DEFAULT.end + Math.max(0, drained - DEFAULT_DRAIN_NANOS);
+        return new Plan(new Span(drained + delay, end + delay), true, older);
     }
 
     long deadline(Stage stage, boolean mayEndLate) {
-        long hard = Math.min(timeout.deadline(stage), Math.min(budget.deadline(stage), leaveOnClose.deadline(stage)));
-        return mayEndLate ? hard : Math.min(hard, byDefault.deadline(stage));
+        return Math.min(isDefault && mayEndLate ? Long.MAX_VALUE : span.deadline(stage), older.deadline(stage));
+    }
+
+    /** Returns by how much a stage that ends at that time postpones the default deadlines. */
+    long overrun(Stage stage, long endedAt) {
+        return isDefault ? Math.max(0, endedAt - span.deadline(stage)) : 0;
     }
 
     Plan onlyTimeout() {
-        return new Plan(Span.UNLIMITED, timeout, Span.UNLIMITED, Span.UNLIMITED);
+        return new Plan(isDefault ? Span.UNLIMITED : span, false, OlderLimits.NONE);
     }
 
     /** A publish gets a quarter of the partitions' time while they move, and then half of what they have left over. */

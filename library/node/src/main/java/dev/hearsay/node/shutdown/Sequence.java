@@ -159,7 +159,7 @@ final class Sequence {
         } else if (stage == Stage.DRAIN) {
             drained = elapsed();
         } else {
-            delay += Math.max(0, elapsed() - plan.byDefault().deadline(stage));
+            delay += plan.overrun(stage, elapsed());
         }
         return open.isEmpty();
     }

@@ -14,6 +14,7 @@ import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.wire.Trailer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the member does in each stage, and when the features begin their steps. On the loop. */
+/** The actions of the {@link Stages}, in their order. On the loop. */
 final class Steps {
     private static final Logger log = LoggerFactory.getLogger(NodeShutdown.class);
 
@@ -55,39 +56,30 @@ final class Steps {
     }
 
     void begin(Stage stage) {
-        switch (stage) {
-            case DRAIN -> drain();
-            case STOP_SERVERS -> stopServers();
-            case FINISH_WORK -> finishWork();
-            case MOVE_PARTITIONS, CLOSE -> beginFeatures(stage);
-            case FINISH_LISTENERS -> finishListeners();
-            case AWAIT_FRAMEWORK -> awaitFramework();
-            case LAST_WRITES -> writeLast();
-            case HAND_OFF -> {
-                handoff = new Handoff(context, intent, sequence, () -> announce(Trailer.DRAINING));
-                sequence.add(handoff.begin());
-            }
-            case REPORT -> report(requireNonNull(handoff));
-            case GOODBYE -> awaitGoodbye();
-            case GONE -> {
-                context.feature(Losses.class).recount(sequence.lost(Loss.PARTITION_STATES));
-                context.lifecycle().depart(Phase.GONE);
-            }
-        }
+        Stages.Row row = Stages.of(stage);
+        (intent.plain ? row.plain() : row.graceful()).accept(this);
+    }
+
+    /** Returns a wait that a plain close ends, if that call comes in the middle of the stage. */
+    private Step untilOrClosed(BooleanSupplier isDone) {
+        return Step.until(() -> intent.plain || isDone.getAsBoolean());
     }
 
     private void beginFeatures(Stage stage) {
-        // After a leave, the last callbacks may overrun every limit but the shutdown timeout.
-        Plan plan = stage == Stage.CLOSE && !intent.plain ? sequence.plan().onlyTimeout() : sequence.plan();
+        beginFeatures(stage, sequence.plan());
+    }
+
+    private void beginFeatures(Stage stage, Plan plan) {
         HandsOver.TimeLeft time = plan.timeLeft(stage, sequence.elapsed());
         features.get().forEach(feature -> sequence.add(feature.begin(stage, time)));
     }
 
-    private void drain() {
+    void warnLinks() {
         context.links().onStopping();
-        if (intent.plain) {
-            return;
-        }
+    }
+
+    void drain() {
+        warnLinks();
         boolean hasCallers = !servers.isEmpty() || features.get().anyMatch(HandsOver::hasCallers);
         context.lifecycle().depart(Phase.DRAINING);
         beginFeatures(Stage.DRAIN);
@@ -98,10 +90,10 @@ final class Steps {
         } else if (Plan.drainPeriod(intent, hasCallers) > 0) {
             announce(Trailer.STOPPING);
         }
-        sequence.add(Step.until(() -> intent.plain || sequence.elapsed() >= Plan.drainPeriod(intent, hasCallers)));
+        sequence.add(untilOrClosed(() -> sequence.elapsed() >= Plan.drainPeriod(intent, hasCallers)));
     }
 
-    private void stopServers() {
+    void stopServers() {
         servers.stop();
         sequence.add(Step.until(() -> servers.isEmpty() && intent.isRequested(Stage.FINISH_WORK))
                 .orElse(() -> log.warn(
@@ -109,33 +101,43 @@ final class Steps {
                         context.name())));
     }
 
-    private void finishWork() {
+    void refuseWork() {
         workClosedAt = sequence.elapsed();
         work.close();
-        if (intent.plain) {
-            return;
-        }
+    }
+
+    void finishWork() {
+        refuseWork();
         beginFeatures(Stage.FINISH_WORK);
         AwaitedWork awaited = new AwaitedWork(context, sequence, work.snapshot(), () -> intent.workTimeout);
-        sequence.add(Step.until(() -> intent.plain || awaited.poll())
+        sequence.add(untilOrClosed(awaited::poll)
                 .lateIf(this::hasWorkTimeout)
                 .orElse(() -> log.info(
                         "member '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
                         context.name())));
     }
 
-    /** Follows the move, because a partition's holder needs topics to the end. */
-    private void finishListeners() {
+    void movePartitions() {
+        beginFeatures(Stage.MOVE_PARTITIONS);
+    }
+
+    void finishListeners() {
+        RunningWork.Snapshot running = endDeliveries();
+        sequence.add(
+                finish(running, () -> intent.workTimeout).lateIf(() -> hasWorkTimeout() || awaitsLockedJob(running)));
+    }
+
+    void finishOwnCalls() {
+        RunningWork.Snapshot running = endDeliveries();
+        sequence.add(finish(running.only(Kind.PUBLISHER, Kind.WRITE), () -> Intent.UNSET));
+        sequence.add(finish(running.only(Kind.REQUEST, Kind.SERVER), () -> REPLY_NANOS));
+    }
+
+    /** Follows the move, because a partition's holder needs topics to the end. Returns the work that still runs. */
+    private RunningWork.Snapshot endDeliveries() {
         beginFeatures(Stage.FINISH_LISTENERS);
         context.promises().trackRequests(work);
-        RunningWork.Snapshot running = work.snapshot();
-        if (intent.plain) {
-            sequence.add(finish(running.only(Kind.PUBLISHER, Kind.WRITE), () -> Intent.UNSET));
-            sequence.add(finish(running.only(Kind.REQUEST, Kind.SERVER), () -> REPLY_NANOS));
-        } else {
-            sequence.add(finish(running, () -> intent.workTimeout)
-                    .lateIf(() -> hasWorkTimeout() || awaitsLockedJob(running)));
-        }
+        return work.snapshot();
     }
 
     private Step finish(RunningWork.Snapshot running, LongSupplier nanos) {
@@ -155,7 +157,7 @@ final class Steps {
         return features.get().anyMatch(HandsOver::holdsLock);
     }
 
-    private void awaitFramework() {
+    void awaitFramework() {
         sequence.add(Step.until(() -> intent.isRequested(Stage.LAST_WRITES))
                 .lateIf(() -> holdsLock() || sequence.isOverdue())
                 .orElse(() -> log.warn(
@@ -163,11 +165,11 @@ final class Steps {
                         context.name())));
     }
 
-    private void writeLast() {
-        if (intent.plain) {
-            beginFeatures(Stage.LAST_WRITES);
-            return;
-        }
+    void letFeaturesWrite() {
+        beginFeatures(Stage.LAST_WRITES);
+    }
+
+    void writeLast() {
         for (Runnable action : intent.beforeLeave) {
             try {
                 action.run();
@@ -177,14 +179,19 @@ final class Steps {
         }
         // The writes so far are in the loop's queue, ahead of this command.
         context.loop().command(() -> {
-            beginFeatures(Stage.LAST_WRITES);
+            letFeaturesWrite();
             context.lifecycle().depart(Phase.HANDING_OFF);
         });
         sequence.add(Step.until(() -> context.lifecycle().phase() != Phase.DRAINING));
     }
 
-    private void report(Handoff ended) {
-        Succession outcome = Succession.atEnd(ended.evidence());
+    void handOff() {
+        handoff = new Handoff(context, intent, sequence, () -> announce(Trailer.DRAINING));
+        sequence.add(handoff.begin());
+    }
+
+    void report() {
+        Succession outcome = Succession.atEnd(requireNonNull(handoff).evidence());
         context.feature(Losses.class).conclude(outcome, sequence::lost);
         if (outcome == Succession.LOST) {
             announce(Trailer.LOST_DATA);
@@ -192,10 +199,24 @@ final class Steps {
     }
 
     /** Each caller has begun its own goodbye: a leave message, or the announcement of a restart. */
-    private void awaitGoodbye() {
-        sequence.add(Step.until(() -> intent.plain || intent.saidGoodbye)
+    void awaitGoodbye() {
+        sequence.add(untilOrClosed(() -> intent.saidGoodbye)
                 .lateIf(() -> context.setup().config().leaveTimeoutNanos()
                         > Config.lan().leaveTimeoutNanos()));
+    }
+
+    void depart() {
+        context.feature(Losses.class).recount(sequence.lost(Loss.PARTITION_STATES));
+        context.lifecycle().depart(Phase.GONE);
+    }
+
+    /** The last callbacks may overrun every limit but the shutdown timeout. */
+    void closeAfterLeave() {
+        beginFeatures(Stage.CLOSE, sequence.plan().onlyTimeout());
+    }
+
+    void closeInTime() {
+        beginFeatures(Stage.CLOSE);
     }
 
     /** Adds one of the {@linkplain Trailer#announceShutdown shutdown flags}, unless that flag is set. */
