@@ -45,7 +45,8 @@ final class Opening {
             throw new HearsayException(
                     member + " is not ready after " + Durations.text(timeout) + ": "
                             + cluster.lifecycle().reason(),
-                    e);
+                    e,
+                    true);
         } catch (ExecutionException e) {
             throw new HearsayException(member + " was shut down before it was ready", e);
         }

@@ -1,6 +1,8 @@
 package dev.hearsay.cache;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -100,7 +102,8 @@ final class Publisher {
     }
 
     private IllegalStateException hasLeft() {
-        return new IllegalStateException("cannot invalidate: this instance has left the cache group " + group.name());
+        return new HearsayStateException(
+                Verdict.REFUSED, "cannot invalidate: this instance has left the cache group " + group.name());
     }
 
     synchronized Position position() {

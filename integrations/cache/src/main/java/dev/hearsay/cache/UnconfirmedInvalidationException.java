@@ -1,9 +1,10 @@
 package dev.hearsay.cache;
 
+import dev.hearsay.api.HearsayFailure;
 import java.util.List;
 
 /** Some live instances have not confirmed invalidations. These are applied here, and the staleness bound still holds. */
-public final class UnconfirmedInvalidationException extends RuntimeException {
+public final class UnconfirmedInvalidationException extends RuntimeException implements HearsayFailure {
     private static final long serialVersionUID = 1L;
 
     private final String[] members;
@@ -16,5 +17,17 @@ public final class UnconfirmedInvalidationException extends RuntimeException {
     /** Returns the sorted names of the members that have not confirmed. Immutable. */
     public List<String> members() {
         return List.of(members);
+    }
+
+    /** Returns true. */
+    @Override
+    public boolean mayHaveTakenEffect() {
+        return true;
+    }
+
+    /** Returns true. */
+    @Override
+    public boolean retryMayHelp() {
+        return true;
     }
 }

@@ -3,6 +3,7 @@ package dev.hearsay.api;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.internal.Refusals;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestHandler;
@@ -233,7 +234,7 @@ public interface Cluster extends AutoCloseable {
         try {
             return tags(tags);
         } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(e);
+            return CompletableFuture.failedFuture(Refusals.of(e));
         }
     }
 

@@ -3,6 +3,8 @@ package dev.hearsay.api;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -66,7 +68,7 @@ public interface Lifecycle {
             if (phase == Phase.READY) {
                 ready.complete(null);
             } else if (phase.departing()) {
-                ready.completeExceptionally(new IllegalStateException(reason()));
+                ready.completeExceptionally(new HearsayStateException(Verdict.REFUSED, reason()));
             }
         });
         var unused = ready.whenComplete((none, failure) -> watch.close());

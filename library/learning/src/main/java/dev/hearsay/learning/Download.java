@@ -1,6 +1,7 @@
 package dev.hearsay.learning;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.Refusals;
 import java.util.concurrent.CompletableFuture;
 
 /** Fetches the file of one member's offer. */
@@ -32,6 +33,8 @@ final class Download {
                 }
                 add(transfer.take());
             }
+        } catch (IllegalArgumentException unusable) {
+            result.completeExceptionally(Refusals.of(unusable));
         } catch (RuntimeException | OutOfMemoryError e) {
             result.completeExceptionally(e);
         }

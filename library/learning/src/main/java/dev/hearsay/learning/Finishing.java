@@ -1,6 +1,8 @@
 package dev.hearsay.learning;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.learning.Standing.Role;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,7 +138,8 @@ final class Finishing extends WaitingCall<FinalModel> {
     }
 
     private static IllegalStateException withdrawn(String holder) {
-        return new IllegalStateException("member '" + Tensor.printable(holder) + "' no longer offers the final model");
+        return new HearsayStateException(
+                Verdict.UNCONFIRMED, "member '" + Tensor.printable(holder) + "' no longer offers the final model");
     }
 
     /** Enlists the waiting members from the index on. The least trust among them applies to all. */

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.message.Request;
 import java.lang.ref.WeakReference;
 import java.util.LinkedHashSet;
@@ -161,8 +163,8 @@ public final class Models {
 
     private LocalModel local(String name) {
         if (offered.size() >= MAX_MODELS && !offered.containsKey(name)) {
-            throw new IllegalStateException(
-                    "this member offers " + MAX_MODELS + " models, which is the most: withdraw one");
+            throw new HearsayStateException(
+                    Verdict.NOT_NOW, "this member offers " + MAX_MODELS + " models, which is the most: withdraw one");
         }
         return offered.computeIfAbsent(name, absent -> new LocalModel(cluster, name));
     }
@@ -186,7 +188,7 @@ public final class Models {
     }
 
     static IllegalStateException withdrawn(String name) {
-        return new IllegalStateException("model '" + name + "' was withdrawn");
+        return new HearsayStateException(Verdict.ABANDONED, "model '" + name + "' was withdrawn");
     }
 
     Optional<FinalModel> finalModel(String name) {

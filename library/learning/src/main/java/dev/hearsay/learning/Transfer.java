@@ -3,6 +3,10 @@ package dev.hearsay.learning;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.HearsayArgumentException;
+import dev.hearsay.api.internal.HearsayNoSuchElementException;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.message.NoHandlerException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -91,13 +95,16 @@ final class Transfer {
     private Piece check(byte[] reply) {
         int status = reply.length == 0 ? -1 : reply[0];
         if (status == Piece.NO_MODEL) {
-            throw new NoSuchElementException("member '" + member + "' offers no model '" + pull.model() + "'");
+            throw new HearsayNoSuchElementException(
+                    Verdict.NOT_NOW, "member '" + member + "' offers no model '" + pull.model() + "'");
         }
         if (status == Piece.REPLACED) {
-            throw new IllegalStateException("member '" + member + "' replaced its model during the transfer");
+            throw new HearsayStateException(
+                    Verdict.NOT_NOW, "member '" + member + "' replaced its model during the transfer");
         }
         if (status == Piece.OTHER_LAYOUT && own != null) {
-            throw new IllegalArgumentException(Layout.difference(Piece.headerIn(reply), own.tensors().header));
+            throw new HearsayArgumentException(
+                    Verdict.REFUSED, Layout.difference(Piece.headerIn(reply), own.tensors().header));
         }
         return Piece.decode(reply);
     }

@@ -41,7 +41,7 @@ final class Identities {
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {
-            throw new HearsayException("cannot resolve the " + what + " address '" + host + "': unknown host", e);
+            throw new HearsayException("cannot resolve the " + what + " address '" + host + "': unknown host", e, true);
         }
     }
 }

@@ -2,6 +2,8 @@ package dev.hearsay.net;
 
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.MemberlistCluster;
+import dev.hearsay.api.internal.HearsayArgumentException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
@@ -167,11 +169,15 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
     }
 
     private static IllegalArgumentException unknown(String member) {
-        return new IllegalArgumentException("no member is named '" + member + "'");
+        return new HearsayArgumentException(Verdict.NOT_NOW, "no member is named '" + member + "'");
     }
 
     private static IllegalArgumentException tooLong(int bytes, int most) {
-        return new IllegalArgumentException("message has " + bytes + " bytes: must be at most " + most
-                + (most < Limits.USER_MESSAGE_BYTES ? " to fit into a packet; longer ones go with sendReliably" : ""));
+        return new HearsayArgumentException(
+                Verdict.REFUSED,
+                "message has " + bytes + " bytes: must be at most " + most
+                        + (most < Limits.USER_MESSAGE_BYTES
+                                ? " to fit into a packet; longer ones go with sendReliably"
+                                : ""));
     }
 }

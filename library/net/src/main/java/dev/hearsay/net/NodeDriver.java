@@ -1,6 +1,8 @@
 package dev.hearsay.net;
 
 import dev.hearsay.TransportMode;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Load;
@@ -297,7 +299,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         try {
             log.error("member '{}' is broken and stops", name, broken);
             publisher.discardEvents();
-            stop(new IllegalStateException("member '" + name + "' is broken: " + broken, broken));
+            stop(new HearsayStateException(Verdict.ABANDONED, "member '" + name + "' is broken: " + broken, broken));
         } finally {
             if (broken instanceof OutOfMemoryError) {
                 // Without memory the stop may never complete, so the application hears of it as from any other thread.
@@ -315,7 +317,8 @@ final class NodeDriver implements NodeLoop, Outbox {
         if (server.isOpen()) {
             sockets.close();
         }
-        host.onStopped(new IllegalStateException("member '" + name + "' is broken: its event loop has ended"));
+        host.onStopped(new HearsayStateException(
+                Verdict.ABANDONED, "member '" + name + "' is broken: its event loop has ended"));
     }
 
     @Override

@@ -84,7 +84,8 @@ record Sockets(@Nullable BoundSocket<PacketSocket> udp, BoundSocket<Channel> tcp
     private static HearsayException failure(InetAddress ip, int port, String protocol, IOException cause) {
         String why = String.valueOf(cause.getMessage());
         String lower = why.substring(0, 1).toLowerCase(Locale.ROOT) + why.substring(1);
-        return new HearsayException("cannot bind " + Endpoints.text(ip, port) + " (" + protocol + "): " + lower, cause);
+        return new HearsayException(
+                "cannot bind " + Endpoints.text(ip, port) + " (" + protocol + "): " + lower, cause, true);
     }
 
     private static void close(BoundSocket<?> socket) {

@@ -6,20 +6,30 @@ import dev.hearsay.api.HearsayFailure;
 public final class LeaseException extends RuntimeException implements HearsayFailure {
     private static final long serialVersionUID = 1;
 
-    /** Creates a failure without a stack, which would show only the member's loop. */
+    private final boolean mayHaveTakenEffect;
+    private final boolean retryMayHelp;
+
+    /** Creates the failure of a call that has changed nothing, and may succeed later. */
     public LeaseException(String message) {
-        super(message, null, true, false);
+        this(message, false, true);
     }
 
-    /** Returns false: the caller holds nothing. */
+    /** Creates a failure without a stack, which would show only the member's loop. */
+    public LeaseException(String message, boolean mayHaveTakenEffect, boolean retryMayHelp) {
+        super(message, null, true, false);
+        this.mayHaveTakenEffect = mayHaveTakenEffect;
+        this.retryMayHelp = retryMayHelp;
+    }
+
+    /** Returns true only if {@link Cooldowns#start} has written its cooldown. The caller never holds a lease or claim. */
     @Override
     public boolean mayHaveTakenEffect() {
-        return false;
+        return mayHaveTakenEffect;
     }
 
-    /** Returns true. */
+    /** Returns true, unless this member is stopping or lacks the shared state that cooldowns need. */
     @Override
     public boolean retryMayHelp() {
-        return true;
+        return retryMayHelp;
     }
 }

@@ -3,7 +3,9 @@ package dev.hearsay.api.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.JsonFields;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Prng;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -111,7 +113,7 @@ public final class PartitionMap {
     public String owner(String key) {
         List<String> replicas = owners(key);
         if (replicas.isEmpty()) {
-            throw new IllegalStateException(Participants.nobody(settings));
+            throw new HearsayStateException(Verdict.NOT_NOW, Participants.nobody(settings));
         }
         return replicas.get(0);
     }

@@ -4,6 +4,7 @@ import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.NoRoom;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.dissemination.Dissemination;
@@ -98,8 +99,7 @@ public final class Queries {
      */
     public Message.Query ask(long number, Question question, Outbox out) {
         if (open.size() >= MAX_OPEN) {
-            throw new IllegalStateException(
-                    MAX_OPEN + " queries of this member are waiting for answers, which is the limit");
+            throw new NoRoom(MAX_OPEN + " queries of this member are waiting for answers, which is the limit");
         }
         Member self = membership.self();
         Message.Query query = new Message.Query(

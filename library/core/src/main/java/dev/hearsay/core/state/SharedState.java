@@ -4,6 +4,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.NoRoom;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.Timer;
@@ -226,7 +227,7 @@ public final class SharedState {
             if (!entry.deleted() && merging.full(entry, table.find(entry.id()), true)) {
                 counters.count(Counter.STATE_REFUSED_FULL);
                 out.emit(new Event.StateFull(entry));
-                throw new IllegalStateException("the shared state is full: " + table.size() + " entries with "
+                throw new NoRoom("the shared state is full: " + table.size() + " entries with "
                         + table.bytes() + " bytes, of at most " + config.maxEntries() + " and " + config.maxBytes()
                         + " (maxEntries and maxBytes, whose defaults follow the heap). "
                         + tombstones.whenRoomReturns(now));

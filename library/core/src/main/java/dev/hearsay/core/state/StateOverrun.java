@@ -1,10 +1,10 @@
 package dev.hearsay.core.state;
 
 /**
- * A write was refused because this member has written faster than it can send. Nothing has changed, and the caller may
- * try again later.
+ * A write was refused because this member has written faster than it can send. The caller may try again
+ * later. Nothing has changed, except that a bulk write may have been applied in part.
  */
-public final class StateOverrun extends IllegalStateException {
+public class StateOverrun extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     private final long retryAfterMillis;

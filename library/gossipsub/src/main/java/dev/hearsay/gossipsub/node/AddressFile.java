@@ -47,7 +47,7 @@ final class AddressFile {
                 return parse(UnicodeText.decode(bytes).lines().toList());
             }
         } catch (IOException e) {
-            throw new PeerException("cannot use the address book " + file + ": " + cause(e), e);
+            throw new PeerException("cannot use the address book " + file + ": " + cause(e), e, false, false);
         }
     }
 
@@ -79,7 +79,8 @@ final class AddressFile {
                     begun = true;
                 }
             } catch (IllegalArgumentException e) {
-                throw new PeerException("address book " + file + ", line " + (i + 1) + ": " + e.getMessage(), e);
+                throw new PeerException(
+                        "address book " + file + ", line " + (i + 1) + ": " + e.getMessage(), e, false, false);
             }
         }
         return addresses;

@@ -1,5 +1,7 @@
 package dev.hearsay.gossipsub.node;
 
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.gossipsub.PeerId;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -25,7 +27,8 @@ final class Bans {
         }
         long now = host.now();
         if (ends.size() >= MAX_BANS && !ends.containsKey(peer) && !ends.values().removeIf(end -> now - end >= 0)) {
-            throw new IllegalStateException(MAX_BANS + " peers are banned, which is the limit; ban for a shorter time");
+            throw new HearsayStateException(
+                    Verdict.NOT_NOW, MAX_BANS + " peers are banned, which is the limit; ban for a shorter time");
         }
         ends.put(peer, now + (time.compareTo(LONGEST) > 0 ? LONGEST : time).toNanos());
     }

@@ -39,7 +39,7 @@ final class Futures {
         CompletableFuture<T> future = host.future();
         synchronized (this) {
             if (closed) {
-                future.completeExceptionally(new PeerException(CLOSED));
+                future.completeExceptionally(new PeerException(CLOSED, null, false, false));
             } else {
                 pending.add(future);
             }
@@ -105,7 +105,8 @@ final class Futures {
             rest = new ArrayList<>(pending);
             pending.clear();
         }
-        rest.forEach(future -> completions.add(() -> future.completeExceptionally(new PeerException(CLOSED))));
+        rest.forEach(future ->
+                completions.add(() -> future.completeExceptionally(new PeerException(CLOSED, null, true, false))));
         for (Runnable next = completions.poll(); next != null; next = completions.poll()) {
             next.run();
         }

@@ -61,7 +61,7 @@ public final class NodeBuilder implements Peer.Builder {
             try {
                 return Identity.loadOrCreate(file);
             } catch (IOException e) {
-                throw new PeerException(String.valueOf(e.getMessage()), e);
+                throw new PeerException(String.valueOf(e.getMessage()), e, false, false);
             }
         };
         return this;

@@ -2,6 +2,8 @@ package dev.hearsay.gossipsub.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.MessageId;
@@ -88,7 +90,7 @@ final class NodeTopic implements PeerTopic {
     public Subscription subscribe(Consumer<PeerMessage> listener) {
         Listener added = new Listener(requireNonNull(listener, "listener is null"));
         if (closed) {
-            throw new IllegalStateException("topic '" + name + "' is closed");
+            throw new HearsayStateException(Verdict.REFUSED, "topic '" + name + "' is closed");
         }
         listeners.add(added);
         context.host.execute(() -> {

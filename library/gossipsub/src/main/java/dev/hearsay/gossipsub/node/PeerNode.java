@@ -2,6 +2,8 @@ package dev.hearsay.gossipsub.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.Explanation;
 import dev.hearsay.gossipsub.MessageId;
@@ -104,7 +106,7 @@ final class PeerNode implements Peer {
     public PeerTopic.Subscription watchNeighbors(Consumer<NeighborEvent> listener) {
         requireNonNull(listener, "listener is null");
         if (context.closed.get()) {
-            throw new IllegalStateException(Futures.CLOSED);
+            throw new HearsayStateException(Verdict.REFUSED, Futures.CLOSED);
         }
         return neighbors.watchers.add(listener);
     }

@@ -1,5 +1,7 @@
 package dev.hearsay.gossipsub.node;
 
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.PeerId;
@@ -42,7 +44,7 @@ final class Topics {
 
     synchronized NodeTopic join(TopicRules rules) {
         if (closed) {
-            throw new IllegalStateException(Futures.CLOSED);
+            throw new HearsayStateException(Verdict.REFUSED, Futures.CLOSED);
         }
         if (joined.containsKey(rules.name)) {
             throw new IllegalStateException("topic '" + rules.name + "' is joined already; keep its PeerTopic");

@@ -64,7 +64,8 @@ final class LockedFile implements RawFile {
                 return file;
             }
         }
-        throw new HearsayException("the state store " + path + " is in use: each member needs a file of its own", null);
+        throw new HearsayException(
+                "the state store " + path + " is in use: each member needs a file of its own", null, true);
     }
 
     private boolean lock() throws IOException {

@@ -6,6 +6,8 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.internal.DeferredJoin;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.ListenerQueue;
@@ -111,7 +113,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         CompletableFuture<Void> result = context.promises().make(this::notifySubscribers);
         loop.command(() -> when(() -> result.isDone() || isReady() || phase.departing(), () -> {
             if (phase.departing()) {
-                context.promises().fail(result, new IllegalStateException(reason()));
+                context.promises().fail(result, new HearsayStateException(Verdict.REFUSED, reason()));
             } else {
                 context.promises().complete(result, null);
             }

@@ -474,7 +474,9 @@ final class LeaseDriver {
         public void failed(long id, String reason) {
             Request request = requests.remove(id);
             if (request != null) {
-                request.requester.onFailed(new LeaseException("cannot get '" + request.names.get(0) + "': " + reason));
+                String message = "cannot get '" + request.names.get(0) + "': " + reason;
+                request.requester.onFailed(new LeaseException(
+                        message, false, !context.lifecycle().phase().departing()));
             }
         }
 

@@ -1,5 +1,8 @@
 package dev.hearsay.node.log;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.internal.HasVerdict;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.text.ControlCharacters;
 import java.util.concurrent.CancellationException;
@@ -23,7 +26,7 @@ final class FailedCallLog {
 
     void onFailure(String call, Throwable failure) {
         if (log.isWarnEnabled() && !(failure instanceof CancellationException)) {
-            String kind = call + " failed with " + failure.getClass().getSimpleName();
+            String kind = call + " failed with " + publicType(failure).getSimpleName();
             if (quota.admits(kind)) {
                 log.warn(
                         "member '{}': {} ({}). The call's future reports each failure, and this log only one a minute",
@@ -32,6 +35,12 @@ final class FailedCallLog {
                         ControlCharacters.escape(String.valueOf(failure.getMessage())));
             }
         }
+    }
+
+    /** Returns the class by which the Javadoc knows the failure. */
+    private static Class<?> publicType(Throwable failure) {
+        Class<?> type = failure.getClass();
+        return failure instanceof HasVerdict ? requireNonNull(type.getSuperclass()) : type;
     }
 
     void summarize() {

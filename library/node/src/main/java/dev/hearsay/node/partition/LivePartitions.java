@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionChange;
 import dev.hearsay.api.partition.PartitionMap;
@@ -290,9 +292,9 @@ final class LivePartitions implements Partitions {
 
     private void checkLoads() {
         if (closed || leaving) {
-            failLoads("are closed, or their member is shutting down");
+            failLoads(Verdict.REFUSED, "are closed, or their member is shutting down");
         } else if (handover != null && mine().stream().anyMatch(handover::hasFailedToLoad)) {
-            failLoads("have not all loaded, because onAcquire has thrown an exception: see the log");
+            failLoads(Verdict.NOT_NOW, "have not all loaded, because onAcquire has thrown an exception: see the log");
         } else if (!isLoaded()) {
             host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
         } else {
@@ -301,8 +303,8 @@ final class LivePartitions implements Partitions {
         }
     }
 
-    private void failLoads(String problem) {
-        IllegalStateException failure = new IllegalStateException("partitions '" + name + "' " + problem);
+    private void failLoads(Verdict verdict, String problem) {
+        IllegalStateException failure = new HearsayStateException(verdict, "partitions '" + name + "' " + problem);
         awaitingLoads.forEach(future -> host.promises().fail(future, failure));
         awaitingLoads.clear();
     }
@@ -338,7 +340,8 @@ final class LivePartitions implements Partitions {
         requireNonNull(payload, "payload is null");
         host.context().lifecycle().beginJoin();
         return closed
-                ? CompletableFuture.failedFuture(new IllegalStateException(new Subject(name) + " are closed"))
+                ? CompletableFuture.failedFuture(
+                        new HearsayStateException(Verdict.REFUSED, new Subject(name) + " are closed"))
                 : requests.start(key, type, payload);
     }
 

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.Feature;
@@ -67,7 +69,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         CompletableFuture<Void> result = context.promises().make();
         if (!loop.wire().serf()) {
             String reason = "a restart cannot be announced on bare memberlist: use leave";
-            context.promises().fail(result, new IllegalStateException(reason));
+            context.promises().fail(result, new HearsayStateException(Verdict.REFUSED, reason));
             return result;
         }
         command(() -> {

@@ -1,6 +1,8 @@
 package dev.hearsay.node.state;
 
 import dev.hearsay.api.internal.CooldownStore;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.core.state.Entry;
@@ -58,10 +60,10 @@ public final class NodeCooldowns implements CooldownStore, Feature {
         }
         if (!state.config().enabled()) {
             return CompletableFuture.failedFuture(
-                    new LeaseException(failure + "this member's shared state is switched off"));
+                    new LeaseException(failure + "this member's shared state is switched off", false, false));
         }
         CompletableFuture<Boolean> result = context.promises().make();
-        confirm(id, result, failure, () -> context.promises().complete(result, state.value(id) != null));
+        confirm(id, result, failure, false, () -> context.promises().complete(result, state.value(id) != null));
         return result;
     }
 
@@ -69,7 +71,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     public CompletableFuture<Void> start(String name, Supplier<Duration> time) {
         if (!state.config().enabled()) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException("this member takes no part in shared state"));
+                    new HearsayStateException(Verdict.REFUSED, "this member takes no part in shared state"));
         }
         CompletableFuture<Void> result = context.promises().makeForWrite();
         // Reading first keeps a caller that is cut off from replacing a cooldown that it has not seen.
@@ -77,6 +79,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
                 id(name),
                 result,
                 "cannot record the cooldown of '" + name + "': ",
+                false,
                 () -> writeAndConfirm(name, time, result));
         return result;
     }
@@ -97,6 +100,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
                         id,
                         result,
                         "the cooldown of '" + name + "' may have been applied, but ",
+                        true,
                         () -> context.promises().complete(result, null));
             } else {
                 context.promises().fail(result, failure);
@@ -120,11 +124,11 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     }
 
     /** Runs the action once a quorum has confirmed the entry. Otherwise the result fails with that text and the reason. */
-    private void confirm(EntryId id, CompletableFuture<?> result, String failure, Runnable onReached) {
+    private void confirm(EntryId id, CompletableFuture<?> result, String failure, boolean written, Runnable onReached) {
         context.lifecycle().beginJoin();
         Confirmations.Outcome outcome = problem -> {
             if (problem != null) {
-                context.promises().fail(result, new LeaseException(failure + problem));
+                context.promises().fail(result, new LeaseException(failure + problem, written, true));
             } else if (!result.isDone()) {
                 onReached.run();
             }

@@ -4,7 +4,11 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.StateBackup.Imported;
+import dev.hearsay.api.internal.HearsayIOException;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.RestorePlan;
@@ -127,7 +131,10 @@ public final class StateImport {
     }
 
     private void fail(CompletableFuture<Imported> result, Throwable cause) {
-        result.completeExceptionally(new IOException(
+        boolean passes =
+                HearsayFailure.of(cause).map(HearsayFailure::retryMayHelp).orElse(true);
+        result.completeExceptionally(new HearsayIOException(
+                passes ? Verdict.UNCONFIRMED : Verdict.ABANDONED,
                 "the import stopped after writing at least " + written + " of " + live
                         + " entries, and is safe to repeat: " + cause.getMessage(),
                 cause));
@@ -137,8 +144,10 @@ public final class StateImport {
         try {
             return FileChannel.open(Files.createTempFile("hearsay-import-", null), READ, WRITE, DELETE_ON_CLOSE);
         } catch (IOException e) {
-            throw new IOException(
-                    "an import needs a temporary file: set java.io.tmpdir to a writable folder (" + e + ")", e);
+            throw new HearsayIOException(
+                    Verdict.REFUSED,
+                    "an import needs a temporary file: set java.io.tmpdir to a writable folder (" + e + ")",
+                    e);
         }
     }
 
@@ -172,7 +181,8 @@ public final class StateImport {
     private void checkValue(Entry entry) {
         EntryId id = entry.id();
         if (entry.value().length() > config.maxValueBytes()) {
-            throw new IllegalStateException(
+            throw new HearsayStateException(
+                    Verdict.REFUSED,
                     "the backup does not fit: " + StateKind.text(id.kind()) + " '" + id.collection()
                             + "' has a value of " + entry.value().length() + " bytes, and the limit is "
                             + config.maxValueBytes()
@@ -198,12 +208,16 @@ public final class StateImport {
 
     private void checkLimits(long entries, long bytes) {
         if (entries > config.maxEntries()) {
-            throw new IllegalStateException("the backup does not fit: the state would have more than "
-                    + config.maxEntries() + " entries. Raise maxEntries (state_max_entries) on all members");
+            throw new HearsayStateException(
+                    Verdict.REFUSED,
+                    "the backup does not fit: the state would have more than " + config.maxEntries()
+                            + " entries. Raise maxEntries (state_max_entries) on all members");
         }
         if (bytes > config.maxBytes()) {
-            throw new IllegalStateException("the backup does not fit: the state would take more than "
-                    + config.maxBytes() + " bytes. Raise maxBytes (state_max_bytes) on all members");
+            throw new HearsayStateException(
+                    Verdict.REFUSED,
+                    "the backup does not fit: the state would take more than " + config.maxBytes()
+                            + " bytes. Raise maxBytes (state_max_bytes) on all members");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.hearsay.node.state;
 
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -57,7 +59,7 @@ final class SyncProgress {
             } else {
                 String message = "cannot catch up with '" + compared.member()
                         + "': it is not a live member that shares state, or this member had to refuse some of its entries";
-                context.promises().fail(promise, new IllegalStateException(message));
+                context.promises().fail(promise, new HearsayStateException(Verdict.NOT_NOW, message));
             }
         }
         comparisons.remove(compared.member());

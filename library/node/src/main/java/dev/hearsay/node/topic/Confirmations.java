@@ -1,10 +1,11 @@
 package dev.hearsay.node.topic;
 
+import dev.hearsay.api.internal.HearsayTimeoutException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +94,7 @@ final class Confirmations {
         if (oldest != null && nanosLeft(oldest) <= 0) {
             while (!pending.isEmpty() && nanosLeft(pending.element()) <= 0) {
                 Pending batch = pending.remove();
-                batch.outcome.accept(new TimeoutException(describeTimeout(batch)));
+                batch.outcome.accept(new HearsayTimeoutException(Verdict.UNCONFIRMED, describeTimeout(batch)));
             }
             publishLimit.onTimeout(oldest.began, timeout.toNanos());
         }

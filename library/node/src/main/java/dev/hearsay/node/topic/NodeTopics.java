@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
@@ -187,7 +189,8 @@ public final class NodeTopics implements HandsOver {
                 throw context.promises().closedFailure("");
             }
             if (!subscriptions.tryAcquire()) {
-                throw new IllegalStateException(
+                throw new HearsayStateException(
+                        Verdict.NOT_NOW,
                         "this member may have at most " + maxSubscriptions + " subscriptions to topics: close one");
             }
             long now = context.loop().nanoTime();

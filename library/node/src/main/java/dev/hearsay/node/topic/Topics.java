@@ -2,6 +2,8 @@ package dev.hearsay.node.topic;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.topic.Topic;
@@ -87,8 +89,8 @@ public final class Topics implements Links.Receiver {
     void publish(String name, Batch batch, Outcome outcome) {
         String self = context.directory().self();
         if (sessionsEnded || context.directory().isHandingOff()) {
-            outcome.accept(new IllegalStateException(
-                    "cannot publish to '" + name + "': member '" + self + "' is leaving or has left"));
+            outcome.accept(new HearsayStateException(
+                    Verdict.REFUSED, "cannot publish to '" + name + "': member '" + self + "' is leaving or has left"));
             return;
         }
         if (!topics.makeRoomFor(name)) {

@@ -71,7 +71,8 @@ final class VirtualHost implements Host {
                 address = address.withPort(address.port() + 1);
             }
         } else if (isTaken(address)) {
-            throw new PeerException("cannot listen on " + wanted + ": the address is already in use");
+            throw new PeerException(
+                    "cannot listen on " + wanted + ": the address is already in use", null, false, true);
         }
         bound.add(address);
     }

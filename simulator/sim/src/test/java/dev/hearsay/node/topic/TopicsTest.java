@@ -2,6 +2,7 @@ package dev.hearsay.node.topic;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -398,7 +399,7 @@ class TopicsTest {
         CompletableFuture<Throwable> first = publish(0, Topic.MAX_BYTES).handle((done, failure) -> failure);
         CompletableFuture<Throwable> refused = publish(0, 4).handle((done, failure) -> failure);
         assertEquals(OverloadedException.class, pool.await(refused, LONG).getClass());
-        assertEquals(TimeoutException.class, pool.await(first, LONG).getClass());
+        assertInstanceOf(TimeoutException.class, pool.await(first, LONG));
         pool.resume(1);
         publishEach(1, 4);
         awaitLast(SECOND);
