@@ -59,7 +59,7 @@ public abstract class ClusterFacade implements Cluster {
     public CompletableFuture<Boolean> forceLeave(String name, boolean prune) {
         requireNonNull(name, "name is null");
         CompletableFuture<Boolean> result = context().promises().make();
-        context().loop().command(() -> {
+        context().promises().post(result, 0, () -> {
             boolean[] known = {
                 context().feature(NodePresence.class).unlistedAbsentees().contains(name)
             };
@@ -77,7 +77,9 @@ public abstract class ClusterFacade implements Cluster {
         Promises promises = context().promises();
         return promises.reported(
                 "sending a user event",
-                promises.attempt((node, now, out) -> node.fire(name, content, coalesce, now, out)));
+                promises.attempt(
+                        name.length() + payload.length,
+                        (node, now, out) -> node.fire(name, content, coalesce, now, out)));
     }
 
     @Override

@@ -35,7 +35,7 @@ record OwnMetadata(FeatureContext context) {
         CompletableFuture<Void> result = context.promises()
                 .reported("a change of tags", context.promises().make());
         context.members().onRetag();
-        context.loop().command(() -> {
+        context.promises().post(result, 0, () -> {
             boolean changed = context.promises().attempt(result, (node, now, out) -> {
                 Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
                 tags.keySet().removeIf(key -> removed.test(key) && !key.equals(Partitions.HOLDS_TAG));
@@ -54,7 +54,7 @@ record OwnMetadata(FeatureContext context) {
     CompletableFuture<Void> updateMeta(Bytes meta) {
         CompletableFuture<Void> result = context.promises().make();
         context.members().onRetag();
-        context.loop().command(() -> {
+        context.promises().post(result, meta.length(), () -> {
             context.loop()
                     .turn((node, now, out) -> node.updateMeta(context.setup().withProcess(meta, node), now, out));
             context.loop().publish();

@@ -1,7 +1,11 @@
 package dev.hearsay.node.callback;
 
 import dev.hearsay.api.NodeLeavingException;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Node;
+import dev.hearsay.node.runtime.Entrance;
+import dev.hearsay.node.runtime.Entrance.Kind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +23,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and completes a node's futures. All that are pending fail when the node stops, so no caller waits for ever. Any
- * thread.
+ * Makes and completes a node's futures. All that are pending fail when the node stops, so no caller waits for ever. Also
+ * takes callers' calls through the {@link Entrance} to the loop. Any thread.
  */
 public final class Promises {
     private final String node;
     private final NodeLoop loop;
     private final FallbackExecutor executor;
     private final Executor fallback;
+    private final Entrance entrance;
     private final Map<Long, CompletableFuture<?>> made = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<?>> writes = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<?>> requests = new ConcurrentHashMap<>();
@@ -47,6 +52,7 @@ public final class Promises {
         this.loop = loop;
         this.executor = executor;
         this.fallback = fallback;
+        this.entrance = new Entrance(loop.budget(), () -> !closing && loop.pauseCaller());
     }
 
     /** Returns the failure without the wrapper that dependent futures add. */
@@ -162,17 +168,48 @@ public final class Promises {
         return promise;
     }
 
+    /** Returns the loop's entrance, for calls that wait elsewhere than in the loop's queue. */
+    public Entrance entrance() {
+        return entrance;
+    }
+
+    /**
+     * Gives a call to the loop, which skips it if the node has stopped. Returns false if there is no room for the call. Its
+     * future must then fail with {@code completeExceptionally}, because a task on the application's executor would pile up too.
+     */
+    public boolean post(Kind kind, long contentBytes, Runnable call) {
+        if (!entrance.enter(kind, contentBytes)) {
+            return false;
+        }
+        loop.execute(() -> {
+            entrance.leave(kind, contentBytes);
+            if (!loop.stopped()) {
+                call.run();
+            }
+        });
+        return true;
+    }
+
+    /** Posts a {@link Kind#COMMAND}, or fails its new future if there is no room. Returns whether it is posted. */
+    public boolean post(CompletableFuture<?> promise, long contentBytes, Runnable command) {
+        boolean posted = post(Kind.COMMAND, contentBytes, command);
+        if (!posted) {
+            promise.completeExceptionally(new HearsayStateException(Verdict.NOT_NOW, entrance.refusal()));
+        }
+        return posted;
+    }
+
     /** Reads from the node on its loop, and completes with the answer. */
     public <T> CompletableFuture<T> ask(BiFunction<Node, Long, T> question) {
         CompletableFuture<T> result = make();
-        loop.command(() -> loop.turn((node, now, out) -> complete(result, question.apply(node, now))));
+        post(result, 0, () -> loop.turn((node, now, out) -> complete(result, question.apply(node, now))));
         return result;
     }
 
     /** Gives the node an input that it may refuse by throwing. The future fails with the refusal. */
-    public CompletableFuture<Void> attempt(NodeLoop.Input input) {
+    public CompletableFuture<Void> attempt(long contentBytes, NodeLoop.Input input) {
         CompletableFuture<Void> result = make();
-        loop.command(() -> {
+        post(result, contentBytes, () -> {
             if (attempt(result, input)) {
                 complete(result, null);
             }

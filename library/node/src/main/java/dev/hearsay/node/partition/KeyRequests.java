@@ -15,6 +15,7 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.Entrance;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -61,7 +62,9 @@ final class KeyRequests {
         byte[] body = new KeyCall(key, type.name(), bytes).encode();
         return host.context().feature(Interception.class).send(type.name(), headers -> {
             Search<R> search = new Search<>(map.get().partition(key), type, headers, body);
-            host.loop().execute(search::askOwner);
+            if (!host.promises().post(Entrance.Kind.REQUEST, body.length, search::askOwner)) {
+                search.refuse();
+            }
             return search.result;
         });
     }
@@ -85,6 +88,7 @@ final class KeyRequests {
 
         long retryNanos = FIRST_RETRY_NANOS;
         boolean counted;
+        volatile boolean ended;
 
         Search(int partition, RequestType<?, R> type, Map<String, String> headers, byte[] body) {
             this.partition = partition;
@@ -94,7 +98,20 @@ final class KeyRequests {
             this.timeout =
                     Objects.requireNonNullElse(type.timeout(), host.messages().timeout());
             this.deadline = host.loop().nanoTime() + timeout.toNanos();
-            this.result = host.promises().makeForRequest(() -> host.loop().execute(this::end));
+            this.result = host.promises().makeForRequest(() -> {
+                // A needless task would keep the payload.
+                if (!ended) {
+                    host.loop().execute(this::end);
+                }
+            });
+        }
+
+        /** On the caller's thread. */
+        void refuse() {
+            ended = true;
+            result.completeExceptionally(new OverloadedException(
+                    host.name(),
+                    this + " was not sent: " + host.promises().entrance().refusal()));
         }
 
         void askOwner() {
@@ -115,7 +132,8 @@ final class KeyRequests {
                     .feature(Requests.class)
                     .request(member, RequestType.of(KeyCall.REQUEST + handover).withTimeout(left), headers, body);
             attempt = sent;
-            var unused = host.onLoop(sent).whenComplete((reply, failure) -> {
+            // A refusal is handled at once, or the payload would go through the loop's queue again, uncounted.
+            var unused = (sent.isDone() ? sent : host.onLoop(sent)).whenComplete((reply, failure) -> {
                 if (failure == null) {
                     onReply(member, owner, reply);
                 } else {
@@ -218,6 +236,7 @@ final class KeyRequests {
         }
 
         void end() {
+            ended = true;
             if (counted) {
                 counted = false;
                 waiting--;

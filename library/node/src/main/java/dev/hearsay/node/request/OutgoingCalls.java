@@ -14,6 +14,7 @@ import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.Entrance;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.Arrays;
@@ -60,14 +61,24 @@ final class OutgoingCalls {
             String member, RequestType<?, ?> type, Map<String, String> headers, byte[] body, @Nullable Codec<R> reply) {
         Call<R> call = new Call<>(member, type, headers, body, reply);
         String bound = inFlight.acquire(member, body.length);
-        if (bound != null) {
-            links.counters.add(LinkCount.REQUESTS_OUT, 1);
-            call.fail(new OverloadedException(member, call + " was not sent: " + bound));
-        } else {
+        if (bound == null) {
             call.counted.set(true);
-            loop.execute(call::send);
+            bound = post(call) ? null : promises.entrance().refusal();
+        }
+        if (bound != null) {
+            call.release();
+            call.refuse(bound);
         }
         return call.result;
+    }
+
+    /** Hearsay's own requests keep the member running, and {@link InFlight} alone bounds them. */
+    private boolean post(Call<?> call) {
+        if (Interception.isInternal(call.name)) {
+            loop.execute(call);
+            return true;
+        }
+        return promises.post(Entrance.Kind.REQUEST, call.frame.body().length, call);
     }
 
     void onAnswer(Link link, CallHead head, byte[] body) {
@@ -149,7 +160,7 @@ final class OutgoingCalls {
         }
     }
 
-    private final class Call<R> {
+    private final class Call<R> implements Runnable {
         final long id = lastId.incrementAndGet();
         final String member;
         final String name;
@@ -177,13 +188,16 @@ final class OutgoingCalls {
                     .frame(body);
             this.codec = codec;
             Runnable onFailure = () -> {
-                release();
-                loop.execute(this::abandon);
+                // A call that is not counted was refused or has ended, and a task would only keep its payload.
+                if (release()) {
+                    loop.execute(this::abandon);
+                }
             };
             this.result = Interception.isInternal(name) ? promises.make(onFailure) : promises.makeForRequest(onFailure);
         }
 
-        void send() {
+        @Override
+        public void run() {
             // Here, because the caller's thread would take the counters out of the loop's cache with each call.
             links.counters.add(LinkCount.REQUESTS_OUT, 1);
             enqueue();
@@ -223,11 +237,20 @@ final class OutgoingCalls {
             }
         }
 
-        /** Any thread: a caller that cancels may send again at once. */
-        void release() {
-            if (counted.getAndSet(false)) {
+        /** Returns whether the call was counted. Any thread: a caller that cancels may send again at once. */
+        boolean release() {
+            boolean wasCounted = counted.getAndSet(false);
+            if (wasCounted) {
                 inFlight.release(member, frame.body().length);
             }
+            return wasCounted;
+        }
+
+        /** On the caller's thread. */
+        void refuse(String bound) {
+            links.counters.add(LinkCount.REQUESTS_OUT, 1);
+            links.counters.add(LinkCount.REQUESTS_OUT_FAILED, 1);
+            result.completeExceptionally(new OverloadedException(member, this + " was not sent: " + bound));
         }
 
         void end() {

@@ -15,6 +15,11 @@ public final class HeapBudget {
     private static final int PARTS = 24;
     private static final int LENT_PARTS = 4;
 
+    private static final int ENTRANCE_PARTS = 3;
+
+    /** A larger heap gives the entrance no more room. The loop needs seconds to work off that much. */
+    private static final long MAX_ENTRANCE_BYTES = 2L << 30;
+
     /** Loans and some shares are taken after this reserve, which leaves a small heap room for fixed costs and for garbage. */
     private static final long RESERVE_BYTES = 64L << 20;
 
@@ -84,6 +89,16 @@ public final class HeapBudget {
     /** Counts more bytes, or fewer, of a buffer that keeps to a limit of its own and never borrows. */
     public void count(long more) {
         used.addAndGet(more);
+    }
+
+    /** Returns the share of the calls that wait for the loop, which comes on top of the buffers' shares. */
+    long entranceBytes() {
+        return Math.min(heapBytes / PARTS * ENTRANCE_PARTS, MAX_ENTRANCE_BYTES);
+    }
+
+    /** Returns what the buffers leave empty of all their shares. */
+    long freeBytes() {
+        return maxBytes - used.get();
     }
 
     void countLent(long more) {

@@ -49,7 +49,7 @@ final class ReceivedQuery implements IncomingQuery {
     @Override
     public CompletableFuture<Void> respond(byte[] payload) {
         Bytes content = Bytes.of(requireNonNull(payload, "payload is null"));
-        CompletableFuture<Void> sent = context.promises().attempt((node, now, out) -> {
+        CompletableFuture<Void> sent = context.promises().attempt(payload.length, (node, now, out) -> {
             try {
                 node.answer(asked.time(), asked.id(), content, now, out);
             } catch (IllegalArgumentException tooLong) {

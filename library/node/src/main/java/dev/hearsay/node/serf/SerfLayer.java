@@ -89,15 +89,17 @@ public final class SerfLayer {
         long number = lastNumber.incrementAndGet();
         PendingQuery query = new PendingQuery(
                 context.loop(), listener, onEnd, context.callbacks().behindFutures(), dropped);
-        var unused = result.whenComplete((any, failure) -> {
-            if (failure != null) {
-                context.loop().command(() -> abandon(number));
-            }
-        });
-        context.loop().command(() -> {
+        boolean posted = context.promises().post(result, question.payload().length(), () -> {
             pending.put(number, query);
             context.promises().attempt(result, (node, now, out) -> node.ask(number, question, now, out));
         });
+        if (posted) {
+            var unused = result.whenComplete((any, failure) -> {
+                if (failure != null) {
+                    context.loop().command(() -> abandon(number));
+                }
+            });
+        }
     }
 
     private void abandon(long number) {

@@ -1,29 +1,19 @@
 package dev.hearsay.node.state;
 
-import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.Entrance;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs this process's updates of a register one after the other, so that each reads what the last one wrote. A burst of updates
  * would otherwise leave as many concurrent values. Any thread.
  */
 final class RegisterUpdates {
-    /** So many updates may wait in a large heap, for all registers. As many writes may wait for the disk. */
-    private static final int MAX_WAITING = 1 << 16;
-
-    /**
-     * The heap for each update that may wait. What a function has captured cannot be measured, so this assumes a value of
-     * 64 KiB, and gives all updates a quarter of the heap.
-     */
-    private static final int HEAP_BYTES_PER_UPDATE = 256 << 10;
-
-    private static final long RETRY_MILLIS = 1_000;
+    private static final String CALL = "an update of a register";
 
     /**
      * Reads a register, calls the application's function, and writes.
@@ -45,7 +35,6 @@ final class RegisterUpdates {
     private record Pending(CompletableFuture<Void> visible, boolean posted) {}
 
     private final FeatureContext context;
-    private final AtomicInteger waiting = new AtomicInteger();
 
     /** The last write of each register. */
     private final Map<String, Pending> last = new ConcurrentHashMap<>();
@@ -78,22 +67,18 @@ final class RegisterUpdates {
     <V> CompletableFuture<V> add(String register, Update<V> update) {
         Promises promises = context.promises();
         CompletableFuture<V> promise = promises.make();
-        long limit = Math.min(MAX_WAITING, context.loop().maxHeapBytes() / HEAP_BYTES_PER_UPDATE);
-        if (waiting.get() >= limit) {
-            fail(
-                    promise,
-                    new StateOverrun(
-                            limit + " updates of registers are waiting: wait for their futures", RETRY_MILLIS));
+        Entrance entrance = promises.entrance();
+        if (!entrance.enter(Entrance.Kind.UPDATE, 0)) {
+            promises.reported(CALL, promise).completeExceptionally(StateWriter.overrun(entrance));
             return promise;
         }
         RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
         CompletableFuture<Void> visible = new CompletableFuture<>();
-        waiting.incrementAndGet();
         Pending mine = new Pending(visible, false);
         Pending before = last.put(register, mine);
         var unusedCleanup = visible.thenRun(() -> {
             last.remove(register, mine);
-            waiting.decrementAndGet();
+            entrance.leave(Entrance.Kind.UPDATE, 0);
             work.close();
         });
         if (before == null) {
@@ -123,11 +108,7 @@ final class RegisterUpdates {
             });
         } catch (RuntimeException | Error e) {
             visible.complete(null);
-            fail(promise, e);
+            context.promises().fail(context.promises().reported(CALL, promise), e);
         }
-    }
-
-    private void fail(CompletableFuture<?> promise, Throwable failure) {
-        context.promises().fail(context.promises().reported("an update of a register", promise), failure);
     }
 }

@@ -19,6 +19,7 @@ import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
 import dev.hearsay.node.runtime.BufferPool;
+import dev.hearsay.node.runtime.Entrance;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,8 +68,6 @@ final class StateWriter {
     /** The bytes of all writes that wait for the store. */
     private final BufferPool.Account unsavedBytes;
 
-    private final PostedWrites posted;
-
     StateWriter(FeatureContext context, @Nullable StateStore store, WritePace pace) {
         this(
                 context,
@@ -76,11 +75,7 @@ final class StateWriter {
                 pace,
                 null,
                 new AtomicLong(),
-                BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE),
-                new PostedWrites(
-                        context.loop().maxHeapBytes(),
-                        () -> !context.promises().refusesCalls()
-                                && context.loop().pauseCaller()));
+                BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE));
     }
 
     private StateWriter(
@@ -89,8 +84,7 @@ final class StateWriter {
             WritePace pace,
             @Nullable Confirmer confirmer,
             AtomicLong unconfirmed,
-            BufferPool.Account unsavedBytes,
-            PostedWrites posted) {
+            BufferPool.Account unsavedBytes) {
         this.context = context;
         this.config = context.setup().state();
         this.store = store;
@@ -98,12 +92,11 @@ final class StateWriter {
         this.confirmer = confirmer;
         this.unconfirmed = unconfirmed;
         this.unsavedBytes = unsavedBytes;
-        this.posted = posted;
     }
 
     /** Returns a writer whose writes also wait for confirmation. */
     StateWriter confirming(Confirmer by) {
-        return new StateWriter(context, store, pace, by, unconfirmed, unsavedBytes, posted);
+        return new StateWriter(context, store, pace, by, unconfirmed, unsavedBytes);
     }
 
     void addFigures(Map<String, Long> figures) {
@@ -139,15 +132,14 @@ final class StateWriter {
     }
 
     /**
-     * Posts a write to the loop. Any thread, which {@link PostedWrites} may slow.
+     * Posts a write to the loop. Any thread, which the {@link Entrance} may slow.
      *
      * @param write makes it, or throws {@link IllegalArgumentException}, which fails the future
      */
     <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
         return post(promise -> {
             Write made = write.get();
-            return posted.admit(
-                    made.contentBytes(), new Call<>(List.of(List.of(made)).iterator(), result, promise));
+            return enter(made.contentBytes(), new Call<>(List.of(List.of(made)).iterator(), result, promise));
         });
     }
 
@@ -158,26 +150,38 @@ final class StateWriter {
             long bytes = all.stream()
                     .mapToLong(put -> Entry.OVERHEAD_BYTES + put.contentBytes())
                     .sum();
-            return posted.admit(bytes, new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise));
+            return enter(bytes, new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise));
         });
     }
 
     /** Clears a collection slice by slice, as {@link #putAll} fills one. */
     CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
-        return post(promise -> posted.admit(0, new Call<>(deletions.get(), StateWriter::nothing, promise)));
+        return post(promise -> enter(0, new Call<>(deletions.get(), StateWriter::nothing, promise)));
     }
 
-    private <T> CompletableFuture<T> post(Function<CompletableFuture<T>, Runnable> call) {
+    /** @param posts makes the call and posts it, and returns whether there was room */
+    private <T> CompletableFuture<T> post(Predicate<CompletableFuture<T>> posts) {
         if (confirmer != null) {
             context.lifecycle().beginJoin();
         }
         CompletableFuture<T> promise = context.promises().makeForWrite();
         try {
-            context.loop().command(call.apply(promise));
-        } catch (IllegalArgumentException | StateOverrun e) {
+            if (!posts.test(promise)) {
+                promise.completeExceptionally(overrun(context.promises().entrance()));
+            }
+        } catch (IllegalArgumentException e) {
             context.promises().fail(promise, e);
         }
         return promise;
+    }
+
+    private boolean enter(long contentBytes, Call<?> call) {
+        return context.promises().post(Entrance.Kind.WRITE, contentBytes, call);
+    }
+
+    /** Returns the failure of a write or an update that the entrance has refused. */
+    static StateOverrun overrun(Entrance entrance) {
+        return new StateOverrun(entrance.refusal(), Entrance.RETRY_MILLIS);
     }
 
     private void admit(StateStore disk) {

@@ -3,6 +3,7 @@ package dev.hearsay.node.topic;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.node.callback.PromiseGroup;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.Entrance;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +20,7 @@ final class PublishQueue {
     private final FeatureContext context;
     private final Topics topics;
     private final PublishWindow window;
+    private final Entrance entrance;
     private final Queue<Publication> waiting = new ArrayDeque<>();
 
     /** By topic, the waiting publication that further messages may join. */
@@ -28,15 +30,21 @@ final class PublishQueue {
         this.context = context;
         this.topics = topics;
         this.window = window;
+        this.entrance = context.promises().entrance();
     }
 
     /** Publishes a payload, which must not change afterwards. */
     CompletableFuture<Void> publish(String topic, byte[] payload) {
         context.lifecycle().beginJoin();
         CompletableFuture<Void> future;
+        long weight = Batch.weight(payload);
+        if (!entrance.enter(Entrance.Kind.PUBLISH, weight)) {
+            return refuse(topic, entrance.refusal());
+        }
         synchronized (this) {
-            if (!window.reserve(topic, Batch.weight(payload))) {
-                return refuse(topic);
+            if (!window.reserve(topic, weight)) {
+                entrance.leave(Entrance.Kind.PUBLISH, weight);
+                return refuse(topic, window.rule());
             }
             Publication publication = open.get(topic);
             if (publication != null && publication.hasRoomFor(payload)) {
@@ -56,9 +64,9 @@ final class PublishQueue {
         return future;
     }
 
-    private CompletableFuture<Void> refuse(String topic) {
+    private CompletableFuture<Void> refuse(String topic, String reason) {
         PromiseGroup refused = context.promises().makeGroup(CALL);
-        refused.settle(new OverloadedException(context.name(), "cannot publish to '" + topic + "': " + window.rule()));
+        refused.settle(new OverloadedException(context.name(), "cannot publish to '" + topic + "': " + reason));
         return refused.add();
     }
 
@@ -79,6 +87,7 @@ final class PublishQueue {
         PromiseGroup futures = publication.futures();
         Batch batch = publication.batch();
         long weight = batch.weight();
+        entrance.leave(Entrance.Kind.PUBLISH, weight);
         topics.publish(topic, batch, failure -> {
             window.release(topic, weight);
             futures.settle(failure);

@@ -1,0 +1,160 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.callback.Promises;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Threads that never wait for their futures, with default limits in a heap of 128 MB, beside a member that is paused. */
+@Tag("slow")
+class FloodTest {
+    private static final String SURVIVED = "all calls have ended, and the next one works: ";
+    private static final RequestType<byte[], byte[]> TYPE = RequestType.of("update");
+
+    enum Call {
+        REQUEST,
+        CANCELLED_REQUEST,
+        MESSAGE,
+        KEY_REQUEST,
+        ENTITY_REQUEST,
+        PUBLISH,
+        EVENT,
+        WRITE,
+        REGISTER_UPDATE,
+        QUESTION
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void floodOfOneCallEndsInRefusals(Call call) throws Exception {
+        assertSurvives(Stream.of(call));
+    }
+
+    @Test
+    void floodOfAllCallsEndsInRefusals() throws Exception {
+        assertSurvives(Stream.of(Call.values()));
+    }
+
+    private static void assertSurvives(Stream<Call> calls) throws Exception {
+        String output = Child.run(
+                "export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError",
+                Flood.class,
+                calls.map(Call::name).toArray(String[]::new));
+        assertTrue(output.contains(SURVIVED), output);
+    }
+
+    /** Makes each named call from a thread of its own, first with small payloads and then with large ones. */
+    static final class Flood {
+        private static final int SMALL_CALLS = 150_000;
+        private static final int LARGE_CALLS = 5_000;
+
+        private final Cluster member;
+        private final Partitions partitions;
+        private final Entities<String> entities;
+        private final AtomicInteger open = new AtomicInteger();
+        private final Map<String, Integer> outcomes = new ConcurrentHashMap<>();
+
+        private Flood(Cluster member) {
+            this.member = member;
+            this.partitions = member.partitions()
+                    .count(8)
+                    .onRequest(TYPE, request -> new byte[1])
+                    .build();
+            this.entities = member.entities("product", key -> key)
+                    .onRequest(TYPE, (product, row) -> new byte[1])
+                    .build();
+        }
+
+        public static void main(String[] calls) throws Exception {
+            Flood flood = new Flood(builder("a").start());
+            Cluster other = builder("b")
+                    .runtime(new HearsayRuntime(1))
+                    .executor(Runnable::run)
+                    .start();
+            other.topic("news").subscribe(message -> {});
+            Nodes.join(flood.member, other);
+            flood.entities.request("first", TYPE, new byte[1]).join();
+            pause(other);
+
+            List<Thread> threads = Stream.of(calls)
+                    .map(call -> new Thread(() -> flood.run(Call.valueOf(call), calls.length)))
+                    .toList();
+            threads.forEach(Thread::start);
+            for (Thread thread : threads) {
+                thread.join();
+            }
+            Await.until("all calls have ended", Duration.ofMinutes(1), () -> flood.open.get() == 0);
+            flood.entities.request("last", TYPE, new byte[1]).join();
+            System.out.println(SURVIVED + flood.outcomes);
+            Runtime.getRuntime().halt(0);
+        }
+
+        private static Hearsay.Builder builder(String name) {
+            return Hearsay.builder().name(name).bind("127.0.0.1", 0);
+        }
+
+        /** The member's executor runs the listener on its loop, which then stands still. */
+        private static void pause(Cluster member) {
+            CompletableFuture<Void> paused = new CompletableFuture<>();
+            member.onUserEvent(event -> {
+                paused.complete(null);
+                new CompletableFuture<Void>().join();
+            });
+            var unused = member.event("pause", new byte[0], false);
+            paused.join();
+        }
+
+        private void run(Call call, int threads) {
+            int small = SMALL_CALLS / Math.min(threads, 3);
+            for (int i = 0; i < small + LARGE_CALLS; i++) {
+                boolean large = i >= small;
+                open.incrementAndGet();
+                var unused = make(call, "k" + i % 100, new byte[large ? 60_000 : 400])
+                        .whenComplete((value, failure) -> onEnd(call, failure));
+            }
+        }
+
+        private CompletableFuture<?> make(Call call, String key, byte[] payload) {
+            return switch (call) {
+                case REQUEST -> member.request("b", TYPE, payload);
+                case CANCELLED_REQUEST -> {
+                    var unused = member.request("a", TYPE, payload).cancel(false);
+                    yield CompletableFuture.completedFuture(null);
+                }
+                case MESSAGE -> member.send("b", TYPE, payload);
+                case KEY_REQUEST -> partitions.request(key, TYPE, payload);
+                case ENTITY_REQUEST -> entities.request(key, TYPE, payload);
+                case PUBLISH -> member.topic("news").publish(payload);
+                case EVENT -> member.event(key, payload, false);
+                case WRITE -> member.state().map("rows", Codec.BYTES).put(key, payload);
+                case REGISTER_UPDATE ->
+                    member.state().register("row", Codec.BYTES).update(values -> payload);
+                case QUESTION -> member.coordinates();
+            };
+        }
+
+        private void onEnd(Call call, Throwable failure) {
+            String outcome = failure == null
+                    ? "done"
+                    : Promises.cause(failure).getClass().getSimpleName();
+            outcomes.merge(call + " " + outcome, 1, Integer::sum);
+            open.decrementAndGet();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package dev.hearsay.node.runtime;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Admits calls to the loop, whose queue has no bound of its own. A thread that never waits for its futures is faster than the
+ * loop, so each call is counted on the caller's thread, until the loop takes it. Any thread.
+ *
+ * <p>The calls of all kinds share an eighth of the heap, and borrow as much again while the {@link HeapBudget} has room. Beyond
+ * that limit they are refused. Each kind is guaranteed a small part, so that a flood of one kind does not shut out the others.
+ *
+ * <p>A write waits instead, and already when the writes alone fill the share. That leaves room for writers that cannot wait.
+ *
+ * <p>What frees something does not come here, and is never refused: releases, cancellations and stops.
+ */
+public final class Entrance {
+    /** When a refused caller should try again. A guess. */
+    public static final long RETRY_MILLIS = 100;
+
+    /** After so many pauses in which the loop has taken no write, it may be waiting for the caller. About 5 s. */
+    static final int MAX_IDLE_PAUSES = 5_000;
+
+    /** A kind is guaranteed an eighth of the share. */
+    private static final int GUARANTEE_DIVISOR = 8;
+
+    /** The kinds of calls, each with the heap that one call takes besides its content. */
+    public enum Kind {
+        WRITE(400),
+        /** An update of a register. What its function has captured cannot be measured, so this assumes the largest value. */
+        UPDATE(64 << 10),
+        /** To a member, a key or an entity. */
+        REQUEST(600),
+        /** The weight of a message includes its overhead. */
+        PUBLISH(0),
+        /** Any other call, such as an event, a query or a change of tags. */
+        COMMAND(1_000);
+
+        private final int overheadBytes;
+
+        Kind(int overheadBytes) {
+            this.overheadBytes = overheadBytes;
+        }
+    }
+
+    private final HeapBudget budget;
+    private final long shareBytes;
+    private final BooleanSupplier pause;
+    private final AtomicLong[] bytes = new AtomicLong[Kind.values().length];
+    private final AtomicLong writesTaken = new AtomicLong();
+
+    /** That number when a writer last gave up. Nobody waits again until the loop has moved on. */
+    private volatile long stalledAt = -1;
+
+    /** @param pause lets the caller sleep for about a millisecond, or returns false if it must not wait */
+    public Entrance(HeapBudget budget, BooleanSupplier pause) {
+        this.budget = budget;
+        this.shareBytes = budget.entranceBytes();
+        this.pause = pause;
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = new AtomicLong();
+        }
+    }
+
+    /** Counts a call until {@link #leave}, or returns false if there is no room for it. A write may wait first. */
+    public boolean enter(Kind kind, long contentBytes) {
+        long counted = counted(kind, contentBytes);
+        if (kind == Kind.WRITE) {
+            awaitRoom(counted);
+        }
+        if (!hasRoom(kind, counted)) {
+            return false;
+        }
+        bytes[kind.ordinal()].addAndGet(counted);
+        return true;
+    }
+
+    /** Ends the count of a call, or of several whose kind has no overhead. */
+    public void leave(Kind kind, long contentBytes) {
+        bytes[kind.ordinal()].addAndGet(-counted(kind, contentBytes));
+        if (kind == Kind.WRITE) {
+            writesTaken.incrementAndGet();
+        }
+    }
+
+    /** Returns why a call is refused. */
+    public String refusal() {
+        return "calls that count as " + total() + " bytes wait for the event loop: wait for their futures";
+    }
+
+    private long counted(Kind kind, long contentBytes) {
+        // One huge putAll must not have other writers refused.
+        return kind.overheadBytes + (kind == Kind.WRITE ? Math.min(contentBytes, shareBytes / 2) : contentBytes);
+    }
+
+    private boolean hasRoom(Kind kind, long counted) {
+        return bytes[kind.ordinal()].get() <= shareBytes / GUARANTEE_DIVISOR
+                || total() + counted <= Math.max(shareBytes, Math.min(2 * shareBytes, budget.freeBytes()));
+    }
+
+    private long total() {
+        long total = 0;
+        for (AtomicLong ofKind : bytes) {
+            total += ofKind.get();
+        }
+        return total;
+    }
+
+    private void awaitRoom(long counted) {
+        for (int idle = 0; bytes[Kind.WRITE.ordinal()].get() > shareBytes || !hasRoom(Kind.WRITE, counted); ) {
+            long before = writesTaken.get();
+            if (before == stalledAt || !pause.getAsBoolean()) {
+                return;
+            }
+            idle = writesTaken.get() == before ? idle + 1 : 0;
+            if (idle == MAX_IDLE_PAUSES) {
+                stalledAt = before;
+            }
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.hearsay.node.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.node.runtime.Entrance.Kind;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class EntranceTest {
+    /** Each write counts as 1,000 bytes, so writers are slowed beyond 12 writes, and refused beyond 24. */
+    private static final int WRITE_BYTES = 600;
+
+    private final HeapBudget budget = new HeapBudget(96_000);
+    private Entrance entrance = new Entrance(budget, () -> false);
+    private int pauses;
+    private int taken;
+
+    private void pauseWith(BooleanSupplier pause) {
+        entrance = new Entrance(budget, pause);
+    }
+
+    /** Returns how many of that many writes are admitted. */
+    private int write(int count) {
+        int admitted = 0;
+        for (int i = 0; i < count; i++) {
+            admitted += entrance.enter(Kind.WRITE, WRITE_BYTES) ? 1 : 0;
+        }
+        return admitted;
+    }
+
+    private void takeWrite() {
+        taken++;
+        entrance.leave(Kind.WRITE, WRITE_BYTES);
+    }
+
+    @Test
+    void writerWaitsForALoopThatIsSlowButMoves() {
+        pauseWith(() -> {
+            if (++pauses % (Entrance.MAX_IDLE_PAUSES - 1) == 0) {
+                takeWrite();
+            }
+            return true;
+        });
+        assertEquals(100, write(100));
+        assertEquals(13, 100 - taken);
+    }
+
+    @Test
+    void writerThatMustNotWaitHasRoomBesideThoseThatWait() {
+        assertEquals(24, write(100));
+    }
+
+    @Test
+    void stalledLoopHoldsItsWritersOnlyOnceUntilItMovesAgain() {
+        pauseWith(() -> ++pauses > 0);
+        assertEquals(24, write(100));
+        assertEquals(Entrance.MAX_IDLE_PAUSES, pauses);
+
+        takeWrite();
+        assertEquals(1, write(1));
+        assertTrue(pauses > Entrance.MAX_IDLE_PAUSES);
+    }
+
+    @Test
+    void oneHugeWriteLeavesRoomForOthers() {
+        assertTrue(entrance.enter(Kind.WRITE, 96_000));
+        assertEquals(10, write(10));
+    }
+
+    @Test
+    void fullBuffersLeaveTheCallsOnlyTheirShare() {
+        budget.count(budget.freeBytes());
+        assertEquals(12, write(100));
+    }
+
+    @Test
+    void kindsShareOneLimit() {
+        assertTrue(entrance.enter(Kind.PUBLISH, 20_000));
+        assertEquals(4, write(100));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WRITE")
+    void otherCallsAreRefusedAtOnceButNeverShutOut(Kind kind) {
+        pauseWith(() -> ++pauses > 0);
+        write(100);
+        pauses = 0;
+
+        assertTrue(entrance.enter(kind, 2_000));
+        assertFalse(entrance.enter(kind, 2_000));
+        entrance.leave(kind, 2_000);
+        assertTrue(entrance.enter(kind, 2_000));
+        assertEquals(0, pauses);
+    }
+}
