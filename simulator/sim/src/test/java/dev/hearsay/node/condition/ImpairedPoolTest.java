@@ -82,6 +82,7 @@ class ImpairedPoolTest {
             pool.await(map(writer).remove("k" + i), MINUTE);
         }
         assertTrue(refusal(pool).contains("Room returns in about 61 minutes"));
+        assertTrue(refusal(pool).matches(".*A lower graceNanos .* can then bring deleted values back.*"));
         pool.run(MINUTE.multipliedBy(70));
         write(pool, 500, 501);
         assertFalse(conditions(writer).contains("state_full"));

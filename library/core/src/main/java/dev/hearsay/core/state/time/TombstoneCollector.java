@@ -236,6 +236,10 @@ public final class TombstoneCollector {
     /** Returns a sentence for the writer to a full state. */
     public String whenRoomReturns(long now) {
         String rule = "A deleted entry frees its place after " + minutes(leastAgeMillis());
+        if (!hasOnlyCopy() && table.size() > table.live()) {
+            rule += ". A lower graceNanos (state_grace) shortens that, but a member that is away for longer can then"
+                    + " bring deleted values back";
+        }
         Entry first = table.firstEnding();
         // Running members renew their facts, so the end of a fact promises no room.
         if (first == null || (first.id().kind() == StateKind.FACT && table.size() == table.live())) {
