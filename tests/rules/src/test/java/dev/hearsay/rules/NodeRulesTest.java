@@ -37,8 +37,8 @@ class NodeRulesTest {
 
     private static final String CLUSTER_METHODS = """
             announceRestart beforeLeave changeTags close closed conditions cooldowns coordinate coordinates entities event
-            feature forceLeave gracefulLeave join keys leases leave lifecycle listen member members onQuery onReach
-            onRequest onRequestAsync onShutdown onUserEvent partitions phi pool query ready removeTag request
+            feature forceLeave gracefulLeave join keys leases leave lifecycle listen liveMembers member members onQuery
+            onReach onRequest onRequestAsync onShutdown onUserEvent partitions phi pool query ready removeTag request
             roundTrip seeds self send services shutdown state stats suspicions tag tags topic wire""";
 
     private static final Repository repository = Repository.here();

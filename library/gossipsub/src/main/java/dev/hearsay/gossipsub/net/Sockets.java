@@ -35,7 +35,8 @@ record Sockets(List<ServerSocketChannel> channels, List<Multiaddr> addresses) {
                 sockets.add(address.withoutPeerId(), listen);
             } catch (IOException | UnsupportedOperationException e) {
                 sockets.close();
-                throw new PeerException("cannot listen on " + address + ": " + describe(e) + advice(e, address), e);
+                throw new PeerException(
+                        "cannot listen on " + address + ": " + describe(e) + advice(e, address), e, false, true);
             }
         }
         sockets.addresses.sort(Comparator.comparing(Multiaddr::isPrivate).thenComparing(Multiaddr::isLoopback));

@@ -2,6 +2,7 @@ package dev.hearsay.node.callback;
 
 import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Refusals;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Node;
 import dev.hearsay.node.runtime.Entrance;
@@ -174,7 +175,7 @@ public final class Promises {
     }
 
     /**
-     * Gives a call to the loop, which skips it if the node has stopped. Returns false if there is no room for the call. Its
+     * Gives a call to the loop, which skips it if the node is closing. Returns false if there is no room for the call. Its
      * future must then fail with {@code completeExceptionally}, because a task on the application's executor would pile up too.
      */
     public boolean post(Kind kind, long contentBytes, Runnable call) {
@@ -183,7 +184,8 @@ public final class Promises {
         }
         loop.execute(() -> {
             entrance.leave(kind, contentBytes);
-            if (!loop.stopped()) {
+            // The future of a late call has failed already, and says that nothing has changed.
+            if (!closing && !loop.stopped()) {
                 call.run();
             }
         });
@@ -225,7 +227,7 @@ public final class Promises {
                 input.apply(node, now, out);
             } catch (IllegalArgumentException | IllegalStateException e) {
                 refused[0] = true;
-                fail(promise, e);
+                fail(promise, Refusals.of(e));
             }
         });
         return !refused[0];
@@ -249,8 +251,10 @@ public final class Promises {
     /** Fails all pending futures, because the node has stopped. */
     public void close() {
         made.putAll(requests);
-        made.values().forEach(promise -> fail(promise, closedFailure("")));
-        writes.values().forEach(promise -> fail(promise, closedFailure(": the write may have been applied")));
+        made.values().forEach(promise -> fail(promise, closedFailure(Verdict.ABANDONED, "")));
+        writes.values()
+                .forEach(promise ->
+                        fail(promise, closedFailure(Verdict.ABANDONED, ": the write may have been applied")));
     }
 
     /** Completes a future. Waiting threads go on at once, and chained functions run on the application's executor. */
@@ -316,8 +320,12 @@ public final class Promises {
 
     /** Returns the failure of a call to a closed member. The detail follows the words "is closed". */
     public IllegalStateException closedFailure(String detail) {
+        return closedFailure(Verdict.REFUSED, detail);
+    }
+
+    private IllegalStateException closedFailure(Verdict verdict, String detail) {
         String advice = closingAdvice.isEmpty() ? "" : ". " + closingAdvice;
-        return new IllegalStateException("member '" + node + "' is closed" + detail + advice);
+        return new HearsayStateException(verdict, "member '" + node + "' is closed" + detail + advice);
     }
 
     /** Returns the failure of a write that comes too late for the handoff. */

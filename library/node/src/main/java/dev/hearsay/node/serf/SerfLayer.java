@@ -5,6 +5,9 @@ import dev.hearsay.api.Keys;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
+import dev.hearsay.api.internal.HearsayArgumentException;
+import dev.hearsay.api.internal.Refusals;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.query.Question;
@@ -49,14 +52,14 @@ public final class SerfLayer {
         boolean reachability =
                 request.name().equals(Replies.PING) && request.payload().length() == 0;
         if (request.name().startsWith(Replies.INTERNAL) && !reachability) {
-            return CompletableFuture.failedFuture(
-                    new IllegalArgumentException("Queries cannot contain the '" + Replies.INTERNAL + "' prefix"));
+            return CompletableFuture.failedFuture(new HearsayArgumentException(
+                    Verdict.REFUSED, "Queries cannot contain the '" + Replies.INTERNAL + "' prefix"));
         }
         List<Bytes> filters;
         try {
             filters = QueryFilters.encode(request.nodes(), request.tags());
         } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(e);
+            return CompletableFuture.failedFuture(Refusals.of(e));
         }
         return ask(
                 new Question(

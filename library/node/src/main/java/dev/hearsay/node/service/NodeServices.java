@@ -3,6 +3,7 @@ package dev.hearsay.node.service;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.Refusals;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.HealthStatus;
@@ -470,7 +471,7 @@ public final class NodeServices implements Services, HandsOver {
             try {
                 context.promises().complete(promise, change.get());
             } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException refused) {
-                context.promises().fail(promise, refused);
+                context.promises().fail(promise, Refusals.of(refused));
             }
         });
         return promise;

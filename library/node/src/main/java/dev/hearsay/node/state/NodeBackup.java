@@ -88,6 +88,9 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         requireNonNull(in, "in is null");
         requireNonNull(existing, "existing is null");
         checkReady();
+        if (context.closed()) {
+            return CompletableFuture.failedFuture(context.promises().closedFailure(""));
+        }
         if (!importing.compareAndSet(false, true)) {
             throw new BackupNotNow("another import is running on this member: try again when it has ended");
         }

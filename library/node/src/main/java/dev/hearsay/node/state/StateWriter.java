@@ -5,6 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
+import dev.hearsay.api.internal.HearsayIOException;
+import dev.hearsay.api.internal.HearsayOverrunException;
+import dev.hearsay.api.internal.Refusals;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
@@ -170,7 +174,7 @@ final class StateWriter {
                 promise.completeExceptionally(overrun(context.promises().entrance()));
             }
         } catch (IllegalArgumentException e) {
-            context.promises().fail(promise, e);
+            context.promises().fail(promise, Refusals.of(e));
         }
         return promise;
     }
@@ -181,7 +185,7 @@ final class StateWriter {
 
     /** Returns the failure of a write or an update that the entrance has refused. */
     static StateOverrun overrun(Entrance entrance) {
-        return new StateOverrun(entrance.refusal(), Entrance.RETRY_MILLIS);
+        return new HearsayOverrunException(Verdict.NOT_NOW, entrance.refusal(), Entrance.RETRY_MILLIS);
     }
 
     private void admit(StateStore disk) {
@@ -227,6 +231,9 @@ final class StateWriter {
         /** Makes a leave wait for the remaining slices, and for confirmations. */
         private RunningWork.@Nullable Task work;
 
+        /** Whether any write of the call has been applied. */
+        private boolean changed;
+
         /** What the last slice has written, and the backlog after it. */
         private long bytes;
 
@@ -249,7 +256,7 @@ final class StateWriter {
 
         @Override
         public void run() {
-            if (context.loop().stopped() || !context.promises().attempt(promise, this::applySlice)) {
+            if (context.loop().stopped() || !context.promises().attempt(promise, this::applyOrRefuse)) {
                 return;
             }
             if (work == null && (slices.hasNext() || confirmer != null)) {
@@ -286,9 +293,17 @@ final class StateWriter {
             return CompletableFuture.allOf(paced, ended);
         }
 
+        private void applyOrRefuse(Node node, long now, Outbox out) {
+            try {
+                applySlice(node, now, out);
+            } catch (IllegalArgumentException | IllegalStateException refusal) {
+                throw changed ? Refusals.ofRest(refusal) : refusal;
+            }
+        }
+
         private void applySlice(Node node, long now, Outbox out) {
             if (context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0) {
-                throw context.promises().leavingFailure(work != null);
+                throw context.promises().leavingFailure(changed);
             }
             SharedState state = node.state();
             if (store != null) {
@@ -299,6 +314,7 @@ final class StateWriter {
             footprint = confirmer == null ? List.of() : new ArrayList<>();
             for (Write write : slices.next()) {
                 List<Entry> written = state.write(write, now, out);
+                changed |= !written.isEmpty();
                 value = result.of(written, state, now);
                 if (confirmer != null) {
                     if (written.isEmpty() && write instanceof Write.MapRemove remove) {
@@ -320,7 +336,8 @@ final class StateWriter {
             if (failure == null) {
                 var unused = released.thenRun(this::proceed);
             } else {
-                context.promises().fail(promise, failure);
+                context.promises()
+                        .fail(promise, new HearsayIOException(Verdict.UNCONFIRMED, failure.getMessage(), failure));
             }
         }
 
