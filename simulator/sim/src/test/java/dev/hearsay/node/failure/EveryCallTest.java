@@ -122,7 +122,7 @@ class EveryCallTest {
         Map<String, String> others = otherThan(calls, "effect, no retry");
         assertEquals(Set.of("Cluster.ready[]", "Lifecycle.ready[]", "Partitions.loaded[]"), others.keySet());
         assertEquals(Set.of("no effect, no retry"), Set.copyOf(others.values()), "these calls only wait");
-        assertTrue(scene.effects().contains("request"), scene.effects().toString());
+        assertTrue(scene.effects().contains("query"), scene.effects().toString());
     }
 
     private static Map<String, String> otherThan(Map<String, CompletableFuture<?>> calls, String right) {
