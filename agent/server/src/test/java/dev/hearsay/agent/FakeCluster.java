@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.Condition;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.IncomingQuery;
@@ -55,6 +56,8 @@ public final class FakeCluster implements Cluster {
     public KeyResult keyResult = new KeyResult(2, 2, 0, Map.of(), Map.of(), Map.of());
     /** How suspicious members' silence is; nobody asks unless it {@linkplain #countsHeartbeats counts heartbeats}. */
     public final Map<String, Double> phi = new ConcurrentHashMap<>();
+    /** What is wrong with it. */
+    public final List<Condition> conditions = new CopyOnWriteArrayList<>();
     /** Where members are. */
     public final Map<String, Coordinate> coordinates = new ConcurrentHashMap<>();
 
@@ -294,6 +297,7 @@ public final class FakeCluster implements Cluster {
     }
 
     private static final class IdleLeave implements GracefulLeave {
+        @Deprecated
         @Override
         public void budget(Duration time) {}
 
@@ -326,6 +330,6 @@ public final class FakeCluster implements Cluster {
         if (type == GracefulLeave.class) {
             return type.cast(new IdleLeave());
         }
-        return type == Conditions.class ? type.cast((Conditions) List::of) : Cluster.super.feature(type);
+        return type == Conditions.class ? type.cast((Conditions) () -> conditions) : Cluster.super.feature(type);
     }
 }

@@ -13,6 +13,7 @@ import dev.hearsay.agent.access.Scope;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.Site;
 import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.api.Condition;
 import dev.hearsay.net.Await;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
@@ -96,6 +97,24 @@ class ScopesTest {
                 }
             }
             assertEquals(403, own(site, "web", "GET", "/v1/stream?kind=state"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"state_full", "state_nearly_full", "entries_returned", "values_unreadable"})
+    void healthNamesNoCollectionToATokenWithKeys(String kind) throws Exception {
+        try (Site site = new Site()) {
+            site.host.security = security;
+            site.cluster.conditions.add(new Condition(kind, "map 'salaries'", "raise the limit"));
+            site.cluster.conditions.add(new Condition("cut_off", "it is alone", "check the network"));
+            for (String token : List.of("read", "web", "spring")) {
+                String body = site.send(site.request("/v1/health").header("Authorization", "Bearer " + token + SUFFIX))
+                        .response()
+                        .body();
+                assertEquals(token.equals("read"), body.contains("salaries"), body);
+                assertTrue(
+                        body.contains(kind) && body.contains("raise the limit") && body.contains("it is alone"), body);
+            }
         }
     }
 

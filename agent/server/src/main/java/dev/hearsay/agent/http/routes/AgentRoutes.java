@@ -18,9 +18,10 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Conditions;
+import dev.hearsay.api.Condition;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Lifecycle;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,7 +113,22 @@ final class AgentRoutes {
     record ConditionBody(
             @Field("Its kind, such as cut_off") String name,
             @Field("What is wrong") String detail,
-            @Field("What to do") String remedy) {}
+            @Field("What to do") String remedy) {
+        /** The kinds whose details name collections or keys of the shared state. */
+        private static final Set<String> NAMING_DATA = Set.of(
+                ConditionKind.STATE_FULL.text(),
+                ConditionKind.STATE_NEARLY_FULL.text(),
+                ConditionKind.ENTRIES_RETURNED.text(),
+                ConditionKind.VALUES_UNREADABLE.text());
+
+        static ConditionBody of(Condition condition, Token token) {
+            boolean hidden = token.keys() != null && NAMING_DATA.contains(condition.name());
+            return new ConditionBody(
+                    condition.name(),
+                    hidden ? "(hidden from a token with keys=)" : condition.detail(),
+                    condition.remedy());
+        }
+    }
 
     /** Tags. */
     record TagsBody(
@@ -236,8 +253,8 @@ final class AgentRoutes {
                         HostPort.of(cluster.self().address()).toString(),
                         !Long.valueOf(0).equals(figures.get("hearsay.reached")),
                         word(figures, ADVICE),
-                        Conditions.of(cluster).current().stream()
-                                .map(each -> new ConditionBody(each.name(), each.detail(), each.remedy()))
+                        cluster.conditions().current().stream()
+                                .map(each -> ConditionBody.of(each, call.token()))
                                 .toList()));
     }
 
