@@ -64,6 +64,7 @@ final class ValidateCommand extends CliCommand {
             if (printConfig) {
                 out.println(table(source));
             } else if (!quiet) {
+                settings.notes().forEach(err::println);
                 printTokens(settings);
                 out.println("Configuration is valid!");
             }

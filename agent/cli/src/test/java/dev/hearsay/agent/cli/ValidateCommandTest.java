@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code hearsay validate}, and {@code -print-config}, which starts nothing. */
 class ValidateCommandTest {
@@ -35,6 +37,23 @@ class ValidateCommandTest {
                 "Warning: 'RejoinAfterLeave' enabled without snapshot file\n", err.toString(StandardCharsets.UTF_8));
         assertEquals(0, run("validate", "-quiet", folder.toString()));
         assertEquals("", out.toString(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'client_addr = \"127.0.0.1\"', true, true",
+        "'server = false, leave_on_terminate = true', false, true",
+        "'server = false, leave_on_terminate = false', false, true",
+        "'node_name = \"a\"', false, false"
+    })
+    void consulsFilesGetNotesOnLeavingAndSystemd(String lines, boolean leave, boolean notify) throws IOException {
+        write("consul.hcl", lines.replace(", ", "\n"));
+        assertEquals(0, run("validate", folder.toString()));
+        String said = err.toString(StandardCharsets.UTF_8);
+        assertEquals(leave, said.contains("leave_on_terminate"), said);
+        assertEquals(notify, said.contains("NotifyAccess=all"), said);
+        assertEquals(0, run("validate", "-quiet", folder.toString()));
+        assertEquals("", err.toString(StandardCharsets.UTF_8));
     }
 
     @Test

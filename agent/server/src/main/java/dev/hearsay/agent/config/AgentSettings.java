@@ -33,11 +33,13 @@ public final class AgentSettings {
     private final Map<Setting, Object> values;
     private final Set<Setting> written;
     private final List<String> warnings;
+    private final List<String> notes;
 
-    AgentSettings(Map<Setting, Object> values, Set<Setting> written, List<String> warnings) {
+    AgentSettings(Map<Setting, Object> values, Set<Setting> written, List<String> warnings, List<String> notes) {
         this.values = values;
         this.written = written;
         this.warnings = warnings;
+        this.notes = notes;
     }
 
     /**
@@ -62,7 +64,7 @@ public final class AgentSettings {
                 }
             }
         }
-        return new AgentSettings(changed, written, warnings);
+        return new AgentSettings(changed, written, warnings, notes);
     }
 
     /** Returns the keys of the settings that differ in the others, and that only a restart changes. */
@@ -93,6 +95,11 @@ public final class AgentSettings {
     /** Returns the warnings for the operator, one line each. */
     public List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /** Returns advice that is worth a line when the files are checked, but not at every start. */
+    public List<String> notes() {
+        return List.copyOf(notes);
     }
 
     /** Returns whether the setting has a value, given or by default, other than {@code off}. */

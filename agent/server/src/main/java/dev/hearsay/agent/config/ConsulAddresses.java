@@ -57,7 +57,17 @@ final class ConsulAddresses {
                     () -> add(settings, Setting.CONSUL_ADDR, "ports." + scheme, "addresses." + scheme, "client_addr"));
             mistakes.check(() -> add(settings, Setting.DNS_ADDR, "ports.dns", "addresses.dns", "client_addr"));
             warnOfConsulsPort(settings);
+            noteDifferences(settings);
         }
+    }
+
+    private static void noteDifferences(SettingsBuilder settings) {
+        if (settings.last(Setting.LEAVE_ON_TERMINATE) == null) {
+            settings.note(
+                    "unlike Consul's clients, this agent does not leave on SIGTERM, so a retired host stays listed as failed, with critical instances. Set leave_on_terminate to true to leave");
+        }
+        settings.note(
+                "if you keep Consul's systemd unit with Type=notify, add NotifyAccess=all, or every start times out");
     }
 
     /** The first of the hosts' keys that is set counts. */

@@ -40,6 +40,7 @@ final class SettingsBuilder {
     private final Map<Setting, Object> values = new EnumMap<>(Setting.class);
     private final Map<Setting, List<RawValue>> written = new EnumMap<>(Setting.class);
     private final List<String> warnings;
+    private final List<String> notes = new ArrayList<>();
     /** The values so far. */
     private final AgentSettings settings;
 
@@ -49,7 +50,7 @@ final class SettingsBuilder {
     SettingsBuilder(Mistakes mistakes) throws ConfigException {
         this.mistakes = mistakes;
         this.warnings = mistakes.warnings;
-        this.settings = new AgentSettings(values, written.keySet(), warnings);
+        this.settings = new AgentSettings(values, written.keySet(), warnings, notes);
         for (Setting setting : Setting.values()) {
             if (!setting.initial().isEmpty()) {
                 put(setting, setting.row().read(RawValue.initial(setting)));
@@ -66,6 +67,11 @@ final class SettingsBuilder {
         } catch (ConfigException e) {
             mistakes.add(setting, e);
         }
+    }
+
+    /** Adds to {@link AgentSettings#notes}. */
+    void note(String line) {
+        notes.add("Note: " + line);
     }
 
     /** Changes a default. */
