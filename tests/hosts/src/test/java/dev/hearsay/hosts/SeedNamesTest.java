@@ -1,12 +1,15 @@
 package dev.hearsay.hosts;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.net.Await;
 import dev.hearsay.net.dns.SmallDns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -51,6 +54,34 @@ class SeedNamesTest {
 
             first.awaitStatus("b", "alive");
             second.awaitStatus("a", "alive");
+        }
+    }
+
+    /** The seeds are those of the chart with {@code clusterDomain}. */
+    @Test
+    void fullNamesNeedNoSearchDomain() throws Exception {
+        try (Network network = Network.create()) {
+            Host pod = network.host("a").plug("eth0", "lan", "10.2.0.1/24");
+            startDns(pod);
+            service(" 10.2.0.1 10.2.0.2");
+            network.host("broken").plug("eth0", "lan", "10.2.0.2/24");
+            startWaiting(pod, "10.2.0.1", "ready=orders-ready.shop.svc.cluster.local./" + SERVICE + ".")
+                    .awaitLog("because DNS lists no ready member");
+        }
+    }
+
+    @Test
+    void failingLookUpOfTheReadyNameIsLoggedOnce() throws Exception {
+        try (Network network = Network.create()) {
+            // Its name server does not run.
+            ProcessOnHost agent = startWaiting(network.host("a"), "127.0.0.1", "ready=orders-ready/127.0.0.2");
+            String warning = "cannot tell which pods are ready";
+            agent.awaitLog(warning);
+            agent.awaitLog("is not ready after 1");
+            List<String> lines =
+                    agent.log().lines().filter(line -> line.contains(warning)).toList();
+            assertEquals(1, lines.size(), agent.log());
+            assertTrue(lines.get(0).contains("cannot resolve 'orders-ready'"), lines.get(0));
         }
     }
 
@@ -105,6 +136,12 @@ class SeedNamesTest {
                                 && each.member("moved").path("status").asText().equals("alive"));
             }
         }
+    }
+
+    /** Unlike {@link Host#agent}, this does not wait for the agent to answer. */
+    private static ProcessOnHost startWaiting(Host host, String address, String seed) throws IOException {
+        return host.start(AgentProcess.hearsay(
+                "agent", "-stop-with-parent", "-bind=" + address, "-bootstrap=majority", "-retry-join=" + seed));
     }
 
     /** Waits until each knows exactly so many, the failed ones included. */

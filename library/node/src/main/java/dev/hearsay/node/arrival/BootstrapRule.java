@@ -12,7 +12,8 @@ import java.time.Duration;
  * <p>The quiet time begins with the majority, and not with this member's start. A seed that has just restarted must
  * get the time to hear from its cluster, however long this member has waited for that seed.
  *
- * <p>Broken seeds count like answers after a minute. A rollout replaces broken pods only when a corrected one is ready.
+ * <p>Broken seeds count like answers after a minute in which no seed is silent. A rollout replaces broken pods only when
+ * a corrected one is ready.
  *
  * @param alone whether the member knows no other
  * @param searchNanos the time since the member's first search began
@@ -78,6 +79,10 @@ record BootstrapRule(
         }
         if (mode != Bootstrap.MAJORITY || seeds.isMajority()) {
             return "";
+        }
+        if (!seeds.silent().isEmpty()) {
+            return ", and may not start a new one because a silent pod may have the data: "
+                    + String.join(", ", seeds.silent()) + ". If its node is dead, delete that pod";
         }
         return seeds.isMajorityWithBroken()
                 ? ", and starts a new one once its seeds have refused connections for a minute, because DNS lists no ready member"

@@ -16,9 +16,10 @@ import java.util.function.Predicate;
  * without an address counts as one absent host.
  *
  * @param broken the hosts that refuse connections, while the platform lists none of their seed's members as ready
+ * @param silent the addresses of the hosts that neither answer nor refuse; empty unless the platform lists nobody as ready
  * @param local whether all seeds are on loopback or have no address, as on a developer's machine
  */
-record SeedCount(int answered, int broken, int hosts, boolean local) {
+record SeedCount(int answered, int broken, int hosts, List<String> silent, boolean local) {
     /** @param hasNoReadyMember whether the platform says so of a seed */
     static SeedCount of(List<SeedOutcome> outcomes, Predicate<String> hasNoReadyMember) {
         Map<String, List<SeedOutcome>> addressesOf = new LinkedHashMap<>();
@@ -33,6 +34,7 @@ record SeedCount(int answered, int broken, int hosts, boolean local) {
         int answered = 0;
         int known = 0;
         int hosts = 0;
+        List<String> silent = new ArrayList<>();
         for (List<SeedOutcome> seed : bySeed) {
             List<SeedOutcome> fresh =
                     seed.stream().filter(each -> seen.add(key(each))).toList();
@@ -43,21 +45,35 @@ record SeedCount(int answered, int broken, int hosts, boolean local) {
                             || (each.kind() == SeedAnswer.PORT_CLOSED
                                     && hasNoReadyMember.test(each.result().seed())))
                     .toList());
+            silent.addAll(silentAddresses(fresh));
         }
+        boolean nobodyReady = addressesOf.keySet().stream().anyMatch(hasNoReadyMember);
         return new SeedCount(
-                answered, known - answered, hosts, outcomes.stream().allMatch(SeedCount::isLocal));
+                answered,
+                known - answered,
+                hosts,
+                nobodyReady ? silent : List.of(),
+                outcomes.stream().allMatch(SeedCount::isLocal));
     }
 
     boolean isMajority() {
         return 2 * answered > hosts;
     }
 
+    /** A silent host may be cut off with the data, and the platform calls it unready too. Broken hosts do not outvote it. */
     boolean isMajorityWithBroken() {
-        return 2 * (answered + broken) > hosts;
+        return silent.isEmpty() && 2 * (answered + broken) > hosts;
     }
 
     String describe() {
         return hosts == 0 ? "no seed has answered" : answered + " of " + hosts + " seeds have answered";
+    }
+
+    /** A family of addresses may be silent as a whole, if the other family accounts for every host. */
+    private static List<String> silentAddresses(List<SeedOutcome> seed) {
+        return countHosts(seed.stream().filter(each -> !isSilent(each)).toList()) == countHosts(seed)
+                ? List.of()
+                : seed.stream().filter(SeedCount::isSilent).map(SeedCount::key).toList();
     }
 
     /** A dual-stack host has an address in both families, so the larger family of a name counts. */
@@ -76,6 +92,12 @@ record SeedCount(int answered, int broken, int hosts, boolean local) {
 
     private static boolean hasAnswered(SeedOutcome seed) {
         return seed.kind() == SeedAnswer.JOINED || seed.kind() == SeedAnswer.SELF;
+    }
+
+    private static boolean isSilent(SeedOutcome seed) {
+        return seed.kind().unanswered()
+                && seed.kind() != SeedAnswer.PORT_CLOSED
+                && !seed.result().address().isEmpty();
     }
 
     private static boolean isLocal(SeedOutcome seed) {

@@ -6,13 +6,17 @@ import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Follows the names in seeds of the form {@code ready=NAME/SEED}. A pod with a broken image refuses connections, and so does
@@ -23,12 +27,17 @@ final class ReadyNames {
     /** A name that lists nobody for so long beside a ready member is probably wrong. It outlasts an application's start. */
     private static final long SUSPICIOUS_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+    private static final Logger log = LoggerFactory.getLogger(ReadyNames.class);
+
     private final NodeLoop loop;
     private final NodeLifecycle lifecycle;
     private final Function<Seed, CompletableFuture<List<Address>>> resolver;
 
     /** The seeds whose name had no address at its last look-up, and since when that has been so beside this ready member. */
     private final Map<String, Long> emptySince = new TreeMap<>();
+
+    /** The seeds whose name's last look-up has failed. A series of failures is logged once. */
+    private final Set<String> failing = new HashSet<>();
 
     ReadyNames(NodeLoop loop, NodeLifecycle lifecycle, Function<Seed, CompletableFuture<List<Address>>> resolver) {
         this.loop = loop;
@@ -53,14 +62,24 @@ final class ReadyNames {
 
     void clear() {
         emptySince.clear();
+        failing.clear();
         loop.conditions().clear(ConditionKind.READY_NAME_EMPTY);
     }
 
     private void onAnswer(Seed name, @Nullable Throwable failure) {
         long now = loop.nanoTime();
-        if (failure == null
-                || !(Promises.cause(failure) instanceof Seed.Unresolved unresolved)
-                || unresolved.isLookupFailure()) {
+        Throwable cause = failure == null ? null : Promises.cause(failure);
+        boolean empty = cause instanceof Seed.Unresolved unresolved && !unresolved.isLookupFailure();
+        if (cause == null || empty) {
+            failing.remove(name.text());
+        } else if (failing.add(name.text())) {
+            log.warn(
+                    "member '{}' cannot tell which pods are ready, so a corrected rollout cannot start beside broken ones: {}. "
+                            + "Repair DNS, or write the full name with a final dot after ready= in the seeds",
+                    loop.snapshot().self().name(),
+                    cause.getMessage());
+        }
+        if (!empty) {
             if (emptySince.remove(name.text()) != null) {
                 loop.conditions().clear(ConditionKind.READY_NAME_EMPTY);
             }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.SeedAnswer;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,19 +24,36 @@ class SeedCountTest {
             """)
     void hostCountsOnce(String outcomes, int answered, int hosts, boolean local) {
         assertEquals(
-                new SeedCount(answered, 0, hosts, local),
-                SeedCount.of(
-                        Stream.of(outcomes.split(" "))
-                                .map(SeedCountTest::outcome)
-                                .toList(),
-                        seed -> false));
+                new SeedCount(answered, 0, hosts, List.of(), local), SeedCount.of(outcomes(outcomes), seed -> false));
+    }
+
+    /** The seed r has a ready name that lists nobody. An x stands for a refused connection. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            r+10.0.0.1:1 rx10.0.0.2:1 rx10.0.0.3:1                | true  | ''
+            r+10.0.0.1:1 rx10.0.0.2:1 rx10.0.0.3:1 r-10.0.0.4:1   | false | 10.0.0.4:1
+            r+10.0.0.1:1 rx10.0.0.2:1 a-10.0.0.3:1                | false | 10.0.0.3:1
+            r+10.0.0.1:1 rx10.0.0.2:1 ax10.0.0.3:1                | true  | ''
+            r+10.0.0.1:1 rx10.0.0.2:1 a-                          | true  | ''
+            r+10.0.0.1:1 rx10.0.0.2:1 r-[fd00::1]:1 r-[fd00::2]:1 | true  | ''
+            r+10.0.0.1:1 r-10.0.0.2:1 r+[fd00::1]:1 r-[fd00::2]:1 | false | 10.0.0.2:1 [fd00::2]:1
+            a+10.0.0.1:1 ax10.0.0.2:1 a-10.0.0.3:1                | false | ''
+            """)
+    void brokenHostsCountOnlyWhileNoHostIsSilent(String outcomes, boolean majority, String silent) {
+        SeedCount count = SeedCount.of(outcomes(outcomes), "r"::equals);
+        assertEquals(majority, count.isMajorityWithBroken());
+        assertEquals(silent, String.join(" ", count.silent()));
+    }
+
+    private static List<SeedOutcome> outcomes(String text) {
+        return Stream.of(text.split(" ")).map(SeedCountTest::outcome).toList();
     }
 
     private static SeedOutcome outcome(String text) {
         boolean joined = text.charAt(1) == '+';
         return new SeedOutcome(
                 new JoinResult.Seed(text.substring(0, 1), text.substring(2), joined, 0, joined ? "" : "refused"),
-                joined ? SeedAnswer.JOINED : SeedAnswer.ABSENT,
+                joined ? SeedAnswer.JOINED : text.charAt(1) == 'x' ? SeedAnswer.PORT_CLOSED : SeedAnswer.ABSENT,
                 true);
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -55,6 +56,32 @@ class CorrectedRolloutTest {
     void silenceNeverCounts(SimulatedClustersBuilder builder) {
         begin(builder).isolate(3);
         assertWaits(start(3, SEED));
+    }
+
+    /** Kubernetes calls a pod unready if its node is cut off. */
+    @SimulatedTest(nodes = 4, seeds = 3)
+    void newPodWaitsForASilentOneAndGetsItsData(SimulatedClustersBuilder builder) {
+        CompletableFuture<Void> ready = waitBesideSilentPod(builder);
+        clusters.heal();
+        clusters.await(ready, ofMinutes(2));
+        assertEquals("v", clusters.cluster(3).state().map("m", Codec.TEXT).get("k"));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 3)
+    void deletingTheSilentPodEndsTheWait(SimulatedClustersBuilder builder) {
+        CompletableFuture<Void> ready = waitBesideSilentPod(builder);
+        clusters.dns(name -> name.equals("orders") ? List.of(1, 2, 3) : readyPods);
+        clusters.await(ready, ofMinutes(2));
+    }
+
+    private CompletableFuture<Void> waitBesideSilentPod(SimulatedClustersBuilder builder) {
+        begin(builder).crash(1).crash(2).isolate(0);
+        clusters.await(clusters.cluster(0).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(10));
+        CompletableFuture<Void> ready = start(3, SEED);
+        assertWaits(ready);
+        String reason = clusters.cluster(3).lifecycle().reason();
+        assertTrue(reason.contains("data: " + clusters.address(0) + ". If its node is dead, delete that pod"), reason);
+        return ready;
     }
 
     @SimulatedTest(nodes = 4, seeds = 1)
