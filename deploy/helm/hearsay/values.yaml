@@ -34,11 +34,14 @@ tls:
 accessSecret: ""
 # Keeps clusters apart when a pod's address is reused. A template. Use "" in a pool with Serf's agents.
 label: "$(POD_NAMESPACE)/{{ .Release.Name }}"
+# The cluster's DNS domain, such as cluster.local. If it is set, pods look each other up by full names. Set it where the
+# upstream DNS server is unreachable, because a short name that lists no pod is passed on to that server.
+clusterDomain: ""
 # Members to join besides this release's pods.
 seeds: []
 # Whether a pod that finds no ready member starts a new cluster: majority, auto, never or always. With majority, more than
 # half of the addresses of the pods and of "seeds" must answer. While no pod is ready, a pod that has refused connections
-# for a minute counts too. Use "" with an image before 0.7.
+# for a minute counts too, unless another pod is silent. Use "" with an image before 0.7.
 bootstrap: majority
 # Who votes on leases: a number for the first pods of this StatefulSet, such as 3, or a list of members' names.
 voters: 0

@@ -1,6 +1,8 @@
 {{- define "hearsay.container" -}}
 {{- $name := include "hearsay.name" . -}}
 {{- $bundle := or ((.Values.tls).caBundle).configMap ((.Values.tls).caBundle).secret -}}
+{{- $domain := "" -}}
+{{- with .Values.clusterDomain }}{{ $domain = printf ".$(POD_NAMESPACE).svc.%s." (trimSuffix "." .) }}{{ end -}}
 {{- /* A flag would override a choice in config or extraEnv, which the chart's default must not do. */ -}}
 {{- $chosen := or (.Values.config).bootstrap (contains "HEARSAY_BOOTSTRAP" (toJson .Values.extraEnv)) -}}
 - name: hearsay
@@ -61,7 +63,7 @@
     - name: HEARSAY_TAGS_ZONE
       valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
     - name: HEARSAY_SEEDS
-      value: {{ prepend (.Values.seeds | default list) (printf "ready=%s-ready/%s" $name $name) | join "," | quote }}
+      value: {{ prepend (.Values.seeds | default list) (printf "ready=%s-ready%s/%s%s" $name $domain $name $domain) | join "," | quote }}
     {{- with include "hearsay.voters" . }}
     - name: HEARSAY_VOTERS
       value: {{ quote . }}

@@ -93,6 +93,16 @@ class ChartTest {
         assertTrue(after.containsAll(template("--set=consul.enabled=true").all(Service.class)));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"k8s.example", "k8s.example."})
+    void clusterDomainGivesFullNames(String domain) throws Exception {
+        Manifest manifest = template("--set=fullnameOverride=a,seeds={b},clusterDomain=" + domain);
+        assertEquals(
+                "ready=a-ready.$(POD_NAMESPACE).svc.k8s.example./a.$(POD_NAMESPACE).svc.k8s.example.,b",
+                variable(manifest, "HEARSAY_SEEDS"));
+        assertThrows(IOException.class, () -> template("--set=clusterDomain=." + domain));
+    }
+
     @Test
     void bootstrapReachesTheAgent() throws Exception {
         assertTrue(template("--set=bootstrap=never").container().getArgs().contains("-bootstrap=never"));
