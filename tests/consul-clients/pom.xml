@@ -11,7 +11,7 @@
 
   <artifactId>hearsay-clients</artifactId>
   <name>Hearsay with Consul's clients</name>
-  <description>Tests of real agents with real clients: Prometheus, Spring Cloud, and libraries for Java, Python and Node.js.</description>
+  <description>Tests of real agents with real clients: Prometheus, Nomad, Spring Cloud, and libraries for Java, Python and Node.js.</description>
 
   <properties>
     <!-- There is no jar to install. -->
