@@ -79,7 +79,7 @@ final class JoinGate {
         Obstacle obstacle = node.obstacle();
         return obstacle == null
                 ? JOINING
-                : (obstacle.refusal() ? "" : JOINING + ": ")
+                : (obstacle.cause() == Obstacle.Cause.REFUSAL ? "" : JOINING + ": ")
                         + obstacle.summary().replace("this member", "this agent");
     }
 
@@ -91,6 +91,12 @@ final class JoinGate {
     /** Returns whether an agent that is not ready has found its cluster, or waits only for its vote. */
     boolean needsOnlyTime() {
         return isFetching() || (node.awaitsVote() && isOpen());
+    }
+
+    /** Returns whether the agent has found a running cluster, and cannot join it with its own settings. */
+    boolean isShutOut() {
+        Obstacle obstacle = node.obstacle();
+        return obstacle != null && obstacle.cause() != Obstacle.Cause.NO_ANSWER;
     }
 
     private boolean isFetching() {

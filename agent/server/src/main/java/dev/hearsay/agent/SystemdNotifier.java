@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -13,13 +14,17 @@ import org.slf4j.LoggerFactory;
  * datagram sockets, so the program {@code systemd-notify} sends the messages, and the unit needs {@code NotifyAccess=all}.
  *
  * <p>The start is complete when the agent is ready. It also counts as complete when the agent has waited for other members
- * for {@code join_wait}, because those may be installed only after this start has returned.
+ * for {@code join_wait}, because those may be installed only after this start has returned. But an agent that
+ * a running cluster shuts out never completes its start, so that systemd's timeout stops a wrong rollout at its first host.
  */
 final class SystemdNotifier implements AutoCloseable {
     private static final long POLL_MILLIS = 100;
 
     /** How often a start that makes progress asks for more time. It asks for three times as much. */
     private static final Duration EXTENSION = Duration.ofSeconds(20);
+
+    /** A seed has this long to answer, so a shorter wait could end before its refusal arrives. */
+    private static final Duration SHORTEST_WAIT = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
 
@@ -29,7 +34,7 @@ final class SystemdNotifier implements AutoCloseable {
 
     SystemdNotifier(JoinGate gate, Duration wait) {
         this.gate = gate;
-        this.wait = wait;
+        this.wait = Collections.max(List.of(wait, SHORTEST_WAIT));
     }
 
     /** Begins to report, if systemd listens. */
@@ -62,14 +67,20 @@ final class SystemdNotifier implements AutoCloseable {
     private void awaitStart() throws IOException, InterruptedException {
         long began = System.nanoTime();
         long extendAt = began;
+        String told = "";
         for (String reason = gate.notReady(); !reason.isEmpty(); reason = gate.notReady()) {
             long now = System.nanoTime();
-            if (now - began >= wait.toNanos() && !gate.needsOnlyTime()) {
+            boolean shutOut = gate.isShutOut();
+            if (!shutOut && now - began >= wait.toNanos() && !gate.needsOnlyTime()) {
                 return;
             }
-            if (now - extendAt >= 0) {
+            if (!shutOut && now - extendAt >= 0) {
                 extendAt = now + EXTENSION.toNanos();
-                send(status(reason), "EXTEND_TIMEOUT_USEC=" + 3 * TimeUnit.MICROSECONDS.convert(EXTENSION));
+                send("EXTEND_TIMEOUT_USEC=" + 3 * TimeUnit.MICROSECONDS.convert(EXTENSION));
+            }
+            if (!reason.equals(told)) {
+                told = reason;
+                send(status(told));
             }
             Thread.sleep(POLL_MILLIS);
         }

@@ -6,6 +6,7 @@ import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.Obstacle;
+import dev.hearsay.node.feature.Obstacle.Cause;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.List;
@@ -34,7 +35,7 @@ record Readiness(
             "this member has no room for the cluster's shared state",
             "its heap, maxEntries or maxBytes is too small",
             "raise the heap, maxEntries (state_max_entries) or maxBytes (state_max_bytes) to that of the other members",
-            false);
+            Cause.MISFIT);
 
     /** What the member does next. */
     enum Step {
@@ -87,12 +88,18 @@ record Readiness(
                 .filter(seed -> seed.kind().clusterMayExist())
                 .toList();
         if (!signs.isEmpty()) {
-            SeedAnswer kind = signs.get(0).kind();
+            // An answer says more than a silence.
+            SeedAnswer kind = signs.stream()
+                    .map(SeedOutcome::kind)
+                    .filter(each -> !each.unanswered())
+                    .findFirst()
+                    .orElse(signs.get(0).kind());
+            Cause cause = kind.unanswered() ? Cause.NO_ANSWER : kind.refused() ? Cause.REFUSAL : Cause.MISFIT;
             String detail = SeedOutcome.toResult(signs).failures();
             return blocked(
                     Step.WAIT,
                     kind.unanswered() ? Kind.STALLED : Kind.REFUSED,
-                    new Obstacle(kind.problem(), detail, kind.remedy(), kind.refused()));
+                    new Obstacle(kind.problem(), detail, kind.remedy(), cause));
         }
         boolean refused = known.has(Kind.REFUSED);
         String others = String.join(", ", known.names(refused ? Kind.REFUSED : Kind.STALLED));
@@ -104,7 +111,11 @@ record Readiness(
                 : blocked(
                         Step.WAIT,
                         ownStatus(known),
-                        new Obstacle(summary, others, "read those members' logs", refused));
+                        new Obstacle(
+                                summary,
+                                others,
+                                "read those members' logs",
+                                refused ? Cause.REFUSAL : Cause.NO_ANSWER));
     }
 
     private static Readiness blocked(Step step, Kind status, Obstacle obstacle) {
