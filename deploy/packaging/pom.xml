@@ -89,7 +89,7 @@
                 <argument>${made}</argument>
                 <argument>${deb.maintainer}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
-                <!-- What is in force after the Debian package is installed. It listens on this machine only: nobody is
+                <!-- The settings of the service, in the Debian package and the tarball. It listens on this machine only: nobody is
                      joined, and nobody can join, before somebody has decided so. -->
                 <argument>bind=127.0.0.1</argument>
                 <argument>snapshot_path=/var/lib/hearsay/snapshot</argument>

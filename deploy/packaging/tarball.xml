@@ -37,9 +37,8 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${made}/example.yaml</source>
+      <source>${made}/agent.yaml</source>
       <outputDirectory>etc</outputDirectory>
-      <destName>agent.yaml</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>

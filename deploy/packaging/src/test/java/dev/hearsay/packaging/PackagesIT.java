@@ -32,11 +32,8 @@ class PackagesIT {
 
     @Test
     void theTarballHasTheProgramAndAllBesideIt() throws IOException {
-        Map<String, Entry> files;
-        try (InputStream in = Files.newInputStream(built(".tar.gz"))) {
-            files = tar(in);
-        }
-        String top = files.keySet().iterator().next().split("/")[0] + "/";
+        Map<String, Entry> files = tarball();
+        String top = top(files);
         assertTrue(top.startsWith("hearsay-"), top);
         assertEquals("""
             CHANGELOG.md
@@ -96,6 +93,16 @@ class PackagesIT {
     }
 
     @Test
+    void theTarballHasTheDebianPackagesUnitAndSettings() throws IOException {
+        Map<String, Entry> debian = part("data.tar.gz");
+        Map<String, Entry> tarball = tarball();
+        assertEquals(debian.get("etc/hearsay/agent.yaml"), tarball.get(top(tarball) + "etc/agent.yaml"));
+        assertEquals(
+                debian.get("lib/systemd/system/hearsay.service"),
+                tarball.get(top(tarball) + "share/systemd/hearsay.service"));
+    }
+
+    @Test
     void dpkgKeepsTheConfigurationAndRunsTheScripts() throws IOException {
         Map<String, Entry> control = part("control.tar.gz");
         assertEquals("/etc/hearsay/agent.yaml", control.get("conffiles").text().strip());
@@ -116,6 +123,16 @@ class PackagesIT {
                 .filter(name -> !name.contains(PAGES))
                 .map(name -> name.substring(top.length()))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private static Map<String, Entry> tarball() throws IOException {
+        try (InputStream in = Files.newInputStream(built(".tar.gz"))) {
+            return tar(in);
+        }
+    }
+
+    private static String top(Map<String, Entry> tarball) {
+        return tarball.keySet().iterator().next().split("/")[0] + "/";
     }
 
     private static Map<String, Entry> part(String name) throws IOException {
