@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -72,6 +73,20 @@ class CorrectedRolloutTest {
         CompletableFuture<Void> ready = waitBesideSilentPod(builder);
         clusters.dns(name -> name.equals("orders") ? List.of(1, 2, 3) : readyPods);
         clusters.await(ready, ofMinutes(2));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void podWithAStateFileThatStartsLateBringsItsData(SimulatedClustersBuilder builder) {
+        begin(builder.durable(node -> node == 0)).crash(1).crash(2);
+        clusters.await(clusters.cluster(0).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(10));
+        clusters.crash(0);
+        clusters.await(start(3, SEED), ofSeconds(90));
+        assertNull(clusters.cluster(3).state().map("m", Codec.TEXT).get("k"));
+
+        clusters.restart(0);
+        clusters.await(start(0, SEED), ofSeconds(10));
+        clusters.run(ofSeconds(10));
+        assertEquals("v", clusters.cluster(3).state().map("m", Codec.TEXT).get("k"));
     }
 
     private CompletableFuture<Void> waitBesideSilentPod(SimulatedClustersBuilder builder) {
