@@ -33,6 +33,7 @@ class FloodTest {
         MESSAGE,
         KEY_REQUEST,
         ENTITY_REQUEST,
+        HOLDER_REQUEST,
         PUBLISH,
         EVENT,
         WRITE,
@@ -106,7 +107,7 @@ class FloodTest {
         }
 
         private static Hearsay.Builder builder(String name) {
-            return Hearsay.builder().name(name).bind("127.0.0.1", 0);
+            return Hearsay.builder().name(name).bind("127.0.0.1", 0).voters("a", "b");
         }
 
         /** The member's executor runs the listener on its loop, which then stands still. */
@@ -140,6 +141,7 @@ class FloodTest {
                 case MESSAGE -> member.send("b", TYPE, payload);
                 case KEY_REQUEST -> partitions.request(key, TYPE, payload);
                 case ENTITY_REQUEST -> entities.request(key, TYPE, payload);
+                case HOLDER_REQUEST -> member.leases().requestHolder("leader", TYPE, payload);
                 case PUBLISH -> member.topic("news").publish(payload);
                 case EVENT -> member.event(key, payload, false);
                 case WRITE -> member.state().map("rows", Codec.BYTES).put(key, payload);

@@ -39,7 +39,7 @@ class EntranceRuleTest {
             RegisterUpdates.write Promises.run
             # These have no payload, and wait for an event or for other members. The loop's queue is the least of their wait.
             NodeLifecycle.ready NodeLeases.ready NodePool.joined LivePartitions.loaded SyncProgress.caughtUp LoopTime.after
-            NodeLeases.request NodeLeases.survey NodeCooldowns.confirm Joins.join NodePool.isGone NodeConditions.examinePool
+            NodeLeases.request NodeCooldowns.confirm Joins.join NodePool.isGone NodeConditions.examinePool
             """;
 
     private final Set<JavaCodeUnit> visited = new HashSet<>();

@@ -11,6 +11,7 @@ import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.EntryId;
@@ -23,6 +24,7 @@ import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.Entrance;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Capability;
@@ -306,10 +308,25 @@ public final class NodeLeases implements Leases, HandsOver {
     public <Q, R> CompletableFuture<R> requestHolder(String name, RequestType<Q, R> type, Q payload) {
         requireNonNull(type, "type is null");
         requireNonNull(payload, "payload is null");
+        checkLease(name);
+        byte[] body;
+        try {
+            body = requireNonNull(type.request().encode(payload), "the codec returned null");
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        // The payload waits here for the voters' answers.
+        Entrance entrance = context.promises().entrance();
+        if (!entrance.enter(Entrance.Kind.REQUEST, body.length)) {
+            return CompletableFuture.failedFuture(new OverloadedException(
+                    context.name(), "request '" + type.name() + "' was not sent: " + entrance.refusal()));
+        }
+        RequestType<byte[], R> encoded = new RequestType<>(type.name(), RequestType.RAW, type.reply(), type.timeout());
         return holder(name)
+                .whenComplete((holder, failure) -> entrance.leave(Entrance.Kind.REQUEST, body.length))
                 .thenApply(holder ->
                         holder.orElseThrow(() -> new LeaseException("the lease '" + name + "' has no holder")))
-                .thenCompose(holder -> context.request(holder.member(), type, payload));
+                .thenCompose(holder -> context.request(holder.member(), encoded, body));
     }
 
     @Override
@@ -333,7 +350,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private <T> CompletableFuture<T> survey(String name, BiConsumer<LeaseStatus, CompletableFuture<T>> then) {
         context.lifecycle().beginJoin();
         CompletableFuture<T> result = context.promises().make();
-        loop.command(() -> driver.beginSurvey(name, status -> then.accept(status, result)));
+        context.promises().post(result, 0, () -> driver.beginSurvey(name, status -> then.accept(status, result)));
         return result;
     }
 
