@@ -96,6 +96,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.voters,
                 settings.datacenter,
                 settings.transport != TransportMode.UDP,
+                settings.withheld(),
                 settings.delegate != null,
                 settings.keyringStore,
                 given == null

@@ -6,8 +6,11 @@ import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.entity.NodeEntities;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.lease.NodeLeases;
 import dev.hearsay.node.link.Connection;
@@ -134,11 +137,17 @@ record FeatureList(
             case CALL, BULK_CALL, MESSAGE -> context.feature(Requests.class);
             case TOPIC -> context.feature(NodeTopics.class).receiver();
             case LEASE -> context.feature(NodeLeases.class).receiver();
+            case TUNNEL -> throw new IllegalArgumentException("links take the frames of tunnels themselves");
         };
     }
 
     /** Links are part of every feature's context, so they do not know {@link Feature} themselves. */
-    record LinkFeature(Links links) implements Feature {
+    record LinkFeature(Links links) implements HandsOver {
+        @Override
+        public Step begin(Stage stage, TimeLeft time) {
+            return stage == Stage.LAST_WRITES ? Step.until(() -> !links.awaitsTunnels()) : Step.DONE;
+        }
+
         @Override
         public void onEvents(List<Event> events) {
             links.onEvents(events);
@@ -152,7 +161,7 @@ record FeatureList(
         @Override
         public CompletableFuture<Void> stop() {
             links.stop();
-            return Feature.super.stop();
+            return HandsOver.super.stop();
         }
     }
 }

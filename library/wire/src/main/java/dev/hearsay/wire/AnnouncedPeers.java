@@ -55,6 +55,7 @@ public final class AnnouncedPeers implements Peers {
             case STATE -> Capability.STATE;
             case HEARTBEATS -> Capability.HEARTBEATS;
             case COMPACT_ACKS -> Capability.COMPACT_ACKS;
+            case LONG_ROUTES -> Capability.LONG_ROUTES;
         };
     }
 }

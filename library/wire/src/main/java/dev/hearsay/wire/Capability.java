@@ -42,7 +42,13 @@ public enum Capability {
     REQUEST_HEADERS("request-headers"),
 
     /** It keeps tickets for counters and sets, and its clears say which counts they have seen. */
-    TICKETS("tickets");
+    TICKETS("tickets"),
+
+    /** It accepts and relays links through a third member. A member whose certificates bind names does not announce it. */
+    TUNNELS("tunnels"),
+
+    /** See {@link Peers.Ability#LONG_ROUTES}. */
+    LONG_ROUTES("long-routes");
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS, REQUEST_HEADERS)));

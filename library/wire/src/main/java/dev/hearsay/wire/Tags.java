@@ -18,7 +18,7 @@ public final class Tags {
     /** The one tag of old Serf members, whose whole metadata is its value. */
     private static final String ROLE = "role";
 
-    /** {@link Capability#TICKETS} takes another byte, which longer tags of earlier releases may need. */
+    /** The capabilities from {@link Capability#TICKETS} on take another byte, which longer tags of earlier releases may need. */
     private static final int MAX_BYTES_BESIDE_TICKETS = 384;
 
     private Tags() {}
@@ -38,7 +38,7 @@ public final class Tags {
         Set<Capability> announced = EnumSet.noneOf(Capability.class);
         announced.addAll(capabilities);
         if (size(sorted) > MAX_BYTES_BESIDE_TICKETS) {
-            announced.remove(Capability.TICKETS);
+            announced.removeIf(capability -> capability.compareTo(Capability.TICKETS) >= 0);
         }
         int trailer = Trailer.size(announced);
         long size = 1L + size(sorted) + trailer;

@@ -69,6 +69,11 @@ public final class TcpModel {
         return uplink + recovery + latency;
     }
 
+    /** Returns whether the sender's own machine rejects a dial at once. */
+    public boolean lacksRoute(SimNode from, SimNode to) {
+        return engine.links().refuses(from.index(), to.index());
+    }
+
     /** Returns the nanoseconds of one way without loss. */
     public long latency(SimNode from, SimNode to) {
         return engine.links().path(from.index(), to.index()).latency(fate(from, to));

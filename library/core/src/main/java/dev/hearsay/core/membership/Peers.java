@@ -22,7 +22,9 @@ public interface Peers {
         /** It sends and takes heartbeats: {@link dev.hearsay.core.Message.Heartbeats}. */
         HEARTBEATS,
         /** It sends and reads {@linkplain dev.hearsay.core.Message.Ack#compact compact acks}. */
-        COMPACT_ACKS
+        COMPACT_ACKS,
+        /** It passes on a {@link dev.hearsay.core.state.StateFrame.Relayed} batch whose route has more than 32 members. */
+        LONG_ROUTES
     }
 
     /** Returns whether the member has announced that it can do that. */

@@ -185,6 +185,11 @@ public final class Credentials {
         return current.trust().mistakes();
     }
 
+    /** Returns whether a member needs a certificate with its name. */
+    public boolean bindsNames() {
+        return !rules.memberName().isEmpty();
+    }
+
     /** Returns whether the own certificate is valid for a host's name. */
     public boolean covers(String host) {
         String wildcard = host.replaceFirst("^[^.]+", "*");

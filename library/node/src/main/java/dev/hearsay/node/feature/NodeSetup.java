@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters who votes on leases
  * @param datacenter the name that the node announces; empty for none
  * @param tcp whether the node announces the TCP transport
+ * @param withheld the capabilities that the node has but does not announce
  * @param bare whether the node runs on bare memberlist, without Serf
  * @param keyringStore saves changed keys; null for none
  * @param callbacks where the application is called
@@ -50,6 +51,7 @@ public record NodeSetup(
         Voters voters,
         String datacenter,
         boolean tcp,
+        Set<Capability> withheld,
         boolean bare,
         @Nullable KeyringStore keyringStore,
         Callbacks callbacks,
@@ -61,7 +63,9 @@ public record NodeSetup(
      * @throws IllegalArgumentException if they do not fit
      */
     public Bytes meta(Map<String, String> tags) {
-        return meta(name, Tags.encode(tags, capabilities(config, state, interceptor)), voters, tcp, datacenter);
+        Set<Capability> announced = capabilities(config, state, interceptor);
+        announced.removeAll(withheld);
+        return meta(name, Tags.encode(tags, announced), voters, tcp, datacenter);
     }
 
     /**
@@ -74,7 +78,7 @@ public record NodeSetup(
         return Trailer.announceDatacenter(tcp ? Trailer.announceTcp(meta) : meta, datacenter);
     }
 
-    /** Returns what a node with these settings announces. */
+    /** Returns what a node with these settings can announce, as a new set. */
     public static Set<Capability> capabilities(
             Config config, StateConfig state, @Nullable RequestInterceptor interceptor) {
         Set<Capability> all = EnumSet.copyOf(Capability.ours(config, state));

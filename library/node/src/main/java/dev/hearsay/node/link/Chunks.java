@@ -15,6 +15,11 @@ final class Chunks {
     static final byte STAY = 7;
     static final byte BYE = 8;
 
+    // A Path takes these out of the stream.
+    static final byte BEGIN = 9;
+    static final byte RESUME = 10;
+    static final byte END = 11;
+
     private Chunks() {}
 
     static byte[] hello(String from, String to) {

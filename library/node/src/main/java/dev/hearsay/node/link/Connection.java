@@ -2,6 +2,7 @@ package dev.hearsay.node.link;
 
 import dev.hearsay.core.Address;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** A driver's reliable, ordered stream of chunks. It belongs to the loop, and never calls back from inside a call. */
 public interface Connection {
@@ -42,6 +43,11 @@ public interface Connection {
     /** Returns whether this side's certificate has been renewed since the connection was made. */
     default boolean isOutdated() {
         return false;
+    }
+
+    /** Returns the member through which the connection leads; null if it is direct. */
+    default @Nullable String relay() {
+        return null;
     }
 
     /** Whether there is room. Small control chunks may be written without it. */

@@ -26,7 +26,9 @@ public final class Frame {
         /** Frames of topics. */
         TOPIC,
         /** Messages about leases and claims. */
-        LEASE
+        LEASE,
+        /** The chunks of a connection through a third member. */
+        TUNNEL
     }
 
     private final Kind kind;

@@ -48,10 +48,11 @@ public final class Link {
         CLOSED
     }
 
+    final Connection.Listener listener = new Events();
+
     private final Links links;
     private final FrameQueue[] queues = new FrameQueue[KINDS.length];
     private final FrameAssembler[] assemblers = new FrameAssembler[KINDS.length];
-    private final Connection.Listener listener = new Events();
     private final Liveness liveness;
     private @Nullable Connection connection;
     private @Nullable Address address;
@@ -65,6 +66,7 @@ public final class Link {
     private int turn;
     private int holds;
     private int answersOwed;
+    private int tunnels;
     private long chunksOut;
     private long chunksIn;
     private long lastUse;
@@ -94,6 +96,9 @@ public final class Link {
     private @Nullable HalfOpenCheck check;
 
     private boolean replaced;
+
+    /** A capability has asked for the link, so it is more than the carrier of a {@link Tunnel}. */
+    private boolean wanted;
 
     Link(Links links) {
         this.links = links;
@@ -187,6 +192,30 @@ public final class Link {
         answersOwed += answers;
     }
 
+    /** Counts the tunnels that the link carries, which keep it open. */
+    void carry(int more) {
+        tunnels += more;
+        liveness.watch();
+    }
+
+    Link want() {
+        wanted = true;
+        return this;
+    }
+
+    boolean isWanted() {
+        return wanted;
+    }
+
+    /** Returns the member through which the link leads; null if it is direct or not connected. */
+    @Nullable String relay() {
+        return connection == null ? null : connection.relay();
+    }
+
+    boolean awaitsHello() {
+        return phase == Phase.AWAITING_HELLO;
+    }
+
     long lastUse() {
         return lastUse;
     }
@@ -200,15 +229,14 @@ public final class Link {
         chunksOut = 0;
         begin();
         enter(Phase.DIALING);
-        connection = links.dial(name, to, listener);
+        connection = name.equals(links.self()) ? links.dial(name, to, listener) : DialedPath.dial(links, this, to);
     }
 
-    Connection.Listener accept(Connection accepted) {
+    void accept(Connection accepted) {
         connection = accepted;
         inbound = true;
         begin();
         enter(Phase.AWAITING_HELLO);
-        return listener;
     }
 
     private void begin() {
@@ -333,9 +361,9 @@ public final class Link {
         links.onClosed(this);
     }
 
-    /** Returns whether a reply is due, or a frame is under way. */
+    /** Returns whether a reply is due, a frame is under way, or a tunnel is open. */
     boolean needed() {
-        return holds > 0 || transferring();
+        return holds > 0 || tunnels > 0 || transferring();
     }
 
     private boolean transferring() {
@@ -372,7 +400,7 @@ public final class Link {
             fail("it did not answer within " + links.handshakeNanos / 1_000_000 + " ms");
         } else if (!used && transferring()) {
             fail("a transfer stalled for " + links.config.idleTimeout().toMillis() + " ms");
-        } else if (used || holds > 0) {
+        } else if (used || needed()) {
             enter(Phase.OPEN);
         } else {
             retire();

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's links, by member. They open on demand, and both sides use them. Two members that dial each other at once get two links, and each
- * keeps sending on its own. On the loop.
+ * keeps sending on its own. A link that cannot connect directly leads through a third member ({@link DialedPath}). On the loop.
  */
 public final class Links {
     /** Takes the frames of some kinds. It hears of links once one of its frames has arrived, or it has {@linkplain #listen asked}. */
@@ -51,6 +51,7 @@ public final class Links {
     public final MessageConfig config;
     final long handshakeNanos;
     final Introductions introductions;
+    final Paths paths = new Paths(this);
     public final Counters<LinkCount> counters = new Counters<>("hearsay.", LinkCount.class);
 
     private final String self;
@@ -67,6 +68,7 @@ public final class Links {
     /** The live members whose name a second process has claimed, and their addresses. Either process may dial this member. */
     private final Map<String, Address> contested = new LinkedHashMap<>();
 
+    private @Nullable Tunnels tunnels;
     private long uses;
     private boolean stopping;
 
@@ -93,6 +95,10 @@ public final class Links {
      * @throws dev.hearsay.api.message.RequestException if the member is not live or has no links, or too many are open
      */
     public Link to(String member) {
+        return carrierTo(member).want();
+    }
+
+    Link carrierTo(String member) {
         Link link = sending.get(member);
         String absence = link == null ? null : link.absence();
         if (absence != null) {
@@ -114,7 +120,7 @@ public final class Links {
         if (link == null || link.isDoubted()) {
             link = insisting.get(member);
         }
-        return link != null ? link : open(member, linkAddress(known), insisting);
+        return (link != null ? link : open(member, linkAddress(known), insisting)).want();
     }
 
     private Link open(String member, Address address, Map<String, Link> index) {
@@ -138,7 +144,7 @@ public final class Links {
                 || all.size() >= config.maxLinks()) {
             return null;
         }
-        Link spare = add();
+        Link spare = add().want();
         spare.dial(known.name(), known.address());
         return spare;
     }
@@ -159,9 +165,30 @@ public final class Links {
         }
     }
 
-    /** The member has begun to stop, so topics {@linkplain TopicWindow yield} to its handoff. */
+    /** The member has begun to stop, so topics {@linkplain TopicWindow yield} to its handoff, and tunnels move to other relays. */
     public void onStopping() {
         stopping = true;
+        if (tunnels != null) {
+            tunnels.onStopping();
+        }
+    }
+
+    /** Returns whether this member, which stops, still relays a link that may yet move to another relay. */
+    public boolean awaitsTunnels() {
+        return tunnels != null && tunnels.areMoving();
+    }
+
+    /** Returns whether the member announces that it accepts and relays tunnels. */
+    public boolean hasTunnels(String member) {
+        Member known = loop.member(member);
+        return known != null && Trailer.decode(known.meta()).capabilities().contains(Capability.TUNNELS);
+    }
+
+    /** Like {@link NodeLoop#compareMembers}, but with the relay if the link to the member has one. */
+    public void compareMembers(String member) {
+        Link link = sending.get(member);
+        String relay = link == null ? null : link.relay();
+        loop.compareMembers(relay == null ? member : relay);
     }
 
     boolean isStopping() {
@@ -178,7 +205,7 @@ public final class Links {
     /** Takes a connection that a peer opened, and returns its listener. */
     public Connection.Listener accept(Connection connection) {
         makeRoom();
-        return add().accept(connection);
+        return Path.accept(this, add(), connection);
     }
 
     /** Follows the member list. */
@@ -188,6 +215,9 @@ public final class Links {
             if (event instanceof Event.MemberEvent about) {
                 changed.add(about.member().name());
                 trackNameConflict(about);
+                if (!about.member().claimed().live()) {
+                    paths.forget(about.member().name());
+                }
             }
         }
         if (!changed.isEmpty()) {
@@ -211,6 +241,9 @@ public final class Links {
 
     /** Closes all links without telling the receivers. */
     public void stop() {
+        paths.stop();
+        // Their last frames need the carriers.
+        all.stream().filter(link -> link.relay() != null).toList().forEach(Link::close);
         List.copyOf(all).forEach(Link::close);
     }
 
@@ -282,10 +315,17 @@ public final class Links {
         return member.equals(self) ? LocalConnection.dial(this, listener) : dialer.dial(address, listener);
     }
 
+    Tunnels tunnels() {
+        if (tunnels == null) {
+            tunnels = new Tunnels(this);
+        }
+        return tunnels;
+    }
+
     Receiver receiver(Frame.Kind kind) {
         Receiver receiver = receivers.get(kind);
         if (receiver == null) {
-            receiver = factory.apply(kind);
+            receiver = kind == Frame.Kind.TUNNEL ? tunnels() : factory.apply(kind);
             receivers.put(kind, receiver);
             listen(receiver);
         }

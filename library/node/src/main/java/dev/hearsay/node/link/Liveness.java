@@ -14,6 +14,9 @@ final class Liveness {
     /** With the tick before the ping, a dead link lasts for nine tenths of the stream timeout at most. */
     private static final int SILENT_TICKS = 5;
 
+    /** From this tick on, a relay is looked for, so that the next link need not wait for one. */
+    private static final int SEARCH_TICKS = 2;
+
     /** A shorter stream timeout would take an ordinary pause or a few lost segments for a dead link. */
     private static final long MIN_TIMEOUT_NANOS = 10_000_000_000L;
 
@@ -79,7 +82,7 @@ final class Liveness {
 
     /** Returns whether frames have to wait for an answer. */
     boolean windowFull() {
-        return window.isFull();
+        return window.isFull(link.relay() != null);
     }
 
     /** Returns whether frames of this kind have to wait for an answer, even if others need not. */
@@ -134,6 +137,8 @@ final class Liveness {
         heard = false;
         if (silentTicks == SILENT_TICKS) {
             link.fail("its connection was silent for " + SILENT_TICKS * tickNanos / 1_000_000 + " ms");
+        } else if (silentTicks >= SEARCH_TICKS) {
+            links.paths.search(link);
         } else if (silentTicks == 0 && link.isOpen() && needsPing()) {
             ping();
         }

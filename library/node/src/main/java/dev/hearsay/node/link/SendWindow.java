@@ -75,7 +75,7 @@ final class SendWindow {
         return !unanswered.isEmpty();
     }
 
-    boolean isFull() {
-        return inFlight >= size;
+    boolean isFull(boolean relayed) {
+        return inFlight >= (relayed ? Math.min(size, Tunnel.WINDOW_BYTES) : size);
     }
 }

@@ -41,6 +41,7 @@ final class HandoverDriver implements HandoverOutbox {
     private final HandoverSettings settings;
     private final NodePresence presence;
     private final Routes routes;
+    private final EarlierRelays relays;
     private final HandoverLog log;
     private final Application application;
     private final PartitionHandover machine;
@@ -55,6 +56,7 @@ final class HandoverDriver implements HandoverOutbox {
         this.host = host;
         this.settings = settings;
         this.routes = new Routes(host);
+        this.relays = new EarlierRelays(host, routes);
         this.log = new HandoverLog(host, settings, counters);
         this.application = new Application(host, settings, log, this::onLoadEnded);
         this.machine = new PartitionHandover(host.name(), settings, host.messages(), map, now(), this);
@@ -147,7 +149,7 @@ final class HandoverDriver implements HandoverOutbox {
             return CompletableFuture.failedFuture(new Refusal("name_taken", "another member has this name"));
         }
         String sender = asked.senderOr(request.from());
-        routes.onAsked(sender, request.from());
+        relays.set(sender, request.from());
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         input(() -> reply.complete(codec().encode(earlierReleases.onInventory(sender, asked))));
         return reply;
@@ -272,7 +274,7 @@ final class HandoverDriver implements HandoverOutbox {
     @Override
     public void ask(Question question, Inventory inventory) {
         inputAfter(
-                routes.request(question.member(), Routes.INVENTORY + settings.name(), () -> codec().encode(inventory))
+                relays.request(question.member(), Routes.INVENTORY + settings.name(), () -> codec().encode(inventory))
                         .thenApply(reply -> codec().decode(reply)),
                 answer -> machine.onAnswer(question, EarlierHandovers.readAnswer(question, answer)),
                 failure -> {
@@ -287,7 +289,7 @@ final class HandoverDriver implements HandoverOutbox {
     @Override
     public void take(Transfers.Transfer transfer, Inventory wanted) {
         inputAfter(
-                routes.request(transfer.copy.member(), Routes.TAKE + settings.name(), () -> codec().encode(wanted)),
+                relays.request(transfer.copy.member(), Routes.TAKE + settings.name(), () -> codec().encode(wanted)),
                 reply -> {
                     if (reply.length == 0) {
                         machine.onNotTaken(transfer, null);
@@ -316,7 +318,7 @@ final class HandoverDriver implements HandoverOutbox {
 
     @Override
     public void compareMembers(String member) {
-        host.loop().compareMembers(routes.nextHop(member));
+        host.context().links().compareMembers(relays.nextHop(member));
     }
 
     @Override

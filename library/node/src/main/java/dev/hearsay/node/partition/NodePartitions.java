@@ -67,7 +67,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     /** Registers what every member does for the handovers of others, even if it has no partitions. Any thread. */
     public static void assist(FeatureContext context, Requests requests) {
-        requests.register(Routes.RELAY, request -> Routes.relay(context, request.payload()));
+        requests.register(EarlierRelays.RELAY, request -> EarlierRelays.relay(context, request.payload()));
     }
 
     /** Returns whether the application keeps this node from acquiring partitions. Any thread. */

@@ -15,6 +15,7 @@ public enum ConditionKind {
     UNREACHABLE,
     NO_UDP,
     UDP_UNANSWERED,
+    LINK_BROKEN,
     SOCKETS_FAILING,
     OFTEN_SUSPECTED,
     WRITES_UNREPLICATED,

@@ -50,7 +50,7 @@ final class EntryExchange {
                 ConfirmReply decoded = ConfirmCodec.decodeReply(reply);
                 // A forwarder does this too, and so repairs the list of a member that the writer cannot reach.
                 if (!confirmers().accountsFor(decoded.members())) {
-                    context.loop().compareMembers(receiver);
+                    context.links().compareMembers(receiver);
                 }
                 then.accept(decoded);
             } else if (receiver.equals(request.member()) && earlier.lacksHandler(receiver, failure)) {

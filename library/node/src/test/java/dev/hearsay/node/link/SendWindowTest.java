@@ -23,7 +23,7 @@ class SendWindowTest {
     private double transfer(long roundTrip) {
         long start = now;
         for (int piece = 0; piece < 2000; piece++) {
-            while (!window.isFull()) {
+            while (!window.isFull(false)) {
                 window.onPing(Frame.PIECE_BYTES, now);
                 busyUntil = Math.max(busyUntil, now) + PIECE_NANOS;
                 longestQueue = Math.max(longestQueue, busyUntil - now);

@@ -5,7 +5,9 @@ import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.feature.Voters;
+import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.WireConfig;
+import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -23,4 +25,5 @@ record FixtureSettings(
         IntFunction<StateConfig> state,
         WireConfig wire,
         MessageConfig messages,
-        IntFunction<Voters> voters) {}
+        IntFunction<Voters> voters,
+        IntFunction<Set<Capability>> withheld) {}

@@ -19,9 +19,11 @@ import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -36,6 +38,10 @@ public final class SimulatedClustersBuilder {
     Config config = Config.lan();
     SerfConfig serf = SerfConfig.DEFAULTS;
     IntFunction<StateConfig> state = node -> StateConfig.DEFAULTS;
+
+    /** Lets the node's tests play an earlier release. It is asked at each start. */
+    IntFunction<Set<Capability>> withheld = node -> Collections.emptySet();
+
     WireConfig wire = WireConfig.PLAIN;
     private MessageConfig messages = MessageConfig.DEFAULTS;
     boolean together;
@@ -259,12 +265,13 @@ public final class SimulatedClustersBuilder {
     }
 
     FixtureSettings common() {
-        return new FixtureSettings(seed, config, serf, state, wire, messages, this::votersOf);
+        return new FixtureSettings(seed, config, serf, state, wire, messages, this::votersOf, withheld);
     }
 
     SimulationBuilder.Announced announced(int node, int start) {
-        Bytes meta = votersOf(node)
-                .announce("n" + node, Tags.encode(tags.apply(node), Capability.ours(config, state.apply(node))));
+        Set<Capability> capabilities = EnumSet.copyOf(Capability.ours(config, state.apply(node)));
+        capabilities.removeAll(withheld.apply(node));
+        Bytes meta = votersOf(node).announce("n" + node, Tags.encode(tags.apply(node), capabilities));
         int process = (int) Prng.mix(Prng.mix(seed * 31 + node) + start + 1);
         return new SimulationBuilder.Announced(Trailer.announceProcess(meta, process), Versions.SERF);
     }

@@ -93,6 +93,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
                 settings.voters().apply(node.index()),
                 "",
                 false,
+                settings.withheld().apply(node.index()),
                 false,
                 null,
                 callbacks,

@@ -67,7 +67,12 @@ final class VirtualConnection implements Connection {
         SimNode target = process.clusters().tcp().at(to);
         VirtualConnection near = new VirtualConnection(process, target == null ? process.node() : target);
         near.listener = listener;
-        near.send(FRAMING_BYTES, target == null ? () -> near.end("no route to " + to) : near::onDialArrived);
+        Runnable noRoute = () -> near.end("no route to " + to);
+        if (target != null && near.tcp.lacksRoute(process.node(), target)) {
+            process.later(0, noRoute);
+        } else {
+            near.send(FRAMING_BYTES, target == null ? noRoute : near::onDialArrived);
+        }
         return near;
     }
 

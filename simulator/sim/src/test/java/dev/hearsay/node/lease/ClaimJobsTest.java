@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.sim.InvariantViolation;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.Operator;
 import dev.hearsay.sim.cluster.Operator.Stop;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -96,7 +97,10 @@ class ClaimJobsTest {
 
     @Test
     void aJobThatWaitsForAnUnreachableMemberNamesThatMember() {
-        clusters = SimulatedClusters.of(3).together().start().cutLink(0, 2);
+        clusters = LinkAccess.playRelease08(SimulatedClusters.of(3), node -> node == 1)
+                .together()
+                .start()
+                .cutLink(0, 2);
         schedule(0);
         var conditions = clusters.run(ofMinutes(10)).cluster(0).conditions().current();
         assertTrue(

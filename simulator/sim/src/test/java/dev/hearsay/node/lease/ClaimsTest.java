@@ -12,6 +12,7 @@ import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.lease.Holder;
 import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
@@ -184,8 +185,10 @@ class ClaimsTest {
 
     @Test
     void aLiveMemberThatCannotBeReachedIsNamed() {
-        start(4, 1);
-        pool.cutLink(1, 2);
+        pool = LinkAccess.playRelease08(SimulatedClusters.of(4), node -> node == 2)
+                .together()
+                .start();
+        pool.run(ofSeconds(5)).cutLink(1, 2);
         CompletionException failure = assertThrows(CompletionException.class, () -> tryClaim(1, "a"));
         assertEquals(
                 "cannot get 'a': member 'n2' counts as live, but has not answered within 30 s",

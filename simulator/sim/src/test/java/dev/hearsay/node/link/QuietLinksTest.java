@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
-/** Calls from n0 to n1 on a link that has been quiet. The third member keeps a cut link from causing a verdict. */
+/** Calls from n0 to n1 on a link that has been quiet. The third member keeps a cut link from causing a verdict, but is no relay. */
 class QuietLinksTest {
     private static final byte HELLO = 1;
 
@@ -31,7 +31,7 @@ class QuietLinksTest {
     private int handshakes;
 
     private void start(SimulatedClustersBuilder builder) {
-        pool = builder.together().start();
+        pool = LinkAccess.playRelease08(builder, node -> node == 2).together().start();
         pool.cluster(1).onRequest("set", request -> {
             handled.add((int) request.payload()[0]);
             return null;

@@ -25,7 +25,7 @@ public final class HandoverCalls {
                             ? "refuses"
                             : "gives \"" + new String(reply, 1, reply.length - 1, UTF_8) + "\"");
         }
-        if (name.equals(Routes.RELAY.name())) {
+        if (name.equals(EarlierRelays.RELAY.name())) {
             return new Described("relay to " + new BinaryReader("the relay", payload).text(), reply -> "relayed");
         }
         return null;

@@ -3,7 +3,10 @@ package dev.hearsay.sim.cluster;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.sim.SimNode;
+import dev.hearsay.wire.Capability;
 import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.function.IntPredicate;
 
 /** Lets the node's tests reach the simulated links, which the fixture hides from applications. */
 public final class LinkAccess {
@@ -17,6 +20,12 @@ public final class LinkAccess {
     /** Replaces the fixture's tap. */
     public static void tap(SimulatedClusters clusters, Tap tap) {
         clusters.tap = tap::written;
+    }
+
+    /** Makes some members announce only what release 0.8 does. The predicate is asked at each start. */
+    public static SimulatedClustersBuilder playRelease08(SimulatedClustersBuilder builder, IntPredicate members) {
+        builder.withheld = node -> members.test(node) ? Set.of(Capability.TUNNELS, Capability.LONG_ROUTES) : Set.of();
+        return builder;
     }
 
     /** Gives a member an incoming connection, and returns the member's end. */

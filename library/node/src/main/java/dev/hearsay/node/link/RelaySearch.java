@@ -1,0 +1,140 @@
+package dev.hearsay.node.link;
+
+import dev.hearsay.core.Fnv;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.wire.Trailer;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a member that reaches a given one, by opening tunnels and closing them again. It takes a step only when a link asks. On the loop.
+ *
+ * <p>Most silent members have hung or crashed, so the search begins with a few relays, and asks no others while the member is suspected.
+ * All members ask the same relays first, and each relay needs only one link for them.
+ */
+final class RelaySearch {
+    /** Relays that one step adds. As many as help with an indirect probe. */
+    private static final int STEP = 3;
+
+    /** A little less than the pause of a dial, which asks for the steps. */
+    private static final long STEP_NANOS = DialedPath.PATIENCE_NANOS * 9 / 10;
+
+    /** By then a hung member is usually suspected. If it is not, perhaps only a few members reach it. */
+    private static final long WIDEN_AFTER_NANOS = 3_000_000_000L;
+
+    /** A guess. */
+    private static final int MAX_PROBES = 32;
+
+    private final Links links;
+    private final String member;
+    private final Map<String, Probe> probes = new LinkedHashMap<>();
+    private @Nullable String relay;
+    private long nextStepAt;
+    private long silentSince;
+    private int asked;
+
+    RelaySearch(Links links, String member) {
+        this.links = links;
+        this.member = member;
+        this.nextStepAt = links.loop.nanoTime();
+    }
+
+    /** Returns the relay that has last reached the member; null if there is none. */
+    @Nullable String relay() {
+        return relay;
+    }
+
+    void forget(String failed) {
+        relay = failed.equals(relay) ? null : relay;
+    }
+
+    void step() {
+        Member target = links.loop.member(member);
+        long now = links.loop.nanoTime();
+        if (target == null || Link.absence(target) != null || now - nextStepAt < 0) {
+            return;
+        }
+        nextStepAt = now + STEP_NANOS;
+        silentSince = probes.isEmpty() ? now : silentSince;
+        int limit = now - silentSince >= WIDEN_AFTER_NANOS ? MAX_PROBES : Math.min(MAX_PROBES, probes.size() + STEP);
+        if (target.claimed() == MemberState.SUSPECT) {
+            limit = STEP;
+            asked = 0;
+        }
+        List<String> candidates = candidates();
+        for (int left = candidates.size(); left > 0 && probes.size() < limit; left--) {
+            String candidate = candidates.get(Math.floorMod(asked++, candidates.size()));
+            if (!probes.containsKey(candidate)) {
+                new Probe(candidate).start(target);
+            }
+        }
+    }
+
+    /** A relay to one member comes first, because links often break together. */
+    private List<String> candidates() {
+        List<String> proven = links.paths.relays();
+        long seed = Fnv.text(Fnv.START, member);
+        return links.loop.snapshot().members().stream()
+                .filter(each -> Link.absence(each) == null && Trailer.shutdown(each.meta()) == 0)
+                .map(Member::name)
+                .filter(name -> !name.equals(member) && !name.equals(links.self()) && links.hasTunnels(name))
+                .sorted(Comparator.comparing((String name) -> !proven.contains(name))
+                        .thenComparingLong(name -> Prng.mix(Fnv.text(seed, name))))
+                .toList();
+    }
+
+    void cancel() {
+        List.copyOf(probes.values()).forEach(Probe::end);
+    }
+
+    private final class Probe implements Connection.Listener {
+        private final String candidate;
+        private @Nullable Tunnel tunnel;
+        private Runnable cancelTimer = () -> {};
+
+        Probe(String candidate) {
+            this.candidate = candidate;
+        }
+
+        void start(Member target) {
+            tunnel = links.tunnels().dial(candidate, member, target.address(), this);
+            if (tunnel != null) {
+                probes.put(candidate, this);
+                cancelTimer = links.loop.schedule(this::end, links.handshakeNanos);
+            }
+        }
+
+        @Override
+        public void onWritable() {
+            cancel();
+            relay = candidate;
+            asked = 0;
+            nextStepAt = links.loop.nanoTime();
+            links.paths.onFound(member);
+        }
+
+        @Override
+        public void onChunk(ByteBuffer chunk) {
+            end();
+        }
+
+        @Override
+        public void onClosed(String reason) {
+            end();
+        }
+
+        void end() {
+            cancelTimer.run();
+            probes.remove(candidate);
+            if (tunnel != null) {
+                tunnel.close();
+            }
+        }
+    }
+}

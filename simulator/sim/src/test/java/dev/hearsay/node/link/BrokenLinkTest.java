@@ -1,0 +1,257 @@
+package dev.hearsay.node.link;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.Condition;
+import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.sim.Network;
+import dev.hearsay.sim.cluster.LinkAccess;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** n0 and n1 cannot reach each other, but both reach the others. */
+class BrokenLinkTest {
+    private static final RequestType<String, String> READ = RequestType.of("read", Codec.TEXT, Codec.TEXT);
+
+    private SimulatedClusters pool;
+
+    private void start(int members, long seed) {
+        pool = SimulatedClusters.of(members).seed(seed).together().start().run(ofSeconds(5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"both directions", "one direction", "all but one member", "TCP transport"})
+    void everyCapabilityWorksAndBothEndsNameEachOther(String cut) {
+        pool = SimulatedClusters.of(5).seed(3).together().start();
+        if (cut.equals("TCP transport")) {
+            pool.simulation().tcp().enable(true);
+        }
+        List<Entities<String>> lots = new ArrayList<>();
+        for (Cluster each : pool.clusters()) {
+            lots.add(each.entities("lot", key -> key)
+                    .onRequest(READ, (lot, request) -> lot)
+                    .build());
+        }
+        List<String> news = new ArrayList<>();
+        pool.cluster(1).topic("news", Codec.TEXT).subscribe(message -> news.add(message.payload()));
+        var network = pool.run(ofSeconds(10)).simulation();
+        var unused = switch (cut) {
+            case "one direction" -> network.cut(network.nodes(0, 1), network.nodes(1, 2));
+            case "all but one member" -> network.partition(network.nodes(0, 1), network.nodes(1, 4));
+            default -> network.partition(network.nodes(0, 1), network.nodes(1, 2));
+        };
+        pool.run(ofSeconds(15));
+
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        for (int i = 0; i < 20; i++, pool.run(ofSeconds(1))) {
+            Cluster caller = pool.cluster(0);
+            calls.add(echo(0, 1, 1));
+            calls.add(lots.get(0).request("key" + i, READ, ""));
+            calls.add(caller.topic("news", Codec.TEXT).publish("" + i));
+            calls.add(caller.leases().tryClaim("job" + i).thenApply(Optional::orElseThrow));
+        }
+        calls.forEach(call -> pool.await(call, ofSeconds(1)));
+        assertEquals(IntStream.range(0, 20).mapToObj(String::valueOf).toList(), news);
+        assertTrue(condition(0).orElseThrow().contains("'n1' only through"));
+        assertTrue(condition(1).orElseThrow().contains("'n0' only through"));
+        assertEquals(Optional.empty(), condition(4));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void busyLinkReturnsToTheDirectPathWithoutLossOrReordering(long seed) {
+        relayedLink(3, seed);
+        underTraffic(() -> pool.heal().run(ofSeconds(5)));
+        assertEquals(Optional.empty(), condition(0).or(() -> condition(1)));
+        long relayed = figure(2, "link_bytes_relayed");
+        pool.await(echo(0, 1, 100_000), ofSeconds(1));
+        assertEquals(relayed, figure(2, "link_bytes_relayed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void busyLinkMovesToAnotherRelayWhenItsRelayStops(long seed) {
+        int relay = relayedLink(4, seed);
+        underTraffic(() -> pool.await(pool.terminate(relay), ofSeconds(30)));
+        assertTrue(condition(0).orElseThrow().contains("through 'n" + (5 - relay) + "'"));
+    }
+
+    @Test
+    void soleRelayStopsAllTheSame() {
+        relayedLink(3, 1);
+        pool.await(pool.cluster(2).leave(), ofSeconds(5));
+    }
+
+    @Test
+    void crashBehindTheRelayFailsOpenCallsAtOnce() {
+        relayedLink(3, 1);
+        CompletableFuture<?> open = unansweredCall();
+        pool.crash(1);
+        assertTrue(failure(open, ofMillis(50)).sent());
+    }
+
+    @Test
+    void crashOfTheRelayFailsOpenCallsAndTheNextOnesTakeAnother() {
+        int relay = relayedLink(4, 1);
+        CompletableFuture<?> open = unansweredCall();
+        pool.crash(relay);
+        assertTrue(failure(open, ofMillis(50)).sent());
+        pool.await(echo(0, 1, 1), ofMillis(1500));
+    }
+
+    @Test
+    void missingRouteFailsOnlyTheFirstCall() {
+        start(3, 1);
+        var network = pool.simulation();
+        network.cuts().routes(network.nodes(0, 1), network.nodes(1, 2));
+        assertFalse(failure(echo(0, 1, 1), ofMillis(50)).sent());
+        pool.run(ofMillis(50)).await(echo(0, 1, 1), ofMillis(50));
+    }
+
+    @Test
+    void relayHoldsOneWindowOfALargeTransfer() {
+        relayedLink(3, 1);
+        pool.await(echo(0, 1, 8 << 20), ofSeconds(5));
+        // The window has grown, and the receiver stops reading.
+        CompletableFuture<?> transfer = pool.pause(1).cluster(0).request("n1", RequestType.ECHO, new byte[8 << 20]);
+        long before = figure(2, "link_bytes_relayed");
+        pool.run(ofSeconds(1));
+        long held = figure(2, "link_bytes_relayed") - before;
+        assertTrue(held <= Tunnel.WINDOW_BYTES + 2 * Frame.PIECE_BYTES, held + " bytes");
+        pool.resume(1).await(transfer, ofSeconds(5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "pause", "power loss"})
+    void failedMemberThatAllCallCausesFewLinks(String fault) {
+        int members = 40;
+        start(members, 1);
+        long before = linksOpened(members);
+        var unused = fault.equals("crash") ? pool.crash(0) : fault.equals("pause") ? pool.pause(0) : pool.powerOff(0);
+        for (int second = 0; second < 20; second++, pool.run(ofSeconds(1))) {
+            IntStream.range(1, members).forEach(member -> echo(member, 0, 1).isDone());
+        }
+        long links = (linksOpened(members) - before) / (members - 1);
+        assertTrue(links <= 30, links + " links for each member, counted at both ends");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void memberThatAnnouncesNoTunnelsIsNeitherAnEndNorARelay(int member) {
+        pool = LinkAccess.playRelease08(SimulatedClusters.of(3), node -> node == member)
+                .together()
+                .start()
+                .cutLink(0, 1);
+        assertThrows(CompletionException.class, () -> pool.await(echo(0, 1, 1), ofSeconds(11)));
+        assertEquals(0, figure(2, "link_bytes_relayed"));
+    }
+
+    /** Cuts the link, opens it through a relay, and returns the relay. */
+    private int relayedLink(int members, long seed) {
+        start(members, seed);
+        pool.network(Network.lan().withBandwidth(50_000_000)).cutLink(0, 1).run(ofSeconds(10));
+        pool.await(echo(0, 1, 1), ofSeconds(3));
+        String detail = pool.run(ofSeconds(6)).cluster(0).conditions().current().toString();
+        assertTrue(detail.contains("link_broken"), detail);
+        return detail.contains("through 'n2'") ? 2 : 3;
+    }
+
+    /** Keeps messages under way in both directions, and one call open, from before the action until after it. */
+    private void underTraffic(Runnable action) {
+        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        pool.cluster(1).onRequestAsync(RequestType.of("slow"), request -> reply);
+        var open = pool.cluster(0).request("n1", RequestType.of("slow").withTimeout(ofSeconds(60)), new byte[1]);
+        List<Sender> senders = List.of(new Sender(0), new Sender(1));
+        pool.run(ofMillis(100));
+        action.run();
+        pool.run(ofMillis(100));
+        reply.complete(new byte[1]);
+        pool.await(open, ofSeconds(1));
+        senders.forEach(Sender::finish);
+    }
+
+    private final class Sender {
+        private final int from;
+        private final List<CompletableFuture<?>> sent = new ArrayList<>();
+        private final List<Integer> received = new ArrayList<>();
+        private boolean finished;
+
+        Sender(int from) {
+            this.from = from;
+            pool.cluster(1 - from).onRequest("next", request -> {
+                received.add(ByteBuffer.wrap(request.payload()).getInt());
+                return null;
+            });
+            send();
+        }
+
+        private void send() {
+            if (!finished) {
+                byte[] message = ByteBuffer.allocate(4000).putInt(sent.size()).array();
+                sent.add(pool.cluster(from).send(pool.name(1 - from), "next", message));
+                pool.after(Duration.ofNanos(400_000), this::send);
+            }
+        }
+
+        void finish() {
+            finished = true;
+            sent.forEach(message -> pool.await(message, ofSeconds(1)));
+            assertEquals(IntStream.range(0, sent.size()).boxed().toList(), received);
+        }
+    }
+
+    private CompletableFuture<?> unansweredCall() {
+        pool.cluster(1).onRequestAsync(RequestType.of("never"), request -> new CompletableFuture<>());
+        CompletableFuture<?> call = pool.cluster(0).request("n1", "never", new byte[1]);
+        pool.run(ofMillis(100));
+        return call;
+    }
+
+    private CompletableFuture<byte[]> echo(int from, int to, int bytes) {
+        return pool.cluster(from).request(pool.name(to), RequestType.ECHO, new byte[bytes]);
+    }
+
+    private MemberUnreachableException failure(CompletableFuture<?> call, Duration within) {
+        return assertInstanceOf(
+                MemberUnreachableException.class,
+                assertThrows(CompletionException.class, () -> pool.await(call, within))
+                        .getCause());
+    }
+
+    private Optional<String> condition(int member) {
+        return pool.cluster(member).conditions().current().stream()
+                .filter(condition -> condition.name().equals("link_broken"))
+                .map(Condition::detail)
+                .findAny();
+    }
+
+    private long linksOpened(int members) {
+        return IntStream.range(1, members)
+                .mapToLong(member -> figure(member, "links_opened"))
+                .sum();
+    }
+
+    private long figure(int member, String name) {
+        return Long.parseLong(pool.cluster(member).stats().getOrDefault("hearsay." + name, "0"));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.hearsay.node.partition;
+
+import static java.time.Duration.ofSeconds;
+
+import dev.hearsay.sim.cluster.LinkAccess;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A link is cut during an upgrade from release 0.8, or in a cluster whose certificates bind names. */
+class EarlierRelaysTest {
+    /** Bit 0 stands for the relay, bit 1 for the member that leaves, and bit 2 for the one behind the cut. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
+    void leaveHandsOverAcrossACutWhicheverMembersLackTunnels(int earlier) {
+        Shards shards = new Shards(LinkAccess.playRelease08(
+                        SimulatedClusters.of(3).seed(earlier), node -> (earlier >> node & 1) == 1))
+                .begin(3);
+        shards.maps.remove(1);
+        shards.clusters.await(shards.clusters.cutLink(1, 2).cluster(1).leave(), ofSeconds(14));
+        shards.assertSettlesWithoutFaults(ofSeconds(1));
+    }
+}
