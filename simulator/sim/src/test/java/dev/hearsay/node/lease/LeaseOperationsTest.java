@@ -288,7 +288,7 @@ class LeaseOperationsTest {
         start(4);
         await(at(3).hold("job"));
         pool.crash(0).crash(1).run(ofSeconds(30));
-        assertEquals(List.of("no_majority", "lease_lost"), conditions(3));
+        assertEquals(List.of("split_suspected", "no_majority", "lease_lost"), conditions(3));
         pool.restart(0);
         pool.await(() -> conditions(3).isEmpty(), Duration.ofMinutes(4));
     }
