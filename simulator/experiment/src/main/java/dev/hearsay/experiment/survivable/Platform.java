@@ -50,7 +50,9 @@ final class Platform implements AutoCloseable {
                 .toList();
         Setup setup = script.setup();
         SimulatedClustersBuilder builder = SimulatedClusters.of(
-                        Collections.max(Script.machines(script.steps(), Action.values())) + 1)
+                        Collections.max(Script.machines(script.steps(), Action.values()))
+                                + 1
+                                + Proxies.machines(script))
                 .seed(script.seed())
                 .bootstrapWaits()
                 .tolerate(Bugs::isPlanned)

@@ -90,6 +90,7 @@ public final class SurvivableRun {
         try {
             operate();
             verify();
+            splitOffProxies();
             stopAll();
         } catch (InvariantViolation e) {
             violation = e.getMessage() + (e.getCause() == null ? "" : "\ncaused by " + stackTrace(e.getCause()));
@@ -172,6 +173,14 @@ public final class SurvivableRun {
         Application reader = dice.pick(replicas);
         replicas.forEach(each -> each.verifyReads(each == reader ? ledger.updatedKeys() : List.of()));
         clusters.await("a call has not ended", () -> replicas.stream().noneMatch(Application::hasOpenCalls), CALLS_END);
+    }
+
+    private void splitOffProxies() {
+        Proxies proxies = new Proxies(world);
+        if (proxies.count() > 0) {
+            note("proxies start, and are then cut off together: " + proxies.count());
+            proxies.verifySplit(dice);
+        }
     }
 
     /** The last members have no successor, but must release their partitions and exit in time too. */
