@@ -27,6 +27,10 @@ public final class ClusterCache<K, V> {
     private final Freshness freshness;
     private final Publisher publisher;
     private final RecentInvalidations recent;
+
+    /** Loads may read what the source had at this mark. */
+    private final long mark;
+
     private final @Nullable CacheTransaction transaction;
 
     ClusterCache(
@@ -35,18 +39,19 @@ public final class ClusterCache<K, V> {
             Freshness freshness,
             Publisher publisher,
             RecentInvalidations recent,
+            long mark,
             @Nullable CacheTransaction transaction) {
         this.entries = entries;
         this.digest = digest;
         this.freshness = freshness;
         this.publisher = publisher;
         this.recent = recent;
+        this.mark = mark;
         this.transaction = transaction;
     }
 
-    /** Returns the view of a transaction, or with null the cache itself. */
-    ClusterCache<K, V> in(@Nullable CacheTransaction user) {
-        return new ClusterCache<>(entries, digest, freshness, publisher, recent, user);
+    ClusterCache<K, V> view(long since, @Nullable CacheTransaction user) {
+        return new ClusterCache<>(entries, digest, freshness, publisher, recent, since, user);
     }
 
     /** Returns the cached value, or null if there is none or it is still loading. */
@@ -111,8 +116,23 @@ public final class ClusterCache<K, V> {
      */
     public void put(K key, V value) {
         requireNonNull(value, "value is null");
-        invalidate(key);
-        beginLoad(key).accept(value);
+        if (transaction == null) {
+            putUnlessWrittenSince(RecentInvalidations.NO_MARK, key, value);
+        } else {
+            invalidate(key);
+            beginLoad(key).accept(value);
+        }
+    }
+
+    /** Of two racing writers, each sees the other's invalidation either here, or afterwards as an eviction. */
+    void putUnlessWrittenSince(long since, K key, V value) {
+        long identity = digest.of(key);
+        long written = recent.addOwn(new Invalidation(entries.nameDigest(), identity), since);
+        entries.invalidate(key, identity);
+        publish(identity);
+        view(since == RecentInvalidations.NO_MARK ? since : written, null)
+                .beginLoad(key)
+                .accept(value);
     }
 
     /** Removes a key here at once, and on the other instances soon. */
@@ -149,7 +169,7 @@ public final class ClusterCache<K, V> {
         if (transaction == null) {
             recent.add(invalidation);
         } else {
-            transaction.onWrite(invalidation, () -> write.accept(in(null)));
+            transaction.onWrite(invalidation, () -> write.accept(view(RecentInvalidations.NO_MARK, null)));
         }
     }
 
@@ -163,20 +183,32 @@ public final class ClusterCache<K, V> {
 
     private Entries.@Nullable Entry<V> find(K key) {
         requireNonNull(key, "key is null");
-        return usable() ? entries.find(key) : null;
+        Entries.Entry<V> entry = usable() ? entries.find(key) : null;
+        return entry != null && mayUse(key, entry) ? entry : null;
+    }
+
+    /** A transaction that has written a key must not get the old value, which others may have loaded again. */
+    private boolean mayUse(K key, Entries.Entry<V> entry) {
+        if (transaction == null) {
+            return entry.isCommitted();
+        }
+        return entry.owner == transaction.owner()
+                || (entry.isCommitted()
+                        && !(transaction.hasWrites() && transaction.hasWritten(entries.nameDigest(), digest.of(key))));
     }
 
     private Entries.Entry<V> newEntry(K key) {
         long identity = digest.of(key);
         Entries.Lease lease = entries.lease(key, identity);
-        boolean outdated = transaction != null && recent.hasSince(transaction.mark(), entries.nameDigest(), identity);
-        return new Entries.Entry<>(outdated ? entries.revokedLease(key) : lease);
+        boolean outdated = recent.hasSince(mark, entries.nameDigest(), identity);
+        return new Entries.Entry<>(
+                outdated ? entries.revokedLease(key) : lease, transaction == null ? null : transaction.owner());
     }
 
     private Entries.Entry<V> load(K key, Function<? super K, ? extends CompletionStage<V>> loader) {
         Entries.Entry<V> entry = newEntry(key);
         Entries.Entry<V> shared = usable() ? entries.offer(key, entry) : entry;
-        if (shared != entry) {
+        if (shared != entry && mayUse(key, shared)) {
             return shared;
         }
         entry.loader = Thread.currentThread();

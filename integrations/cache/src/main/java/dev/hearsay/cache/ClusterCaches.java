@@ -216,13 +216,21 @@ public final class ClusterCaches implements AutoCloseable {
                 .executor(Runnable::run);
         Entries<Object, Object> entries = new Entries<>((int) digest.of(name), policy);
         local.add(entries);
-        return new ClusterCache<>(entries, digest, freshness, publisher, local.recent(), null);
+        return new ClusterCache<>(
+                entries, digest, freshness, publisher, local.recent(), RecentInvalidations.NO_MARK, null);
     }
 
     /** Begins to follow a transaction of the source. Spring's transactions need no call. */
     public CacheTransaction beginTransaction() {
-        return new CacheTransaction(
-                this, publisher, unknownCommits, local.recent().mark());
+        return beginTransaction(mark(), false);
+    }
+
+    CacheTransaction beginTransaction(long mark, boolean readOnly) {
+        return new CacheTransaction(this, publisher, unknownCommits, mark, readOnly);
+    }
+
+    long mark() {
+        return local.recent().mark();
     }
 
     /** Like {@link #confirm(Duration)}, with a timeout of one second. */
@@ -279,7 +287,7 @@ public final class ClusterCaches implements AutoCloseable {
         private final Map<String, CaffeineSpec> specs = new LinkedHashMap<>();
         private final Map<Class<?>, Function<Object, ?>> identities = new LinkedHashMap<>();
         private String group = "default";
-        private CaffeineSpec defaultSpec = CacheSpec.parse("maximumSize=10000");
+        private CaffeineSpec defaultSpec = CacheSpec.parse("maximumSize=10000,expireAfterWrite=10m");
         private Duration maxStaleness = Duration.ofSeconds(5);
         private Duration giveUpAfter = Duration.ofMinutes(1);
         private @Nullable ScheduledExecutorService scheduler;
@@ -302,8 +310,9 @@ public final class ClusterCaches implements AutoCloseable {
         }
 
         /**
-         * Sets the {@link CaffeineSpec} of caches without their own: {@code maximumSize=10000} by default. Weak
-         * references, weights and refreshing are not supported.
+         * Sets the {@link CaffeineSpec} of caches without their own. Weak references, weights and refreshing are not
+         * supported. Default: {@code maximumSize=10000,expireAfterWrite=10m}, whose expiry ends a stale value that no
+         * invalidation has reached.
          */
         public Builder spec(String spec) {
             defaultSpec = CacheSpec.parse(spec);

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A load takes a {@link Lease} before it reads the source, and an invalidation revokes it. A value counts only while
  * its lease holds. So a load that races an invalidation leaves nothing behind, and no invalidation waits for a load.
+ *
+ * <p>A transaction's entries have an {@link Owner}, and count for others only once it has committed.
  */
 final class Entries<K, V> {
     /** The right to cache values for the keys with one digest, or for one key that has none. */
@@ -27,6 +29,24 @@ final class Entries<K, V> {
         }
     }
 
+    /** The outcome of a transaction, which all its entries share. So the transaction needs no list of them. */
+    static final class Owner {
+        private enum State {
+            OPEN,
+            COMMITTED,
+            ROLLED_BACK
+        }
+
+        private volatile State state = State.OPEN;
+
+        /** Only the first call counts, so that a rollback in a {@code finally} block may follow a commit. */
+        void end(boolean committed) {
+            if (state == State.OPEN) {
+                state = committed ? State.COMMITTED : State.ROLLED_BACK;
+            }
+        }
+    }
+
     /** Stands for the digest of a key that has none. */
     private record LocalKey(Object key) {}
 
@@ -36,10 +56,21 @@ final class Entries<K, V> {
         /** The thread that is inside the loader. */
         volatile @Nullable Thread loader;
 
+        final @Nullable Owner owner;
         private final Lease lease;
 
-        Entry(Lease lease) {
+        Entry(Lease lease, @Nullable Owner owner) {
             this.lease = lease;
+            this.owner = owner;
+        }
+
+        boolean isCommitted() {
+            return owner == null || owner.state == Owner.State.COMMITTED;
+        }
+
+        /** If open transactions displaced each other's entries, a key that they all read might never be cached. */
+        private boolean outranks(Entry<V> offered) {
+            return isCommitted() || (owner != null && owner.state == Owner.State.OPEN && offered.owner != null);
         }
     }
 
@@ -84,9 +115,10 @@ final class Entries<K, V> {
         return entry != null && holds(entry.lease) ? entry : null;
     }
 
-    /** Stores the entry unless the key has a valid one, and returns the one to use. */
+    /** Stores the entry unless the key has a better one, and returns the stored one. */
     Entry<V> offer(K key, Entry<V> entry) {
-        Entry<V> stored = values.asMap().merge(key, entry, (known, offered) -> holds(known.lease) ? known : offered);
+        Entry<V> stored = values.asMap()
+                .merge(key, entry, (known, offered) -> holds(known.lease) && known.outranks(offered) ? known : offered);
         if (!holds(entry.lease)) {
             remove(key, entry);
         } else if (stored == entry) {

@@ -8,6 +8,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * share a fixed number of slots, and a collision costs one fill. Thread-safe.
  */
 final class RecentInvalidations {
+    /** The mark of a reader that sees the present. */
+    static final long NO_MARK = Long.MAX_VALUE;
+
     private static final int SLOT_BITS = 12;
 
     private final AtomicLong count = new AtomicLong();
@@ -19,13 +22,20 @@ final class RecentInvalidations {
     }
 
     /** Call it before revoking leases. A load takes its lease first and asks afterwards, so it cannot miss both. */
-    void add(Invalidation invalidation) {
-        latest.accumulateAndGet(slot(invalidation.cache(), invalidation.key()), count.incrementAndGet(), Math::max);
+    synchronized void add(Invalidation invalidation) {
+        latest.set(slot(invalidation.cache(), invalidation.key()), count.incrementAndGet());
+    }
+
+    /** Like {@link #add}. Returns a mark that overlooks this invalidation, but no other of its key since the given mark. */
+    synchronized long addOwn(Invalidation invalidation, long mark) {
+        boolean raced = hasSince(mark, invalidation.cache(), invalidation.key());
+        add(invalidation);
+        return raced ? mark : mark();
     }
 
     /** Like {@link #add}, for all keys of all caches. */
-    void addClear() {
-        latestClear.accumulateAndGet(count.incrementAndGet(), Math::max);
+    synchronized void addClear() {
+        latestClear.set(count.incrementAndGet());
     }
 
     boolean hasSince(long mark, int cache, long key) {

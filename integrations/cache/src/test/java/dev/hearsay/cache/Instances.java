@@ -44,7 +44,7 @@ final class Instances {
     ClusterCaches.Builder legacyBuilder(int node) {
         Cluster real = sim.cluster(node);
         InvocationHandler wrapper = (proxy, method, arguments) -> {
-            if (method.getName().equals("feature")) {
+            if (method.getName().matches("feature|pool")) {
                 throw new UnsupportedOperationException();
             }
             return method.invoke(real, arguments);

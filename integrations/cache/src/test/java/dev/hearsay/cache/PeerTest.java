@@ -37,7 +37,7 @@ class PeerTest {
         peer.receive(heartbeat(SESSION, HEARD, false), first, HEARD);
         peer.review(first, true, HEARD);
         caches.add(rows);
-        rows.offer(1, new Entries.Entry<>(rows.lease(1, 1)));
+        rows.offer(1, new Entries.Entry<>(rows.lease(1, 1), null));
     }
 
     private Heartbeat heartbeat(long session, long sentNanos, boolean retired) {

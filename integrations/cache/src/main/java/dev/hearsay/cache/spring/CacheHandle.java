@@ -3,6 +3,7 @@ package dev.hearsay.cache.spring;
 import dev.hearsay.cache.CacheTransaction;
 import dev.hearsay.cache.ClusterCache;
 import dev.hearsay.cache.ClusterCaches;
+import dev.hearsay.cache.Moment;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +15,9 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
 /**
  * One use of a cache by Spring, which tells a fill from a write as {@link HearsayCacheManager} describes. A thread-local
  * could not: it would outlive a method that throws, and miss a future that completes on another thread.
+ *
+ * <p>The handle of an annotation exists before its method runs, and hears from {@link CachedCall} how the method's own
+ * transactions have ended.
  */
 final class CacheHandle extends AbstractValueAdaptingCache {
     private record Miss(Object key, Consumer<Object> fill) {}
@@ -25,7 +29,26 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     private volatile boolean used;
     private volatile @Nullable Miss miss;
 
-    CacheHandle(String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
+    /** When the annotated method was called; null for other handles, and after the first use that depends on it. */
+    private volatile @Nullable Moment called;
+
+    private volatile Outcome outcome = Outcome.NONE;
+
+    /** Evicts what the method may change; null if it only reads. Spring names the key only when it evicts or puts. */
+    private volatile @Nullable Consumer<ClusterCache<Object, Object>> eviction = ClusterCache::invalidateAll;
+
+    /** Whether that eviction came before the end of a transaction, as with {@code beforeInvocation}. */
+    private volatile boolean evictedEarly;
+
+    static CacheHandle open(String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
+        CacheHandle handle = new CacheHandle(name, caches, confirmation);
+        if (CachedCall.add(handle)) {
+            handle.called = Moment.now(caches);
+        }
+        return handle;
+    }
+
+    private CacheHandle(String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
         super(true);
         this.name = name;
         this.caches = caches;
@@ -45,25 +68,28 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     @Override
     protected @Nullable Object lookup(Object key) {
-        Object stored = cache.getIfPresent(key);
+        ClusterCache<Object, Object> view = view();
+        Object stored = view.getIfPresent(key);
         boolean first = !used;
-        use();
+        use(null);
         if (first && stored == null) {
-            miss = new Miss(key, inTransaction().beginLoad(key));
+            miss = new Miss(key, view.beginLoad(key));
         }
         return stored;
     }
 
     @Override
     public <T> @Nullable T get(Object key, Callable<T> loader) {
-        use();
-        return this.<T>unwrap(inTransaction().get(key, same -> {
+        use(null);
+        Object stored = view().get(key, same -> {
             try {
                 return toStoreValue(loader.call());
             } catch (Exception e) {
                 throw new ValueRetrievalException(key, loader, e);
             }
-        }));
+        });
+        evictIfUncommitted(key);
+        return this.<T>unwrap(stored);
     }
 
     @Override
@@ -74,29 +100,42 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-        use();
-        return inTransaction()
-                .getAsync(key, same -> loader.get().thenApply(this::toStoreValue))
-                .thenApply(this::unwrap);
+        use(null);
+        CompletableFuture<Object> stored =
+                view().getAsync(key, same -> loader.get().thenApply(this::toStoreValue));
+        evictIfUncommitted(key);
+        return stored.thenApply(this::unwrap);
     }
 
     @Override
     public void put(Object key, @Nullable Object value) {
         Miss before = miss;
-        use();
+        Moment since = called;
+        Outcome ended = since == null ? Outcome.NONE : outcome;
+        use(same -> same.invalidate(key));
+        called = null;
         if (before != null && before.key().equals(key)) {
-            before.fill().accept(toStoreValue(value));
-        } else {
-            inTransaction().put(key, toStoreValue(value));
-            confirm();
+            if (!isUncommitted(ended)) {
+                before.fill().accept(toStoreValue(value));
+            }
+            return;
         }
+        if (isUncommitted(ended)) {
+            view().invalidate(key);
+        } else if (since != null && ended == Outcome.COMMITTED && Transactions.current(caches) == null) {
+            // The commit has released the row's lock, so the next writer may have overtaken this one.
+            since.put(name, key, toStoreValue(value));
+        } else {
+            view().put(key, toStoreValue(value));
+        }
+        confirm();
     }
 
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-        use();
+        use(null);
         AtomicBoolean absent = new AtomicBoolean();
-        Object stored = inTransaction().get(key, same -> {
+        Object stored = view().get(key, same -> {
             absent.set(true);
             return toStoreValue(value);
         });
@@ -105,26 +144,64 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     @Override
     public void evict(Object key) {
-        use();
-        inTransaction().invalidate(key);
-        confirm();
+        remove(same -> same.invalidate(key));
     }
 
     @Override
     public void clear() {
-        use();
-        inTransaction().invalidateAll();
+        remove(ClusterCache::invalidateAll);
+    }
+
+    private void remove(Consumer<ClusterCache<Object, Object>> write) {
+        if (!used) {
+            evictedEarly = outcome == Outcome.NONE;
+        }
+        use(write);
+        write.accept(view());
         confirm();
     }
 
+    /** A method that rolls its transaction back may still return, with a value that the database never had. */
+    private static boolean isUncommitted(Outcome ended) {
+        return ended == Outcome.ROLLED_BACK || ended == Outcome.UNKNOWN;
+    }
+
+    private void evictIfUncommitted(Object key) {
+        if (called != null) {
+            called = null;
+            if (isUncommitted(outcome)) {
+                view().invalidate(key);
+            }
+        }
+    }
+
+    void onTransactionEnded(Outcome next) {
+        if (next.compareTo(outcome) > 0) {
+            outcome = next;
+        }
+    }
+
+    /** Evicts where the annotation has acted too early for the method's transaction, or not at all. */
+    void onCallEnded() {
+        Consumer<ClusterCache<Object, Object>> write = eviction;
+        if (write != null && (outcome == Outcome.UNKNOWN || (evictedEarly && outcome != Outcome.NONE))) {
+            CacheTransaction transaction = caches.beginTransaction();
+            outcome.end(transaction, () -> write.accept(transaction.cache(name)));
+            confirm();
+        }
+    }
+
     /**
-     * A transaction repeats its writes as evictions at its end. Until the commit, others can load the old value again,
-     * and what the transaction loads is wrong after a rollback. The commit releases the row's lock, so a second put could
-     * overwrite the next writer's value.
+     * A transaction repeats its writes as evictions at its end, because others can load the old value again until the
+     * commit. The commit releases the row's lock, so a second put could overwrite the next writer's value.
      */
-    private ClusterCache<Object, Object> inTransaction() {
+    private ClusterCache<Object, Object> view() {
         CacheTransaction transaction = Transactions.current(caches);
-        return transaction == null ? cache : transaction.cache(name);
+        if (transaction != null) {
+            return transaction.cache(name);
+        }
+        Moment opened = OpenSessions.opened(caches);
+        return opened == null ? cache : opened.cache(name);
     }
 
     private void confirm() {
@@ -133,10 +210,12 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         }
     }
 
-    private void use() {
+    /** @param write evicts what this use writes; null for a read */
+    private void use(@Nullable Consumer<ClusterCache<Object, Object>> write) {
         // Threads that share a handle should only read these fields.
         if (!used) {
             used = true;
+            eviction = write;
         } else if (miss != null) {
             miss = null;
         }

@@ -23,8 +23,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Spring's {@link CacheManager} over {@link ClusterCaches}. It creates caches on first use and caches nulls. Thread-safe.
  *
- * <p>{@code evict}, {@code clear} and {@code put} reach all instances. In a transaction they take effect at once, and
- * the end of the transaction evicts their keys. Spring also calls {@code put} to fill the cache
+ * <p>{@code evict}, {@code clear} and {@code put} reach all instances. In a transaction they evict at once, and again
+ * at its end. Spring also calls {@code put} to fill the cache
  * after a miss, which must stay local. So {@link #getCache} returns a new handle each time, as Spring asks for one per
  * annotation and invocation. If a handle's first look-up misses and its next call puts that key, this is a fill. Code
  * that keeps a handle should load with {@link Cache#get(Object, java.util.concurrent.Callable)}.
@@ -99,7 +99,7 @@ public final class HearsayCacheManager
 
     @Override
     public Cache getCache(String name) {
-        Cache handle = new CacheHandle(name, caches, confirmation);
+        Cache handle = CacheHandle.open(name, caches, confirmation);
         if (!used.contains(name) && used.add(name)) {
             watchers.forEach(watcher -> watcher.accept(name));
         }

@@ -2,10 +2,10 @@ package dev.hearsay.cache.spring;
 
 import dev.hearsay.cache.CacheTransaction;
 import dev.hearsay.cache.ClusterCaches;
+import dev.hearsay.cache.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -35,7 +35,8 @@ final class Transactions {
 
     /** Returns null outside a transaction. */
     static @Nullable CacheTransaction current(ClusterCaches caches) {
-        return PRESENT ? Binding.current(caches) : null;
+        Binding binding = PRESENT ? Binding.current(caches) : null;
+        return binding == null ? null : binding.transaction;
     }
 
     /** Runs the action once after the commit and its invalidations, or at once without a transaction. */
@@ -46,14 +47,14 @@ final class Transactions {
     }
 
     /** Covers every isolation level, because Spring does not know the database's default. */
-    private record Begins(ClusterCaches caches) implements TransactionExecutionListener {
+    private record Begins(ClusterCaches caches, Object manager) implements TransactionExecutionListener {
         static void listen(BeanFactory beans, ClusterCaches caches) {
             for (Object bean : beans.getBeanProvider(PlatformTransactionManager.class)) {
                 if (bean instanceof ConfigurableTransactionManager manager) {
                     // Running transactions may be reading the manager's own list.
                     List<TransactionExecutionListener> all =
                             new ArrayList<>(manager.getTransactionExecutionListeners());
-                    all.add(new Begins(caches));
+                    all.add(new Begins(caches, manager));
                     manager.setTransactionExecutionListeners(all);
                 }
             }
@@ -61,8 +62,9 @@ final class Transactions {
 
         @Override
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-            if (failure == null) {
-                var unused = Binding.current(caches);
+            Binding binding = failure == null ? Binding.current(caches) : null;
+            if (binding != null && !binding.readOnly && transaction.isNewTransaction()) {
+                binding.followsHibernate = HibernateCommits.afterFlush(manager, () -> binding.committing = true);
             }
         }
     }
@@ -71,24 +73,34 @@ final class Transactions {
     private static final class Binding implements TransactionSynchronization {
         private final ClusterCaches caches;
         private final CacheTransaction transaction;
+        private final boolean readOnly;
+
+        /** Whether the database may have got the commit. */
         private boolean committing;
+
+        private boolean followsHibernate;
+        private boolean partlyRolledBack;
 
         private Binding(ClusterCaches caches) {
             this.caches = caches;
-            this.transaction = caches.beginTransaction();
+            // Propagations such as SUPPORTS run without a transaction, and each statement then commits by itself.
+            this.readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                    || !TransactionSynchronizationManager.isActualTransactionActive();
+            Moment opened = OpenSessions.opened(caches);
+            this.transaction = (opened == null ? Moment.now(caches) : opened).beginTransaction(readOnly);
         }
 
-        static @Nullable CacheTransaction current(ClusterCaches caches) {
+        static @Nullable Binding current(ClusterCaches caches) {
             if (!TransactionSynchronizationManager.isSynchronizationActive()) {
                 return null;
             }
             if (TransactionSynchronizationManager.getResource(caches) instanceof Binding bound) {
-                return bound.transaction;
+                return bound;
             }
             Binding binding = new Binding(caches);
             TransactionSynchronizationManager.registerSynchronization(binding);
             binding.resume();
-            return binding.transaction;
+            return binding;
         }
 
         @Override
@@ -108,8 +120,13 @@ final class Transactions {
         }
 
         @Override
-        public void beforeCommit(boolean readOnly) {
-            committing = true;
+        public void savepointRollback(Object savepoint) {
+            partlyRolledBack = true;
+        }
+
+        @Override
+        public void beforeCommit(boolean declaredReadOnly) {
+            committing = !followsHibernate;
         }
 
         /** Callbacks after the completion may begin another transaction, which does not suspend this one. */
@@ -123,21 +140,21 @@ final class Transactions {
             if (TransactionSynchronizationManager.getResource(caches) == this) {
                 suspend();
             }
-            try {
-                // JPA reports a commit that has lost its connection as a rollback.
-                if (status == STATUS_UNKNOWN || (committing && status != STATUS_COMMITTED)) {
-                    transaction.endWithUnknownOutcome();
-                } else {
-                    transaction.end();
-                }
-            } catch (IllegalStateException e) {
-                LoggerFactory.getLogger(Transactions.class)
-                        .error(
-                                "A transaction has ended too late to evict its keys ({}). The other instances clear their caches once,"
-                                        + " within max-staleness of the leave, and can keep old values after that."
-                                        + " Let transactions end before the application closes",
-                                e.getMessage());
+            Outcome outcome = outcome(status);
+            outcome.end(transaction, () -> {});
+            if (!readOnly) {
+                CachedCall.onTransactionEnded(outcome);
             }
+        }
+
+        private Outcome outcome(int status) {
+            if (status == STATUS_COMMITTED) {
+                return partlyRolledBack ? Outcome.ROLLED_BACK : Outcome.COMMITTED;
+            }
+            // JPA reports a commit that has lost its connection as a rollback.
+            return committing || (status == STATUS_UNKNOWN && !followsHibernate)
+                    ? Outcome.UNKNOWN
+                    : Outcome.ROLLED_BACK;
         }
     }
 

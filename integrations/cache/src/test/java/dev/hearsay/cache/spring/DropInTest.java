@@ -116,60 +116,6 @@ class DropInTest {
         contexts.forEach(AnnotationConfigApplicationContext::close);
     }
 
-    @ParameterizedTest
-    @CsvSource({"evict,", "clear,", "put,600"})
-    void a_value_that_is_loaded_before_the_commit_does_not_outlive_it(String write, Integer kept) {
-        Cache here = start(Map.of()).getCache("prices");
-        Cache there = start(Map.of()).getCache("prices");
-        here.get("tea", () -> 500);
-
-        transaction.executeWithoutResult(status -> {
-            switch (write) {
-                case "evict" -> here.evict("tea");
-                case "clear" -> here.clear();
-                default -> here.put("tea", 600);
-            }
-            assertEquals(kept, here.get("tea", Integer.class));
-            sim.run(ofMillis(50));
-            here.get("tea", () -> 500);
-            there.get("tea", () -> 500);
-        });
-        sim.run(ofMillis(50));
-
-        assertNull(here.get("tea"));
-        assertNull(there.get("tea"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void putDoesNotOutliveTheTransactionThatWaitedForItsRow(int nextWriter) {
-        List<Cache> caches =
-                List.of(start(Map.of()).getCache("prices"), start(Map.of()).getCache("prices"));
-        TransactionTemplate overtaken = new TransactionTemplate(new EmptyTransactions() {
-            @Override
-            protected void doCommit(DefaultTransactionStatus status) {
-                // The row's lock is free, and the next writer ends before this transaction's callbacks run.
-                transaction.executeWithoutResult(next -> caches.get(nextWriter).put("tea", 700));
-                sim.run(ofMillis(50));
-            }
-        });
-
-        overtaken.executeWithoutResult(status -> caches.get(0).put("tea", 600));
-        sim.run(ofMillis(50));
-
-        caches.forEach(cache -> assertEquals(700, cache.get("tea", () -> 700)));
-    }
-
-    @Test
-    void a_rollback_takes_a_put_back() {
-        Cache prices = start(Map.of()).getCache("prices");
-        transaction.executeWithoutResult(status -> {
-            prices.put("tea", 600);
-            status.setRollbackOnly();
-        });
-        assertNull(prices.get("tea"));
-    }
-
     /** The rolling update in docs/migrate/from-redis.md depends on this. */
     @Test
     void instanceWithZeroExpiryCachesNothingButEvictsElsewhere() {
@@ -278,6 +224,24 @@ class DropInTest {
         sim.run(ofMillis(9400));
         assertEquals(3, prices.get("tea", Integer.class));
         sim.run(ofSeconds(1));
+        assertEquals(kept, prices.get("tea") != null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hearsay.cache.group, shop, false",
+        "hearsay.cache.specs.other, maximumSize=5, false",
+        "hearsay.cache.spec, maximumSize=5, true",
+        "spring.cache.caffeine.spec, maximumSize=5, true",
+        "spring.cache.redis.time-to-live, 1h, true",
+        "spring.cache.redis.time-to-live, 0, true"
+    })
+    void entriesExpireAfterTenMinutesUnlessASpecOrATimeToLiveIsSet(String property, String value, boolean kept) {
+        Cache prices = start(Map.of(property, value)).getCache("prices");
+        prices.put("tea", 3);
+        sim.run(ofSeconds(599));
+        assertEquals(3, prices.get("tea", Integer.class));
+        sim.run(ofSeconds(2));
         assertEquals(kept, prices.get("tea") != null);
     }
 

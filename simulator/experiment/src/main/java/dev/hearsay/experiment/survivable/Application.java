@@ -162,6 +162,7 @@ final class Application {
             cache = ClusterCaches.builder(cluster)
                     .scheduler(clusters.scheduler(machine), () -> clusters.nanoTime(machine))
                     .random(dice::nextLong)
+                    .spec("maximumSize=10000") // An expiry could hide a lost invalidation.
                     .start()
                     .cache(NAME);
         }

@@ -139,6 +139,7 @@ public final class CacheWorkload implements WorkloadType {
                     ClusterCaches.builder(instance.cluster())
                             .scheduler(instance.scheduler(), instance::nanoTime)
                             .random(() -> ++sessions)
+                            .spec("maximumSize=10000") // An expiry could hide a lost invalidation.
                             .maxStaleness(bound)
                             .giveUpAfter(GIVE_UP_AFTER)
                             .group("group-" + group)

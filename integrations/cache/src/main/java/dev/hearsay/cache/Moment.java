@@ -1,0 +1,42 @@
+package dev.hearsay.cache;
+
+/**
+ * A point in the order of the invalidations that an instance has seen. What was read from the source at that point is
+ * current only if its key has not been invalidated since. Thread-safe.
+ *
+ * <p><b>Internal:</b> it serves the package for Spring, and may change in any release.
+ */
+public final class Moment {
+    private final ClusterCaches caches;
+    private final long mark;
+
+    private Moment(ClusterCaches caches, long mark) {
+        this.caches = caches;
+        this.mark = mark;
+    }
+
+    /** Returns the present. */
+    public static Moment now(ClusterCaches caches) {
+        return new Moment(caches, caches.mark());
+    }
+
+    /** Returns whether this is a moment of those caches. */
+    public boolean isOf(ClusterCaches other) {
+        return caches == other;
+    }
+
+    /** Begins a transaction that may read what the source had at this moment. A read-only one shares its loads at once. */
+    public CacheTransaction beginTransaction(boolean readOnly) {
+        return caches.beginTransaction(mark, readOnly);
+    }
+
+    /** Returns a view of a cache whose loads may read what the source had at this moment. */
+    public <K, V> ClusterCache<K, V> cache(String name) {
+        return caches.<K, V>cache(name).view(mark, null);
+    }
+
+    /** Puts a value that was committed after this moment. If anybody else has written the key since, it only invalidates. */
+    public <K, V> void put(String cache, K key, V value) {
+        caches.<K, V>cache(cache).putUnlessWrittenSince(mark, key, value);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.hearsay.cache.spring;
+
+import org.springframework.aop.Advisor;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
+
+/** Follows the database's transactions and sessions, also for an application that makes its {@link HearsayCacheManager} itself. */
+@AutoConfiguration
+@ConditionalOnClass(name = "org.springframework.transaction.PlatformTransactionManager")
+@ConditionalOnBean(BeanFactoryCacheOperationSourceAdvisor.class)
+@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+final class CacheTransactionsAutoConfiguration {
+    private CacheTransactionsAutoConfiguration() {}
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static Advisor hearsayCachedCalls(BeanFactoryCacheOperationSourceAdvisor caching) {
+        return CachedCall.around(caching);
+    }
+
+    @Bean
+    static OpenSessions hearsayOpenSessions(ObjectProvider<HearsayCacheManager> managers) {
+        return new OpenSessions(managers);
+    }
+}

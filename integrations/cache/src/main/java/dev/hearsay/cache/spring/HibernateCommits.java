@@ -1,0 +1,62 @@
+package dev.hearsay.cache.spring;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
+import org.springframework.transaction.support.ResourceTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Tells when Hibernate really sends a commit. It flushes within Spring's commit, so for Spring a duplicate key or an old
+ * version looks like a commit that has lost its connection. Flushing earlier would change the application's exceptions.
+ *
+ * <p>It uses reflection, because Hearsay is compiled against neither JPA nor Hibernate.
+ */
+final class HibernateCommits {
+    private static final String HOLDER = "org.springframework.orm.jpa.EntityManagerHolder";
+
+    private HibernateCommits() {}
+
+    /**
+     * Runs the action between the flush and the commit of the transaction that the manager has just begun. Returns false
+     * if that is no transaction of Hibernate.
+     */
+    static boolean afterFlush(Object manager, Runnable action) {
+        Object holder = manager instanceof ResourceTransactionManager resources
+                ? TransactionSynchronizationManager.getResource(resources.getResourceFactory())
+                : null;
+        if (holder == null || !holder.getClass().getName().equals(HOLDER)) {
+            return false;
+        }
+        try {
+            Object entityManager =
+                    holder.getClass().getMethod("getEntityManager").invoke(holder);
+            ClassLoader loader = holder.getClass().getClassLoader();
+            Object transaction = ClassUtils.forName("jakarta.persistence.EntityManager", loader)
+                    .getMethod("getTransaction")
+                    .invoke(entityManager);
+            Class<?> listener = ClassUtils.forName("jakarta.transaction.Synchronization", loader);
+            ClassUtils.forName("org.hibernate.Transaction", loader)
+                    .getMethod("registerSynchronization", listener)
+                    .invoke(transaction, Proxy.newProxyInstance(loader, new Class<?>[] {listener}, listener(action)));
+            return true;
+        } catch (ReflectiveOperationException | IllegalArgumentException otherProvider) {
+            return false;
+        }
+    }
+
+    private static InvocationHandler listener(Runnable action) {
+        return (proxy, method, arguments) -> {
+            if (method.getName().equals("beforeCompletion")) {
+                action.run();
+            }
+            return switch (method.getName()) {
+                case "equals" -> proxy == Objects.requireNonNull(arguments)[0];
+                case "hashCode" -> System.identityHashCode(proxy);
+                case "toString" -> HibernateCommits.class.getName();
+                default -> null;
+            };
+        };
+    }
+}

@@ -1,0 +1,395 @@
+package dev.hearsay.jpa.cache;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.cache.spring.HearsayCacheManager;
+import dev.hearsay.jpa.Database;
+import dev.hearsay.jpa.cache.Shop.Annotated;
+import dev.hearsay.jpa.cache.Shop.AnnotatedAndTransactional;
+import dev.hearsay.jpa.cache.Shop.Transaction;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The cache holds only what was committed: two instances with JPA on PostgreSQL. Each case has its own row and cache. */
+@Tag("slow")
+@Tag("landing")
+@ExtendWith(Database.Resolver.class)
+class CommittedValuesTest {
+    private static final int OLD = 1;
+    private static final int NEW = 2;
+    private static final AtomicLong IDS = new AtomicLong();
+    private static final List<ConfigurableApplicationContext> INSTANCES = new ArrayList<>();
+    private static Database database;
+
+    enum Annotation {
+        CACHEABLE(Annotated::load),
+        CACHEABLE_SYNC(Annotated::loadInSync),
+        PUT(Annotated::put),
+        EVICT(Annotated::evict),
+        EVICT_BEFORE(Annotated::evictBefore),
+        EVICT_ALL(Annotated::clear);
+
+        interface Call {
+            int on(Annotated bean, String cache, long id, IntSupplier body);
+        }
+
+        @SuppressWarnings("ImmutableEnumChecker") // A method reference.
+        final Call call;
+
+        Annotation(Call call) {
+            this.call = call;
+        }
+
+        boolean writes() {
+            return this != CACHEABLE && this != CACHEABLE_SYNC;
+        }
+    }
+
+    /** Where the annotated method is, seen from the transaction. */
+    enum Place {
+        SAME_METHOD,
+        INSIDE,
+
+        /** A method without {@code @Transactional}, which calls a repository. */
+        AROUND
+    }
+
+    enum Ending {
+        COMMIT,
+        EXCEPTION,
+        ROLLBACK_ONLY,
+        DUPLICATE_KEY
+    }
+
+    @BeforeAll
+    static void start(Database given) throws IOException {
+        database = given;
+        given.sql().execute(new ClassPathResource("shop.sql").getContentAsString(UTF_8));
+        String seeds = "";
+        for (String web : List.of("servlet", "none")) {
+            ConfigurableApplicationContext instance = SpringApplication.run(
+                    Shop.class,
+                    "--spring.main.web-application-type=" + web,
+                    "--spring.main.banner-mode=off",
+                    "--logging.level.root=off",
+                    "--spring.datasource.url=" + given.url(),
+                    "--server.address=127.0.0.1",
+                    "--server.port=0",
+                    "--hearsay.bind=127.0.0.1:0",
+                    "--hearsay.seeds=" + seeds,
+                    "--hearsay.drain=0s",
+                    "--hearsay.cache.confirm=true",
+                    "--hearsay.cache.confirm-timeout=1m");
+            INSTANCES.add(instance);
+            seeds = "127.0.0.1:"
+                    + instance.getBean(Cluster.class).self().address().getPort();
+        }
+        for (int writer = 0; writer < 2; writer++) {
+            int from = writer;
+            patiently().until(() -> {
+                Row row = new Row();
+                row.read(1 - from);
+                bean(from, HearsayCacheManager.class).getCache(row.cache).clear();
+                return !row.isCached(1 - from);
+            });
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        INSTANCES.forEach(ConfigurableApplicationContext::close);
+    }
+
+    private static ConditionFactory patiently() {
+        return await().atMost(Duration.ofSeconds(50)).pollDelay(Duration.ZERO).pollInSameThread();
+    }
+
+    private static <T> T bean(int instance, Class<T> type) {
+        return INSTANCES.get(instance).getBean(type);
+    }
+
+    private static Annotated annotated(int instance) {
+        return INSTANCES.get(instance).getBean(Annotated.class.getName(), Annotated.class);
+    }
+
+    private static int onAnotherThread(IntSupplier work) {
+        return CompletableFuture.supplyAsync(work::getAsInt, task -> new Thread(task).start())
+                .join();
+    }
+
+    private static final class Row {
+        final long id = IDS.incrementAndGet();
+        final String cache = "items-" + id;
+
+        Row() {
+            bean(0, JdbcTemplate.class).update("INSERT INTO item (id) VALUES (?)", id);
+        }
+
+        Item item(int instance) {
+            return bean(instance, Shop.Rows.class).find(id);
+        }
+
+        int read(int instance) {
+            return annotated(instance).load(cache, id, () -> item(instance).price);
+        }
+
+        boolean isCached(int instance) {
+            return bean(instance, HearsayCacheManager.class).getCache(cache).get(id) != null;
+        }
+
+        int stored() {
+            return bean(0, JdbcTemplate.class).queryForObject("SELECT price FROM item WHERE id = ?", Integer.class, id);
+        }
+
+        /** Runs the body in a transaction of that instance, with the annotation at that place. */
+        int call(int instance, Annotation annotation, Place place, IntSupplier body) {
+            Transaction transaction = bean(instance, Transaction.class);
+            return switch (place) {
+                case SAME_METHOD ->
+                    annotation.call.on(bean(instance, AnnotatedAndTransactional.class), cache, id, body);
+                case INSIDE -> transaction.run(() -> annotation.call.on(annotated(instance), cache, id, body));
+                case AROUND -> annotation.call.on(annotated(instance), cache, id, () -> transaction.run(body));
+            };
+        }
+
+        /** Other requests fill both instances' caches. They have no way to hear of a method that only loads. */
+        void readElsewhere(Annotation annotation) {
+            if (annotation.writes()) {
+                assertThat(List.of(onAnotherThread(() -> read(0)), onAnotherThread(() -> read(1))))
+                        .containsOnly(OLD);
+            }
+        }
+
+        void assertBothRead(int price) {
+            assertThat(List.of(stored(), read(0), read(1)))
+                    .as("the prices in the database and at both instances")
+                    .containsOnly(price);
+        }
+    }
+
+    static Stream<Arguments> table() {
+        return Stream.of(Annotation.values())
+                .flatMap(annotation -> Stream.of(Place.values())
+                        .flatMap(place -> Stream.of(Ending.values()).map(end -> Arguments.of(annotation, place, end))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("table")
+    void bothInstancesReadWhatTheDatabaseHasAfterwards(Annotation annotation, Place place, Ending ending) {
+        Row row = new Row();
+
+        Throwable thrown = catchThrowable(() -> row.call(0, annotation, place, () -> {
+            Item item = row.item(0);
+            item.price = NEW;
+            if (annotation.writes()) {
+                // As a validation does. It loads the uncommitted price.
+                assertThat(row.read(0)).isEqualTo(NEW);
+            }
+            row.readElsewhere(annotation);
+            switch (ending) {
+                case COMMIT -> {}
+                case EXCEPTION -> throw new ArithmeticException();
+                case ROLLBACK_ONLY ->
+                    TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+                case DUPLICATE_KEY -> item.sku = 0L;
+            }
+            return NEW;
+        }));
+
+        switch (ending) {
+            case COMMIT, ROLLBACK_ONLY -> assertThat(thrown).isNull();
+            case EXCEPTION -> assertThat(thrown).isInstanceOf(ArithmeticException.class);
+            case DUPLICATE_KEY -> assertThat(thrown).isInstanceOf(DataIntegrityViolationException.class);
+        }
+        row.assertBothRead(ending == Ending.COMMIT ? NEW : OLD);
+    }
+
+    /** Each commit times out for its caller, and takes effect after both instances have cached the old price again. */
+    @Test
+    void aCommitWithAnUnknownOutcomeIsEvictedAgainButADuplicateKeyIsNot() throws SQLException {
+        List<Row> duplicates = new ArrayList<>();
+        List<Row> late = new ArrayList<>();
+        try (Connection holder = DriverManager.getConnection(database.url());
+                Statement lock = holder.createStatement()) {
+            lock.execute("SELECT pg_advisory_lock(1)");
+            for (Annotation annotation : Annotation.values()) {
+                for (Place place : Place.values()) {
+                    duplicates.add(failByDuplicateKey(annotation, place));
+                    Row row = failByTimeout(annotation, place);
+                    if (annotation.writes()) {
+                        row.assertBothRead(OLD);
+                        late.add(row);
+                    } else {
+                        assertThat(row.isCached(0)).isFalse();
+                    }
+                }
+            }
+        }
+
+        patiently().untilAsserted(() -> late.forEach(row -> row.assertBothRead(NEW)));
+
+        // A further round of evictions, which the duplicates must have no part in. A silent instance could cause a
+        // clear.
+        patiently().untilAsserted(() -> {
+            duplicates.forEach(row -> row.assertBothRead(OLD));
+            Row witness = late.get(late.size() - 1);
+            witness.read(0);
+            patiently().until(() -> !witness.isCached(0));
+            assertThat(duplicates).allMatch(row -> row.isCached(0));
+        });
+    }
+
+    private static Row failByDuplicateKey(Annotation annotation, Place place) {
+        Row row = new Row();
+        assertThatThrownBy(() -> row.call(0, annotation, place, () -> {
+                    row.item(0).sku = 0L;
+                    return OLD;
+                }))
+                .isInstanceOf(DataIntegrityViolationException.class);
+        return row;
+    }
+
+    private static Row failByTimeout(Annotation annotation, Place place) {
+        Row row = new Row();
+        assertThatThrownBy(() -> row.call(0, annotation, place, () -> {
+                    Item item = row.item(0);
+                    item.price = NEW;
+                    item.held = true;
+                    bean(0, Shop.Rows.class).entities.flush();
+                    bean(0, JdbcTemplate.class).execute((Connection connection) -> {
+                        connection.setNetworkTimeout(Runnable::run, 50);
+                        return null;
+                    });
+                    return NEW;
+                }))
+                .hasRootCauseInstanceOf(SocketTimeoutException.class);
+        return row;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PUT", "EVICT", "EVICT_BEFORE", "EVICT_ALL"})
+    void withoutATransactionAWriteReachesBothInstancesAndAPutHits(Annotation annotation) {
+        Row row = new Row();
+        row.assertBothRead(OLD);
+
+        annotation.call.on(annotated(0), row.cache, row.id, () -> {
+            bean(0, JdbcTemplate.class).update("UPDATE item SET price = ? WHERE id = ?", NEW, row.id);
+            return NEW;
+        });
+
+        assertThat(row.isCached(0)).isEqualTo(annotation == Annotation.PUT);
+        row.assertBothRead(NEW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT,SAME_METHOD", "PUT,AROUND", "CACHEABLE,SAME_METHOD", "CACHEABLE,INSIDE", "CACHEABLE_SYNC,INSIDE"})
+    void aCommittedValueIsAHit(Annotation annotation, Place place) {
+        Row row = new Row();
+        row.call(0, annotation, place, () -> row.item(0).price);
+        assertThat(row.isCached(0)).isTrue();
+    }
+
+    @Test
+    void aHitOpensNoTransaction() {
+        Row row = new Row();
+        AtomicInteger begun = new AtomicInteger();
+        bean(0, ConfigurableTransactionManager.class).addListener(new TransactionExecutionListener() {
+            @Override
+            public void beforeBegin(TransactionExecution transaction) {
+                begun.incrementAndGet();
+            }
+        });
+        for (int i = 0; i < 3; i++) {
+            row.call(0, Annotation.CACHEABLE, Place.SAME_METHOD, () -> row.item(0).price);
+        }
+        assertThat(begun).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SAME_METHOD,0", "SAME_METHOD,1", "INSIDE,0", "INSIDE,1", "AROUND,0", "AROUND,1"})
+    void theLastOfTwoRacingPutsWins(Place place, int nextWriter) {
+        Row row = new Row();
+
+        row.call(0, Annotation.PUT, place, () -> {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                /** The row's lock is free, and the next writer ends before the first one goes on. */
+                @Override
+                public void afterCommit() {
+                    onAnotherThread(() ->
+                            row.call(nextWriter, Annotation.PUT, place, () -> row.item(nextWriter).price = NEW + 1));
+                }
+            });
+            row.item(0).price = NEW;
+            return NEW;
+        });
+
+        row.assertBothRead(NEW + 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOpenSessionDoesNotCacheARowThatHasChangedSinceItWasRead(boolean inTransaction) throws IOException {
+        Row row = new Row();
+
+        String answer = inWebRequest(() -> {
+            row.item(0);
+            onAnotherThread(() -> row.call(1, Annotation.EVICT, Place.SAME_METHOD, () -> row.item(1).price = NEW));
+            return inTransaction ? bean(0, Transaction.class).run(() -> row.read(0)) : row.read(0);
+        });
+
+        assertThat(answer).as("the session's own copy").isEqualTo(String.valueOf(OLD));
+        assertThat(inWebRequest(() -> row.read(0))).isEqualTo(String.valueOf(NEW));
+        assertThat(row.isCached(0)).isTrue();
+    }
+
+    private static String inWebRequest(IntSupplier body) throws IOException {
+        bean(0, Shop.Web.class).body = body;
+        String port = INSTANCES.get(0).getEnvironment().getProperty("local.server.port");
+        try (InputStream answer =
+                URI.create("http://127.0.0.1:" + port + "/").toURL().openStream()) {
+            return new String(answer.readAllBytes(), UTF_8);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package dev.hearsay.jpa.cache;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+@Entity
+public class Item {
+    @Id
+    long id;
+
+    int price;
+
+    /** Unique, and checked when Hibernate flushes. */
+    Long sku;
+
+    /** Makes the commit wait for the test's advisory lock. */
+    boolean held;
+}

@@ -1,0 +1,148 @@
+package dev.hearsay.jpa.cache;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.util.List;
+import java.util.function.IntSupplier;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheConfig;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Each cache annotation, in Boot's default order of advice. The caller supplies the methods' bodies, and names the cache. */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+@EnableCaching
+@Import({
+    Shop.Annotated.class,
+    Shop.AnnotatedAndTransactional.class,
+    Shop.Transaction.class,
+    Shop.Rows.class,
+    Shop.Web.class
+})
+class Shop {
+    /** The rows of a table run at the same time, and must not clear each other's caches. */
+    @Bean
+    CacheResolver firstArgument(CacheManager manager) {
+        return call -> List.of(manager.getCache((String) call.getArgs()[0]));
+    }
+
+    @Bean
+    @ConditionalOnWebApplication
+    SecurityFilterChain security(HttpSecurity http) throws Exception {
+        return http.authorizeHttpRequests(requests -> requests.anyRequest().permitAll())
+                .build();
+    }
+
+    @CacheConfig(cacheResolver = "firstArgument")
+    static class Annotated {
+        @Cacheable(key = "#id")
+        public int load(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Cacheable(key = "#id", sync = true)
+        public int loadInSync(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @CachePut(key = "#id")
+        public int put(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @CacheEvict(key = "#id")
+        public int evict(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @CacheEvict(key = "#id", beforeInvocation = true)
+        public int evictBefore(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @CacheEvict(allEntries = true)
+        public int clear(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+    }
+
+    @CacheConfig(cacheResolver = "firstArgument")
+    @Transactional
+    static class AnnotatedAndTransactional extends Annotated {
+        @Override
+        @Cacheable(key = "#id")
+        public int load(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Override
+        @Cacheable(key = "#id", sync = true)
+        public int loadInSync(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Override
+        @CachePut(key = "#id")
+        public int put(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Override
+        @CacheEvict(key = "#id")
+        public int evict(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Override
+        @CacheEvict(key = "#id", beforeInvocation = true)
+        public int evictBefore(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Override
+        @CacheEvict(allEntries = true)
+        public int clear(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+    }
+
+    static class Transaction {
+        @Transactional
+        public int run(IntSupplier body) {
+            return body.getAsInt();
+        }
+    }
+
+    static class Rows {
+        @PersistenceContext
+        EntityManager entities;
+
+        Item find(long id) {
+            return entities.find(Item.class, id);
+        }
+    }
+
+    @RestController
+    static class Web {
+        volatile IntSupplier body = () -> 0;
+
+        @GetMapping("/")
+        int get() {
+            return body.getAsInt();
+        }
+    }
+}
