@@ -11,7 +11,10 @@ public interface Conditions {
      * Returns the conditions of a member.
      *
      * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
+     * @deprecated use {@link Cluster#conditions}
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
     static Conditions of(Cluster cluster) {
         return requireNonNull(cluster, "cluster is null").feature(Conditions.class);
     }

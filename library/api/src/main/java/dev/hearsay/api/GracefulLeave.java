@@ -85,7 +85,9 @@ public interface GracefulLeave {
      *
      * @param time zero, the default, for no budget
      * @throws IllegalArgumentException if it is negative
+     * @deprecated use {@link #timeout}, with the drain period added to the time
      */
+    @Deprecated
     void budget(Duration time);
 
     /**

@@ -5,18 +5,26 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The live members, and whether this member has met them yet. Any thread may call any method; none blocks. */
+/** A member's search for others, through seeds and their sources. Any thread may call any method; none blocks. */
 public interface Pool {
     /**
      * Returns the pool of a member.
      *
      * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
+     * @deprecated use {@link Cluster#pool}
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
     static Pool of(Cluster cluster) {
         return requireNonNull(cluster, "cluster is null").feature(Pool.class);
     }
 
-    /** Returns the {@linkplain Cluster#members members} that have neither failed nor left, this member included. Immutable. */
+    /**
+     * Returns the members that have neither failed nor left, this member included. Immutable.
+     *
+     * @deprecated use {@link Cluster#liveMembers}
+     */
+    @Deprecated
     List<ClusterMember> liveMembers();
 
     /**
@@ -24,7 +32,11 @@ public interface Pool {
      * pool with other newcomers. A member without other seeds is a cluster of one, and waits only for a join that is under way. Use a timeout:
      * the future stays pending while no seed answers, and after a {@link Cluster#join(java.util.Collection) join} that
      * reached nobody, until this member meets another. It fails with {@link IllegalStateException} when the member closes.
+     *
+     * @deprecated use {@link Cluster#ready}, which also completes for a first member whose seeds are down, and also
+     *     waits until a voter may vote
      */
+    @Deprecated
     CompletableFuture<Void> joined();
 
     /**

@@ -55,7 +55,10 @@ public interface Partitions extends AutoCloseable {
      * Returns a builder with {@link PartitionSettings#DEFAULT}.
      *
      * @throws IllegalStateException on bare memberlist
+     * @deprecated use {@link Cluster#partitions}
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
     static Builder of(Cluster cluster) {
         return requireNonNull(cluster, "cluster is null").partitions();
     }
@@ -66,7 +69,7 @@ public interface Partitions extends AutoCloseable {
      * @throws IllegalStateException on bare memberlist
      */
     static Lifecycle lifecycle(Cluster cluster) {
-        return of(cluster).lifecycle();
+        return requireNonNull(cluster, "cluster is null").partitions().lifecycle();
     }
 
     /** Returns the current map. */

@@ -179,6 +179,7 @@ final class LibraryProcesses implements Processes {
     }
 
     /** Has the workloads act at a process's first instant, and again when it has joined. */
+    @SuppressWarnings("deprecation") // Programs still act at joined(), which at a voter precedes ready().
     private void arrive(Instance instance) {
         Runnable act = () -> atArrival.forEach(action -> action.accept(instance));
         act.run();
