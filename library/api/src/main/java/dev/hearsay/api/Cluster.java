@@ -34,10 +34,50 @@ import org.slf4j.LoggerFactory;
 /**
  * A running member of a cluster: its view of the other members, and what an application can do with them.
  *
- * <p>Beyond membership, events and queries, it offers {@linkplain #state shared state}, {@linkplain #services services},
- * {@linkplain #request requests}, {@linkplain #topic topics}, {@linkplain #leases locks and leader election} and
- * {@linkplain #partitions sharding}. {@code Hearsay.builder().open()} returns a member that is {@linkplain #ready ready},
- * and that shuts down gracefully at {@link #close} or SIGTERM.
+ * <pre>{@code
+ * try (Cluster cluster = Hearsay.builder()
+ *         .name("orders-0")
+ *         .seeds("10.0.0.1", "10.0.0.2", "10.0.0.3")
+ *         .open()) {
+ *     cluster.liveMembers().forEach(member -> System.out.println(member.name()));
+ *
+ *     State.SharedMap<String> flags = cluster.state().map("flags", Codec.TEXT);
+ *     try (Claim lock = cluster.leases().claim("flags").join()) {
+ *         flags.put("checkout", "on").join();
+ *     }
+ *
+ *     RequestType<String, String> flag = RequestType.of("flag", Codec.TEXT, Codec.TEXT);
+ *     cluster.onRequest(flag, request -> flags.get(request.payload()));
+ *     System.out.println(cluster.request("orders-0", flag, "checkout").join());
+ * }
+ * }</pre>
+ *
+ * <p>{@code open()} returns a member that is {@linkplain #ready ready}, and that shuts down gracefully at {@link #close}
+ * or SIGTERM. Most programs need only these methods:
+ *
+ * <table class="striped">
+ *   <caption>The everyday methods</caption>
+ *   <thead><tr><th scope="col">To</th><th scope="col">Call</th></tr></thead>
+ *   <tbody>
+ *   <tr><td>list the members</td><td>{@link #liveMembers}</td></tr>
+ *   <tr><td>hear of joins and failures</td><td>{@link #listen}</td></tr>
+ *   <tr><td>share maps, sets and counters</td><td>{@link #state}</td></tr>
+ *   <tr><td>take a lock, elect a leader, schedule a job</td><td>{@link #leases}</td></tr>
+ *   <tr><td>call one member</td><td>{@link #request(String, RequestType, Object) request}</td></tr>
+ *   <tr><td>answer such calls</td><td>{@link #onRequest(RequestType, RequestHandler) onRequest}</td></tr>
+ *   <tr><td>publish and subscribe</td><td>{@link #topic(String, Codec) topic}</td></tr>
+ *   <tr><td>register and find services</td><td>{@link #services}</td></tr>
+ *   <tr><td>give each key one owner</td><td>{@link #entities(String, Entities.Loader) entities}</td></tr>
+ *   <tr><td>stop</td><td>{@link #close}</td></tr>
+ *   </tbody>
+ * </table>
+ *
+ * <h2>Failures</h2>
+ *
+ * <p>Each failure that Hearsay reports is a {@link HearsayFailure}, which says whether the call may have taken effect, and
+ * whether a retry can help. A null argument throws {@link NullPointerException} at the call, unless null is allowed.
+ *
+ * <h2>Threads</h2>
  *
  * <p>Any thread may call any method, also inside a {@link Listener}. Only {@link #close()} blocks. Reads come from an
  * immutable snapshot, which the member publishes after each change.
@@ -48,9 +88,6 @@ import org.slf4j.LoggerFactory;
  * for them, they run on a thread of the library after a moment. Waiting throws {@link IllegalStateException} on a
  * thread that runs members. Only {@link Admission}, {@link Delegate#localState} and the callbacks of a direct executor
  * run there.
- *
- * <p>A null argument throws {@link NullPointerException} at the call, unless null is allowed. The message names the
- * parameter.
  */
 public interface Cluster extends AutoCloseable {
     /**
@@ -163,7 +200,7 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Answers the queries with this name. A handler that returns null gives no answer. Neither does a member whose handler or codec
-     * throws, or whose answer is too long; it logs the cause.
+     * throws, or whose answer is {@linkplain IncomingQuery#respond too long}; it logs the cause.
      */
     default <Q, R> Subscription onQuery(
             String name, Codec<Q> question, Codec<R> answer, Function<? super Q, ? extends @Nullable R> handler) {
@@ -296,7 +333,7 @@ public interface Cluster extends AutoCloseable {
     /**
      * Announces that this member stops and will be back within this time. The others see it as
      * {@link ClusterMember#restarting} at once, and as failed only if it is late. Completes when the news has had time
-     * to reach all, after a second or less. {@link #close()} the member then. The next member with its name ends the wait
+     * to reach all. {@link #close()} the member then. The next member with its name ends the wait
      * when it joins. The announcement follows the same steps as a {@link #leave}.
      *
      * <p>Serf agents and earlier versions of Hearsay do not understand the announcement. They see a member that fails.
@@ -436,7 +473,9 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Sends a request to a member, which may be this one, and completes with the reply. The handler runs at most
-     * once. The future fails with a {@link dev.hearsay.api.message.RequestException}. Cancelling it tells the handler.
+     * once. The future fails with a {@link dev.hearsay.api.message.RequestException}, or with
+     * {@link IllegalStateException} if this member closes. Nothing is retried: {@link HearsayFailure} shows how to do that.
+     * Cancelling the future tells the handler.
      *
      * @param payload at most 16 MiB. It is not copied, and must not change after the call
      * @throws IllegalArgumentException if the payload is too long, or the name is not 1 to 255 bytes
@@ -446,7 +485,11 @@ public interface Cluster extends AutoCloseable {
         return request(member, RequestType.of(name), payload);
     }
 
-    /** Sends a request with the codecs and timeout of a type. If the reply's codec throws, the future fails with that. */
+    /**
+     * Sends a request with the codecs and timeout of a type; see {@link #request(String, String, byte[])}. If the
+     * request's codec throws, so does this call, and nothing is sent. If the reply's codec throws, the handler has run,
+     * and the future fails with that exception.
+     */
     default <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
         throw new UnsupportedOperationException("this cluster has no requests");
     }

@@ -41,6 +41,8 @@ import java.util.function.Function;
  *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
  * </ul>
  *
+ * <p>Each of these is a {@link HearsayFailure}. If a codec throws while it encodes, nothing is written.
+ *
  * <p>To read, change and write a key, take a {@linkplain dev.hearsay.api.lease.Leases lock}. Its holder reads what
  * earlier holders wrote.
  *
@@ -170,7 +172,8 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable V get(String key);
+        @org.jspecify.annotations.Nullable
+        V get(String key);
 
         /**
          * Returns a copy of all keys and values, ordered by key, without the values that the codec does not understand.
@@ -321,7 +324,7 @@ public interface State {
          * <p>The function runs at most once, and should not block. This process's writes of a register apply in the order of the
          * calls, so the function gets the result of the last. It runs on the calling thread, or on the application's executor if it has to wait.
          * If the function throws or returns null, the future fails and nothing is written. It fails with
-         * {@link dev.hearsay.core.state.StateOverrun} if too many updates are waiting: 4 for each MiB of heap, up to 65,536.
+         * {@link dev.hearsay.core.state.StateOverrun} if too many updates are waiting: 2 to 4 for each MiB of heap.
          */
         default CompletableFuture<V> update(Function<? super List<V>, ? extends V> function) {
             return update(function, Duration.ZERO);

@@ -35,7 +35,8 @@ import java.util.function.Consumer;
  * is cut off before the voters have fetched the writes, only those that a majority of the voters has confirmed are sure to be
  * visible. Shared state checks no token, so a holder that was paused can still overwrite its successor's writes.
  *
- * <p>Leases and claims have separate names. Neither is reentrant: a member that holds a name cannot take it again.
+ * <p>Leases and claims have separate names. Neither is reentrant: a member that holds a name cannot take it again, so a
+ * holder that calls {@link #hold} or {@link #claim(String) claim} for it waits for ever. The member logs such a wait after 10 s.
  *
  * <p>Any thread may call any method, and none blocks. Nothing may be null. A name has 1 to {@value #MAX_NAME_BYTES}
  * bytes of UTF-8, or the call throws {@link IllegalArgumentException}. The methods for leases throw
@@ -133,8 +134,9 @@ public interface Leases {
      * a second later.
      *
      * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
-     * The member renews the lease meanwhile. {@link Cluster#leave} waits 30 s for that, and {@link Cluster#close} half of
-     * the builder's {@code leaveOnClose}. The default executor has 256 threads at most.
+     * The member renews the lease meanwhile. A graceful shutdown waits up to 30 s for the job. With a shutdown timeout or
+     * {@code leaveOnClose}, it waits for about four fifths of that time instead. A {@link Cluster#close} that does not leave
+     * does not wait. The default executor has 256 threads at most.
      * In virtual time a job may block only with {@code callbackThreads()}: otherwise use {@link #every} or {@link #hold}.
      */
     Cluster.Subscription lead(String name, Job job);
@@ -150,7 +152,7 @@ public interface Leases {
      * not repeated until the next period. Exceptions and interrupts are logged, and counted in {@code jobs_failed} and
      * {@code jobs_interrupted}. Without a majority of the voters, nothing runs.
      *
-     * <p>Closing the subscription lets a run finish, and so does a graceful shutdown for four fifths of its timeout.
+     * <p>Closing the subscription lets a run finish, and so does a graceful shutdown for about four fifths of its timeout.
      * The run is then interrupted. No thread waits between
      * runs, so this method also works in virtual time.
      *
@@ -170,7 +172,8 @@ public interface Leases {
     }
 
     /**
-     * Waits for the lease, for as long as it takes. The member renews it until it is closed. A {@code get} that times out or
+     * Waits for the lease, for as long as it takes. It needs the builder's {@code voters}, unlike a {@link #claim(String) claim}.
+     * The member renews it until it is closed. A {@code get} that times out or
      * is interrupted leaves the request open: cancel the future, or use {@link #tryHold(String, Duration)}.
      */
     CompletableFuture<Lease> hold(String name);
