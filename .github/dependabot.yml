@@ -9,8 +9,24 @@ updates:
         patterns: ['*']
         update-types: [minor, patch]
     ignore:
-      # The starter is compiled against the oldest Spring Boot that it supports.
+      # Later versions need JDK 21, and the analysis also runs on JDK 17. NullAway has to match Error Prone.
+      - dependency-name: 'com.google.errorprone:*'
+      - dependency-name: 'com.uber.nullaway:*'
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      # The oldest lines that Hearsay supports, which it is compiled against or tested with. They get only patches.
       - dependency-name: 'org.springframework*'
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      - dependency-name: 'io.micrometer:*'
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      - dependency-name: 'io.netty:*'
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      # tests/beside-grpc needs a gRPC that brings Netty 4.1, and simulator/spark the Netty of its Spark.
+      - dependency-name: 'io.grpc:*'
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      - dependency-name: 'org.apache.spark:*'
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      # Version 8 needs Jackson 3.
+      - dependency-name: 'io.fabric8:*'
         update-types: ['version-update:semver-major']
 
   - package-ecosystem: npm
