@@ -537,7 +537,7 @@ public final class Hearsay {
 
         /**
          * How long {@link #open} waits until the member is ready. Default 3 minutes. {@link Bootstrap#AUTO} waits for a
-         * majority of the seeds for at most half of this time. A silent seed still gets 10 s to answer, because it may have
+         * majority of the seeds for 10 s, or for half of this time if that is less. A silent seed still gets 10 s to answer, because it may have
          * the cluster's data. With 10 s or less, {@code open} then throws, unless another seed leads to a ready member.
          *
          * @throws IllegalArgumentException unless the time is positive

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Delegate;
+import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
@@ -122,6 +123,26 @@ class MemberlistOverSocketsTest {
                 IllegalArgumentException.class,
                 () -> Nodes.builder("meta").meta(new byte[1]).start());
         node.broadcast(new byte[1390]).get(20, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void failures_say_whether_a_message_may_have_been_sent() throws Exception {
+        MemberlistCluster node = start("a", new Recorder(""));
+        assertAnswers(false, true, node.send("unknown", new byte[1]));
+        assertAnswers(false, false, node.broadcast(new byte[2000]));
+        node.close();
+        assertAnswers(false, false, node.broadcast(new byte[1]));
+        assertAnswers(false, false, node.broadcast("key", new byte[1]));
+        assertAnswers(false, false, node.send("a", new byte[1]));
+        assertAnswers(false, false, node.sendReliably("a", new byte[1]));
+        assertAnswers(false, false, node.meta(Bytes.EMPTY));
+    }
+
+    private static void assertAnswers(boolean mayHaveTakenEffect, boolean retryMayHelp, CompletableFuture<?> call) {
+        Exception thrown = assertThrows(Exception.class, () -> call.get(20, TimeUnit.SECONDS));
+        HearsayFailure failure = HearsayFailure.of(thrown).orElseThrow(() -> new AssertionError(thrown));
+        assertEquals(mayHaveTakenEffect, failure.mayHaveTakenEffect(), failure.getMessage());
+        assertEquals(retryMayHelp, failure.retryMayHelp(), failure.getMessage());
     }
 
     @Test
