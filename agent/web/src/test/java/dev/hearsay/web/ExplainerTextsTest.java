@@ -27,7 +27,14 @@ class ExplainerTextsTest {
 
     /** What shows texts, beside the scripts of the explainer. */
     private static final List<String> PAGES = List.of(
-            "tour.html", "counter.html", "detectors.html", "lab/scene.js", "lab/counter.js", "lab/detectors.js");
+            "tour.html",
+            "counter.html",
+            "detectors.html",
+            "lab/scene.js",
+            "lab/counter.js",
+            "lab/detectors.js",
+            "strangers.html",
+            "lab/strangers.js");
 
     private static final Pattern ENTRY = Pattern.compile(" {2}\"([\\w.]+)\": \"(.*)\",");
     private static final Pattern PLACE = Pattern.compile("\\{(\\w+)}");
@@ -43,9 +50,9 @@ class ExplainerTextsTest {
     private static final Pattern FIGURES = Pattern.compile("(?m)^ {2}figures: \\[(.*)],$");
     private static final Pattern NAME = Pattern.compile("\"(\\w+)\"");
 
-    /** The same for everybody: formulas, and a word that Russian engineers do not translate. */
+    /** The same for everybody: formulas, and words that Russian engineers do not translate. */
     private static final Set<String> WITHOUT_CYRILLIC =
-            Set.of("rounds.formula1", "rounds.formula2", "step.seed", "scene.seed");
+            Set.of("rounds.formula1", "rounds.formula2", "modes.ofpush", "modes.ofpull", "modes.ofboth", "scene.seed");
 
     @Test
     void both_languages_say_the_same_things_in_the_same_order() throws IOException {

@@ -17,7 +17,8 @@ import java.util.Map;
 
 /** A counter of shared state diverges in a split, and merges afterwards. Each member adds 1 a second until the split ends. */
 final class CounterScene {
-    private static final int MEMBERS = 10;
+    static final int MEMBERS = 10;
+
     private static final int STEP_MILLIS = 100;
     private static final int SPLIT_MILLIS = 10_000;
     private static final int AFTERWARDS_MILLIS = 40_000;
@@ -46,13 +47,8 @@ final class CounterScene {
     static String json(int cut, int seconds, int loss, int seed) {
         Bounds.range("cut", cut, 1, MEMBERS - 1);
         int heal = SPLIT_MILLIS + Bounds.range("seconds", seconds, 1, 300) * 1000;
-        Simulation sim = Simulation.of(MEMBERS)
-                .seed(seed)
-                .network(Network.fixed(Duration.ofMillis(1)).withLoss(Bounds.range("loss", loss, 0, 50) / 100.0))
-                .delegates(node -> new SharesState())
-                .warm()
-                .unchecked()
-                .start();
+        Simulation sim =
+                cluster(seed, Network.fixed(Duration.ofMillis(1)).withLoss(Bounds.range("loss", loss, 0, 50) / 100.0));
         List<Long> added = new ArrayList<>();
         List<Long> cutOff = new ArrayList<>();
         List<Long> others = new ArrayList<>();
@@ -66,10 +62,7 @@ final class CounterScene {
                 sim.partition(sim.nodes().subList(0, cut), sim.nodes().subList(cut, MEMBERS));
             }
             if (millis < heal) {
-                sim.command(
-                        (int) (total++ % MEMBERS),
-                        "add",
-                        (node, now, out) -> node.state().write(new Write.CounterAdd(COUNTER, 1, 0), now, out));
+                addOne(sim, (int) (total++ % MEMBERS));
             } else if (millis == heal) {
                 sim.heal();
             } else if (mergedAfter < 0 && allRead(sim, total)) {
@@ -88,12 +81,28 @@ final class CounterScene {
         return LabJson.of(scene);
     }
 
+    /** Starts members that know each other, and share state. */
+    static Simulation cluster(int seed, Network network) {
+        return Simulation.of(MEMBERS)
+                .seed(seed)
+                .network(network)
+                .delegates(node -> new SharesState())
+                .warm()
+                .unchecked()
+                .start();
+    }
+
+    static void addOne(Simulation sim, int member) {
+        sim.command(
+                member, "add", (node, now, out) -> node.state().write(new Write.CounterAdd(COUNTER, 1, 0), now, out));
+    }
+
     private static boolean allRead(Simulation sim, long total) {
         return sim.nodes().stream().allMatch(node -> value(node) == total);
     }
 
     /** No share expires, so the time does not matter. */
-    private static long value(SimNode node) {
+    static long value(SimNode node) {
         return Views.counter(node.core().state().entries(), COUNTER, 0);
     }
 }

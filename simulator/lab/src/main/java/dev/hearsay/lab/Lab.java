@@ -54,7 +54,7 @@ public final class Lab {
     }
 
     /**
-     * Runs the explainer's GossipSub scene with that peer as the forger, and returns its timed events as JSON.
+     * Runs the lab's GossipSub scene with that peer as the forger, and returns its timed events as JSON.
      *
      * @throws IllegalArgumentException unless the forger is 0 to 29
      */
@@ -88,6 +88,12 @@ public final class Lab {
     @JSExport
     public static String counter(int cut, int seconds, int loss, int seed) {
         return CounterScene.json(cut, seconds, loss, seed);
+    }
+
+    /** Begins a run of the tour's shared counter. */
+    @JSExport
+    public static CounterRun counterRun(int seed) {
+        return new CounterRun(seed);
     }
 
     /** Runs {@link TenNodes}, so that a test can compare JavaScript's result with the JVM's. */

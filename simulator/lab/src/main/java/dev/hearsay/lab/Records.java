@@ -33,6 +33,9 @@ final class Records {
      */
     static final int PACKET = 3;
 
+    /** Node, by how much the value that it reads of a shared counter has risen. */
+    static final int COUNTER = 4;
+
     private static final int FIRST_CAPACITY = 1024;
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -54,6 +57,10 @@ final class Records {
 
     void belief(double nanos, int observer, int member, int belief, int accuser) {
         add(BELIEF, nanos, observer, member, belief, accuser);
+    }
+
+    void counter(double nanos, int node, double rise) {
+        add(COUNTER, nanos, node, rise, 0, 0);
     }
 
     /** Records a packet. {@code arrives} is negative if it is lost. */

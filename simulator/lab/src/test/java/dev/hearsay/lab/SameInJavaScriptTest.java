@@ -67,6 +67,28 @@ class SameInJavaScriptTest {
                 EngineScript.run("console.log(engine.detectors(800, 3000, 8, 2) + engine.counter(4, 20, 10, 2));"));
     }
 
+    @Test
+    void theToursCounterMergesAfterASplit() throws Exception {
+        assertEquals(
+                "apart 1,1,1,1,1,2,2,2,2,2 merged 3,3,3,3,3,3,3,3,3,3",
+                EngineScript.run("""
+                const run = engine.counterRun(1);
+                const values = Array(10).fill(0);
+                const readAt = (ms) => {
+                  const records = run.advance(ms);
+                  for (let i = 0; i < records.length; i += 6) {
+                    values[records[i + 2]] += records[i] === 4 ? records[i + 3] : 0;
+                  }
+                  return values.join();
+                };
+                run.act('{"do": "split"}');
+                [0, 5, 9].forEach((node) => run.act(JSON.stringify({at: 100, do: "add", node})));
+                const apart = readAt(20000);
+                run.act('{"do": "heal"}');
+                console.log("apart", apart, "merged", readAt(30000));
+                """).strip());
+    }
+
     private static String story(String link) {
         LabLink.Parsed parsed = LabLink.parse(link);
         Run run = new Run(parsed.settings());

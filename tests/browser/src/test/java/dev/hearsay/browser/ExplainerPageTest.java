@@ -14,13 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The explainer, as {@code hearsay lab --export} writes it, behind any web server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExplainerPageTest {
     private static final List<String> STEPS =
-            List.of("center", "few", "rounds", "losses", "membership", "price", "strangers");
+            List.of("few", "center", "rounds", "modes", "losses", "membership", "split");
 
     private FileServer server;
     private Chromium browser;
@@ -45,7 +46,7 @@ class ExplainerPageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ru"})
-    void allStepsRunWhenTheyComeIntoViewAndEachEndsWithItsTrace(String language) throws IOException {
+    void allStepsRunWhenTheyComeIntoViewAndSpeakTheLanguage(String language) throws IOException {
         browser.size(1280, 900).open(server.page("index.html?lang=" + language));
         assertEquals(language, browser.run("return document.documentElement.lang"));
         for (String step : STEPS) {
@@ -53,7 +54,8 @@ class ExplainerPageTest {
             browser.until(
                     step + " runs",
                     state(step) + " === 'running' || " + state(step).substring(7) + " === 'done'");
-            browser.until(step + " shows its trace", "return /[0-9a-f]{8}/.test(" + part(step, "hash") + ")");
+            browser.until(
+                    step + " has figures", "return /\\d/.test(document.querySelector('#" + step + " dd').textContent)");
             String said = String.valueOf(browser.run("return " + part(step, "status")));
             assertEquals(language.equals("ru"), said.codePoints().anyMatch(c -> c >= 'а' && c <= 'я'), said);
             browser.picture("explainer-" + step + "-" + language);
@@ -73,47 +75,94 @@ class ExplainerPageTest {
         assertEquals("en", browser.run("return document.documentElement.lang"), "it is remembered");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1366, 768, en", "1366, 768, ru", "390, 844, en", "390, 844, ru"})
+    void theFirstPictureMovesOnTheFirstScreen(int width, int height, String language) {
+        browser.size(width, height).open(server.page("index.html?lang=" + language));
+        browser.until("it spreads", "return Number(" + figure("few", "informed") + ") > 1");
+        assertEquals(true, browser.run("""
+                const [picture, status] = ["#few .sky", "#few .status"].map((part) => document.querySelector(part).getBoundingClientRect());
+                return scrollY === 0 && status.bottom <= innerHeight && picture.height >= 300"""));
+    }
+
     @Test
-    void whereTheFirstNodeCrashesGossipReachesTheOthersAndAServerDoesNot() {
-        browser.size(1280, 900).open(server.page("index.html?lang=en"));
-        show("center");
-        browser.until("some have heard", "return Number(" + figure("center", "informed") + ") > 50");
-        browser.click("#center .controls button").until("it is over", state("center") + " === 'done'");
-        assertEquals("999", browser.run("return " + figure("center", "informed")));
-        browser.until("the server has not told all", "return Number(" + figure("center", "served") + ") < 999");
+    void aRumorCanBeFollowedMessageByMessage() throws IOException {
+        open("few");
+        for (int message = 1; message <= 2; message++) {
+            browser.click("#few [data-control=follow]")
+                    .until("it has arrived", "return " + figure("few", "messages") + " === '" + message + "'")
+                    .until("it waits", state("few") + " === 'held'")
+                    .says("#few-status", "That is news to");
+            assertEquals(String.valueOf(message + 1), read("few", "informed"));
+        }
+        browser.picture("explainer-follow").click("#few [data-role=start]").says("#few-status", "All 20 have heard");
+    }
+
+    @Test
+    void gossipBeatsTheServerAndOutlivesItsFirstSender() {
+        open("center");
+        browser.says("#center-status", "it reached all 1,000 in 1.88 s, and the server took 10.04 s");
+        browser.click("#center [data-control=crash]").says("#center-status", "Gossip has reached 999 of the 999");
+        assertEquals("never", read("center", "longer"));
+        assertTrue(Integer.parseInt(read("center", "served")) < 100);
         browser.until(
                 "the lab has both",
                 "return /push.*crash.*versus.*broadcast/.test(document.querySelector('#center [data-role=lab]').href)");
     }
 
     @Test
-    void whoOnlyWatchesSeesFailuresSurvived() throws IOException {
-        browser.size(1280, 900).open(server.page("index.html?lang=en"));
-        show("losses");
-        browser.until("it is over", state("losses") + " === 'done'");
-        assertEquals("40", browser.run("return " + figure("losses", "down")));
-        browser.until("all others have heard", "return " + part("losses", "status") + ".startsWith('All 360')");
-        show("membership");
-        browser.until("it is over", state("membership") + " === 'done'");
-        browser.until("one has failed", "return " + part("membership", "status") + ".includes('failed for all 29')");
-        assertEquals("29", browser.run("return " + figure("membership", "alive")));
+    void aThousandMembersNeedTheRoundsThatTheTextPromises() {
+        open("rounds");
+        browser.says("#rounds .words", "1, 3, 9, 27").says("#rounds .words", "about ten rounds");
+        browser.says("#rounds-status", "All 1,000 have heard after 10.0 rounds");
+        browser.says("#rounds [data-role=sequence]", "1 → 3 → 9 → 27");
+        browser.click("#rounds [data-control=fanout-1]").says("#rounds [data-role=sequence]", "1 → 2 → 4 → 8");
+        browser.click("#rounds [data-control=fanout-2]");
+        slide("rounds", "size", "30");
+        browser.says("#rounds-status", "All 10,000 have heard");
+        assertEquals(13, Double.parseDouble(read("rounds", "measured")), 1.1);
     }
 
     @Test
-    void aForgerIsCutOutAndTheNextBlockReachesAllOthers() throws IOException {
-        browser.size(1280, 900).open(server.page("index.html?lang=en"));
-        show("strangers");
-        browser.until("the first block spreads", "return Number(" + figure("strangers", "informed") + ") > 1");
-        browser.until("the score falls", "return " + figure("strangers", "score") + ".startsWith('−')")
-                .picture("explainer-forger");
-        browser.until("it is cut out", "return " + figure("strangers", "connected") + " === '0'");
-        browser.until("all others have the block", "return " + part("strangers", "status") + ".startsWith('All 29')");
-        assertEquals(
-                "graylisted: 4 invalid messages on \"blocks\"",
-                browser.run("return " + part("strangers", "explanation")));
-        Object hash = browser.run("return " + part("strangers", "hash"));
-        browser.click("#strangers [data-control=another]")
-                .until("another run begins", "return " + part("strangers", "hash") + " !== '" + hash + "'");
+    void pullReachesTheLastTenthSoonerThanPushAndCanBeRewound() throws IOException {
+        open("modes");
+        browser.says("#modes-status", "The last tenth took push 4.0 rounds, and pull only 0.9.");
+        assertTrue(Double.parseDouble(browser.text("#modes [data-role=rounds-both]"))
+                < Double.parseDouble(browser.text("#modes [data-role=rounds-pull]")));
+        slide("modes", "round", "12");
+        browser.says("#modes-status", "Pull is done.").picture("explainer-tail");
+        assertNotEquals("0", read("modes", "push"));
+    }
+
+    @Test
+    void antiEntropyRepairsWhatTheRumorHasMissed() {
+        open("losses");
+        browser.until("it is over", state("losses") + " === 'done'");
+        assertEquals(List.of("17", "0"), List.of(read("losses", "alone"), read("losses", "repaired")));
+        slide("losses", "loss", "50");
+        browser.until(
+                "more are missed", "return Number(/missed (\\d+)/.exec(" + part("losses", "status") + ")?.[1]) > 17");
+    }
+
+    @Test
+    void aSlowMemberIsClearedAndOnlyADeadOrVerySlowOneIsDeclaredFailed() {
+        open("membership");
+        browser.says("#membership-status", "Member D objected in time");
+        browser.says("#membership-status", "Member L never objected. All 15 others");
+        assertEquals("15", read("membership", "failing"));
+        browser.click("#membership [data-control=long]").says("#membership-status", "but it has rejoined");
+    }
+
+    @Test
+    void theSidesOfASplitDisagreeAndMergeWithoutLosingAnAddition() {
+        open("split");
+        browser.until(
+                "they disagree", "return " + figure("split", "left") + " + " + figure("split", "right") + " === '42'");
+        browser.says("#split-status", "All read 5");
+        browser.click("#split [data-control=cut]").says("#split-status", "The network is split");
+        browser.click("#split [data-control=addright]").says("#split [data-figure=right]", "6");
+        assertEquals("5", read("split", "left"));
+        browser.click("#split [data-control=cut]").says("#split-status", "All read 6");
     }
 
     @Test
@@ -125,7 +174,7 @@ class ExplainerPageTest {
                 const [status, informed, step] = ["#few-status", "#few [data-figure=informed]", "#few"].map((s) => document.querySelector(s));
                 let frames = 0;
                 const look = () => {
-                  const told = /: (\\d+) of 64/.exec(status.textContent)?.[1];
+                  const told = /^(\\d+) of 20/.exec(status.textContent)?.[1];
                   frames += told ? 1 : 0;
                   if (told && told !== informed.textContent) {
                     answer(`${status.textContent} beside ${informed.textContent}`);
@@ -141,35 +190,21 @@ class ExplainerPageTest {
     }
 
     @Test
-    void aValueIsWrittenAmongThoseThatAreLeft() throws IOException {
-        browser.size(1280, 900).open(server.page("index.html?lang=en"));
-        show("membership");
-        // It crashes by itself: with a click besides, two would be down where the browser is slow.
-        browser.until("one is down", "return " + figure("membership", "failing") + " === '29'");
-        browser.click("#membership [data-control=write]")
-                .until(
-                        "it is written",
-                        "return " + part("membership", "status") + " === "
-                                + "'All 29 members have the value: each reads its own copy.'")
-                .picture("explainer-value");
-    }
-
-    @Test
     void noStageIsEmptyThatWaitsForItsReader() throws IOException {
         String drawn = """
-                const canvas = document.querySelector("#center [data-role=stage]");
+                const canvas = document.querySelector("#few [data-role=stage]");
                 return canvas.width > 50 && canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data.some((value) => value > 0)""";
         browser.calm(true).size(1280, 900).open(server.page("index.html?lang=en"));
         browser.until("the first picture", drawn).picture("explainer-calm");
-        assertEquals("waiting", browser.run(state("center")));
-        assertEquals("Press Start.", browser.run("return " + part("center", "status")));
+        assertEquals("waiting", browser.run(state("few")));
+        assertEquals("Press Start.", browser.run("return " + part("few", "status")));
         browser.calm(false).size(390, 844).open(server.page("index.html?lang=en"));
         browser.until("the first picture on a phone", drawn).picture("explainer-phone");
     }
 
     @Test
     void aStepFitsIntoTheWindowOfALaptop() {
-        browser.size(1280, 800).open(server.page("index.html?lang=en"));
+        browser.size(1366, 768).open(server.page("index.html?lang=en"));
         // Fonts differ a little from machine to machine.
         assertEquals(
                 "",
@@ -186,8 +221,8 @@ class ExplainerPageTest {
                 "return document.querySelector('#few [data-role=lab]').href.includes('#protocol=push')");
         browser.click("#few [data-role=lab]")
                 .until("the lab is ready", "return document.documentElement.dataset.ready === 'true'");
-        assertTrue(browser.address().contains("n=64"), browser.address());
-        assertEquals("64", browser.text("#set-n-a"));
+        assertTrue(browser.address().contains("n=20"), browser.address());
+        assertEquals("20", browser.text("#set-n-a"));
     }
 
     @Test
@@ -206,7 +241,7 @@ class ExplainerPageTest {
         for (String language : List.of("en", "ru")) {
             boolean dark = language.equals("ru");
             browser.dark(dark).size(1280, 900).open(server.page("index.html?lang=" + language));
-            browser.until("it runs", state("center") + " === 'running'")
+            browser.until("it runs", state("few") + " === 'running'")
                     .accessible("the explainer")
                     .fits();
             browser.dark(!dark)
@@ -216,6 +251,22 @@ class ExplainerPageTest {
             browser.picture("explainer-phone-" + language + (dark ? "-light" : "-dark"));
         }
         browser.dark(false);
+    }
+
+    private void open(String step) {
+        browser.size(1366, 768).open(server.page("index.html?lang=en"));
+        show(step);
+    }
+
+    private void slide(String step, String control, String position) {
+        browser.run(
+                "const slider = document.querySelector(arguments[0]); slider.value = arguments[1]; slider.dispatchEvent(new Event('input'))",
+                "#" + step + " [data-control=" + control + "]",
+                position);
+    }
+
+    private String read(String step, String name) {
+        return String.valueOf(browser.run("return " + figure(step, name)));
     }
 
     private void show(String step) {

@@ -12,6 +12,9 @@ import dev.hearsay.lab.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lab, as {@code hearsay lab --export} writes it, behind any web server. */
@@ -293,7 +297,55 @@ class LabPageTest {
         ready("");
         browser.click("#example-server")
                 .says("[data-figure=all] td:first-of-type", parts[1])
-                .says("[data-figure=all] td:last-of-type", parts[3]);
+                .says("[data-figure=all] td:last-of-type", parts[3])
+                .says(
+                        "#status",
+                        "A (Push) wins: all had heard after " + parts[1] + ". B (Central server) took " + parts[3])
+                .says("[data-side=a] .finish", "Wins in " + parts[1])
+                .says("[data-side=b] .finish", parts[3])
+                .picture("lab-winner");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "#protocol=push&n=50&versus&protocol=push&n=50, A tie: all had heard after",
+        "#protocol=push&n=50&fanout=1&rounds=16&versus&protocol=pull&n=50&latency=5, B (Pull) wins",
+        "#protocol=push&n=50&do=500:crash:0&versus&protocol=broadcast&n=50&uplink=100, B (Central server) has not finished",
+        "#protocol=swim&n=10&do=500:crash:3&versus&protocol=swim&n=10&interval=200, B (SWIM) wins: all knew of the crash"
+    })
+    void aComparisonNamesItsWinner(String link, String result) {
+        ready(link);
+        browser.click("#play").says("#status", result);
+    }
+
+    @Test
+    void thePictureInTheReadmeHasTheFiguresOfItsRun() throws IOException {
+        String picture = Files.readString(Path.of("../../docs/images/rumor.svg"));
+        ready(picture.replaceFirst("(?s).*lab.html(#.*?)<.*", "$1").replace("&amp;", "&"));
+        List<MatchResult> labels = Pattern.compile(">([\\d.]+) s: (?:all )?([\\d,]+)")
+                .matcher(picture)
+                .results()
+                .toList();
+        assertEquals(4, labels.size());
+        for (MatchResult label : labels.subList(0, 3)) {
+            browser.run(
+                    "const line = document.querySelector('#timeline'); line.value = arguments[0] * 1000; line.dispatchEvent(new Event('input'))",
+                    label.group(1));
+            browser.says("#status", "informed " + label.group(2) + " of");
+        }
+        browser.click("#play")
+                .says("#status", "1,000 of 1,000 after " + labels.get(3).group(1) + " s");
+    }
+
+    @Test
+    void aForgerIsCutOutAndTheNextBlockReachesAllOthers() throws IOException {
+        browser.size(1366, 768).open(server.page("strangers.html?lang=en"));
+        browser.says("[data-figure=score]", "−").picture("strangers").says("[data-role=status]", "All 29 honest peers");
+        assertEquals("0", browser.text("[data-figure=connected]"));
+        assertEquals("graylisted: 4 invalid messages on \"blocks\"", browser.text("[data-role=explanation]"));
+        browser.accessible("the strangers").fits();
+        browser.click("[data-control=another]").says("[data-role=status]", "strangers connect");
+        browser.size(390, 844).fits().size(1280, 900);
     }
 
     private void ready(String link) {

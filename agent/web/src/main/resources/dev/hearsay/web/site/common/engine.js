@@ -46,7 +46,7 @@ export class Engine {
     return this.#ask("scenario", [settings, actions]);
   }
 
-  /** The explainer's GossipSub scene, run to its end with that peer as the forger: {places, forger, witness, events, end, seed, hash}. */
+  /** The lab's GossipSub scene, run to its end with that peer as the forger: {places, forger, witness, events, end, seed, hash}. */
   strangers(forger) {
     return this.#ask("strangers", [forger]);
   }
@@ -58,13 +58,22 @@ export class Engine {
 
   /** A run that stands at 0 ms. Rejected if a setting is out of its range. */
   async create(settings) {
-    return new Run(await this.#ask("create", [settings]), (op, args, run) => this.#ask(op, args, run));
+    return this.#run(await this.#ask("create", [settings]));
+  }
+
+  /** A run of the tour's shared counter, which can only advance, act and close. Its actions are those of CounterRun.java. */
+  async counterRun(seed) {
+    return this.#run(await this.#ask("counterRun", [seed]));
   }
 
   /** Ends the worker, and with it all runs. */
   close() {
     this.#failed("the engine is closed");
     this.#worker.terminate();
+  }
+
+  #run(id) {
+    return new Run(id, (op, args, run) => this.#ask(op, args, run));
   }
 
   #ask(op, args = [], run = undefined) {

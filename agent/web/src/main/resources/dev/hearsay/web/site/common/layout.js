@@ -6,11 +6,11 @@ export const RING_MOST = 150;
 const GOLDEN = Math.PI * (3 - Math.sqrt(5));
 
 /**
- * {x, y, spacing}: as asked, "ring" or "disc", or by their number. Node 0 is at the top of the ring, in the middle of the disc;
+ * {x, y, spacing}: as asked, "ring", "disc" or "halves", or by their number. Node 0 is at the top of the ring, in the middle of the disc;
  * with another place for it, it stands there, and who would stand there takes its place.
  */
 export function layOut(n, layout = n <= RING_MOST ? "ring" : "disc", zero = 0) {
-  const places = layout === "ring" ? ring(n) : disc(n);
+  const places = { ring, disc, halves }[layout](n);
   for (const positions of [places.x, places.y]) {
     [positions[0], positions[zero]] = [positions[zero], positions[0]];
   }
@@ -25,6 +25,12 @@ function ring(n) {
     y[i] = -Math.cos((2 * Math.PI * i) / n);
   }
   return { x, y, spacing: Math.min(0.3, (2 * Math.PI * 0.8) / n) };
+}
+
+/** A ring with room for a line down its middle. The first half of the nodes is on the left. */
+function halves(n) {
+  const angles = Array.from({ length: n }, (_, i) => (2 * Math.PI * (i + 0.5)) / n);
+  return { x: Float32Array.from(angles, (angle) => -Math.sin(angle)), y: Float32Array.from(angles, (angle) => -Math.cos(angle)), spacing: 0.3 };
 }
 
 /** A sunflower: everybody has the same room (Vogel 1979). */

@@ -8,7 +8,7 @@ import { Series } from "./series.js";
 
 /** Doubles per record of the engine: kind, at (ms), a, b, c, d. */
 export const STRIDE = 6;
-export const KIND = Object.freeze({ process: 0, rumor: 1, belief: 2, packet: 3 });
+export const KIND = Object.freeze({ process: 0, rumor: 1, belief: 2, packet: 3, counter: 4 });
 export const PROCESS = Object.freeze({ up: 0, paused: 1, down: 2, left: 3 });
 export const RUMOR = Object.freeze({ none: 0, tells: 1, quiet: 2 });
 export const BELIEF = Object.freeze({ alive: 0, suspect: 1, failed: 2, left: 3, unknown: 4 });
@@ -55,6 +55,8 @@ export class Playback {
     this.process = new Uint8Array(n);
     this.rumor = new Uint8Array(n);
     this.source = new Int32Array(n).fill(-1);
+    /** By node: the value that it reads of a shared counter. */
+    this.counter = new Int32Array(n);
     /** By member: how many running observers suspect it, and how many hold it failed. */
     this.suspecting = new Uint16Array(n);
     this.failing = new Uint16Array(n);
@@ -161,6 +163,14 @@ export class Playback {
     }
   }
 
+  /** Calls back with (sent, from, to, arrives) for each packet that the engine has told of, also those after now. */
+  eachPacket(callback) {
+    const { count, at, from, to, arrives } = this.#packets;
+    for (let i = 0; i < count; i++) {
+      callback(at[i], from[i], to[i], arrives[i]);
+    }
+  }
+
   #pushPacket(records, i) {
     const packets = this.#packets;
     if (packets.full) {
@@ -201,7 +211,7 @@ export class Playback {
     this.end = Math.max(this.end, records[i + 1]);
     changes.a[row] = records[i + 2];
     changes.b[row] = kind === KIND.belief ? records[i + 3] : 0;
-    changes.c[row] = kind === KIND.belief ? records[i + 5] : records[i + 4];
+    changes.c[row] = records[i + (kind === KIND.belief ? 5 : kind === KIND.counter ? 3 : 4)];
     changes.after[row] = kind === KIND.belief ? records[i + 4] : records[i + 3];
     if (kind === KIND.belief && !this.#beliefs) {
       if (this.n > BELIEVERS_MOST) {
@@ -227,6 +237,10 @@ export class Playback {
   #apply(row, forwards) {
     const changes = this.#changes;
     const a = changes.a[row];
+    if (changes.kind[row] === KIND.counter) {
+      this.counter[a] += forwards ? changes.c[row] : -changes.c[row];
+      return;
+    }
     const first = forwards && row >= this.#shown;
     if (first) {
       this.#shown = row + 1;

@@ -43,9 +43,10 @@ export class Stage {
 
   /**
    * @param canvas keeps the size that the page's style gives it, which is followed
-   * @param options n: nodes; layout: "ring" or "disc", otherwise by n; members: whether nodes are members of a cluster (SWIM), not
-   *     hearers of a rumor; server: the node that is drawn as a server; zero: in whose place node 0 stands; onstale: called when
-   *     size or theme have changed and the picture must be drawn again
+   * @param options n: nodes; layout: as layout.js has them; members: whether nodes are members of a cluster (SWIM), not
+   *     hearers of a rumor; plain: whether all who have heard look alike;
+   *     server: the node that is drawn as a server; zero: in whose place node 0 stands; onstale: called when size or theme have
+   *     changed and the picture must be drawn again
    */
   constructor(canvas, options) {
     this.#canvas = canvas;
@@ -141,7 +142,8 @@ export class Stage {
       canvas.width = width;
       canvas.height = height;
     }
-    const room = Math.max(10, Math.min(width, height) / 2 - (this.n > NUMBERS_MOST ? MARGIN_BARE : MARGIN) * this.ratio);
+    const margin = this.n > NUMBERS_MOST ? Math.min(MARGIN_BARE * this.ratio, width / 20) : MARGIN * this.ratio;
+    const room = Math.max(10, Math.min(width, height) / 2 - margin);
     this.x = this.layout.x.map((x) => width / 2 + x * room);
     this.y = this.layout.y.map((y) => height / 2 + y * room);
     this.spacing = this.layout.spacing * room;
@@ -167,14 +169,8 @@ export class Stage {
       const out = this.radius + 12 * this.ratio;
       const { x, y } = this.layout;
       const length = Math.hypot(x[i], y[i]) || 1;
-      context.fillText(String(this.#placeOf(i)), this.x[i] + (x[i] / length) * out, this.y[i] + (y[i] / length) * out);
+      context.fillText(String(i), this.x[i] + (x[i] / length) * out, this.y[i] + (y[i] / length) * out);
     }
-  }
-
-  /** Numbers are those of places: where node 0 stands in another's, the two have changed theirs. */
-  #placeOf(node) {
-    const { zero } = this.#options;
-    return node === 0 ? zero : node === zero ? 0 : node;
   }
 
   #update(playback, sides, viewer) {
@@ -201,6 +197,9 @@ export class Stage {
     }
     if (i === this.#options.server) {
       return SHAPE.server;
+    }
+    if (this.#options.plain && playback.rumor[i] !== RUMOR.none) {
+      return SHAPE.tells;
     }
     return this.#options.members ? SHAPE.member : OF_RUMOR[playback.rumor[i]];
   }

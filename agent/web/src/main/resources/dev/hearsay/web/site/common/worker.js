@@ -17,15 +17,8 @@ const ofEngine = {
   scenario: (settings, actions) => engine.scenario(JSON.stringify(settings), JSON.stringify(actions)),
   strangers: (forger) => JSON.parse(engine.strangers(forger)),
   scene: (name, settings) => JSON.parse(engine[name](...settings)),
-  create: (settings) => {
-    if (runs.size >= RUNS_MOST) {
-      throw new Error(`${RUNS_MOST} runs are open, which is the limit: close one first`);
-    }
-    const run = engine.create(JSON.stringify(settings));
-    lastRun += 1;
-    runs.set(lastRun, run);
-    return lastRun;
-  },
+  create: (settings) => open(() => engine.create(JSON.stringify(settings))),
+  counterRun: (seed) => open(() => engine.counterRun(seed)),
 };
 
 const ofRun = {
@@ -38,6 +31,16 @@ const ofRun = {
   totals: (run) => JSON.parse(run.totals()),
   theory: (run) => own(run.theory()),
 };
+
+/** Keeps a new run, and returns its number. */
+function open(create) {
+  if (runs.size >= RUNS_MOST) {
+    throw new Error(`${RUNS_MOST} runs are open, which is the limit: close one first`);
+  }
+  runs.set(lastRun + 1, create());
+  lastRun += 1;
+  return lastRun;
+}
 
 /** An array that may be given away: one that shares its buffer is copied. */
 function own(array) {

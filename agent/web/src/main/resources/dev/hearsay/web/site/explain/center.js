@@ -1,57 +1,50 @@
-/** Step 1: the same message by gossip and from a server, by one clock; and what if the node dies with which it began? */
+/** Step 2: the same message by gossip and from a server, by one clock; and what if the member dies with which it began? */
 import { PROCESS } from "../common/playback.js";
 import { button } from "./controls.js";
 import { span, text } from "./language.js";
 import { informedAndUp, lastArrival } from "./tally.js";
 
-/** Who has the message first: on one side a node as any other, on the other the server. */
+/** Who has the message first: on one side a member as any other, on the other the server. */
 const FIRST = 0;
 const N = 1000;
-/** Nodes up to this number stand so near to the first that a finger means it. */
-const NEAR = 12;
-/** The same for both: size, latency, loss and seed. */
-const NETWORK = { n: N, latency: 50, loss: 0, seed: 1 };
+/** The same for both: size, latency, loss and seed. The runs are those of the README and of the lab's example. */
+const NETWORK = { n: N, interval: 200, latency: 50, loss: 0, seed: 1 };
+/** When the sender crashes on request, virtual ms: few have heard by then. */
+const CRASH = 600;
 
 export const center = {
   id: "center",
-  figures: ["informed", "served", "sent"],
-  legend: [["tells", "legend.heard"], ["quiet", "legend.has"], ["blank", "legend.hasnot"], ["payload", "legend.news"],
-    ["server", "legend.server"], ["copy", "legend.copy"]],
-  captions: () => [text("center.gossip"), text("center.server")],
-  stage: () => ({ layout: "disc" }),
-  notes: () => [text("center.note")],
-  settings: () => ({ protocol: "push", fanout: 3, interval: 200, exchange: 1000, ...NETWORK }),
-  beside: () => ({ settings: { protocol: "broadcast", uplink: 10, ...NETWORK }, stage: { layout: "disc", server: FIRST } }),
-  pace: () => 0.8,
-  controls: (step) => [button("center.crash", () => crash(step))],
-  touched(step, node) {
-    if (node <= NEAR) {
-      crash(step);
-    }
-  },
+  figures: ["informed", "took", "served", "longer"],
+  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"], ["server", "legend.server"], ["payload", "legend.news"]],
+  captions: ["center.gossip", "center.server"],
+  begin: () => ({
+    runs: [
+      { settings: { protocol: "push", fanout: 3, ...NETWORK }, stage: { layout: "disc", plain: true } },
+      { settings: { protocol: "broadcast", uplink: 10, ...NETWORK }, stage: { layout: "disc", plain: true, server: FIRST } },
+    ],
+    pace: 0.9,
+  }),
+  controls: (step) => [button("center.crash", () => crash(step), "primary")],
   tell(show) {
-    const [gossip, server] = [show.playback, show.beside.playback];
+    const [gossip, server] = show.all.map(({ playback }) => playback);
     const alive = gossip.up;
     const informed = informedAndUp(gossip);
     const served = informedAndUp(server);
-    const sent = show.beside.tally.sent.server;
     const dead = server.process[FIRST] === PROCESS.down;
     const told = informed === alive;
-    const over = (told || show.ended) && (served === alive || (dead && server.flights.inFlight === 0));
+    const over = told && (served === alive || (dead && server.flights.inFlight === 0));
+    const took = span(told ? lastArrival(gossip) : show.now, 2);
+    const longer = dead ? text("center.never") : span(served === alive ? lastArrival(server) : show.now, 2);
     const key = dead ? "center.dead" : !told ? "center.status" : over ? "center.done" : "center.ahead";
     return {
-      figures: { informed, served, sent },
-      status: text(key, {
-        informed, served, n: alive, missing: alive - served, took: told ? span(lastArrival(gossip)) : "",
-        longer: over ? span(lastArrival(server)) : "",
-      }),
+      figures: { informed, took, served, longer },
+      status: text(key, { informed, served, n: alive, missing: alive - served, took, longer }),
       over,
     };
   },
 };
 
-function crash(step) {
-  if (step.show.playback?.process[FIRST] !== PROCESS.down) {
-    step.act({ do: "crash", nodes: [FIRST] });
-  }
+async function crash(step) {
+  await step.restart();
+  step.act({ at: CRASH, do: "crash", nodes: [FIRST] });
 }

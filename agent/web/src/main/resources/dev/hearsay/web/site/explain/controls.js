@@ -1,14 +1,15 @@
 /** The one thing to touch of each step. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { text } from "./language.js";
 
-/** A button with the text of that key. */
-export function button(key, onclick) {
-  return el("button", { type: "button", "data-control": key.split(".")[1], onclick }, text(key));
+/** A button with the text of that key. `kind` is "primary" for what the reader should try first. */
+export function button(key, onclick, kind = null) {
+  return el("button", { type: "button", class: kind, "data-control": key.split(".")[1], onclick }, text(key));
 }
 
 /**
  * A slider with its value beside it. `shown` makes a position readable; `changed` hears of it at once, with the position.
+ * The element's `follow(position)` moves it without that.
  *
  * @param key of its label
  */
@@ -20,13 +21,20 @@ export function slider({ key, min, max, step = 1, value, shown, changed }) {
   // In this order: a range's value is clamped by its ends.
   Object.assign(input, { min, max, step });
   input.value = value;
-  input.addEventListener("input", () => {
-    const position = Number(input.value);
-    output.textContent = shown(position);
+  const show = (position) => {
+    setText(output, shown(position));
     input.setAttribute("aria-valuetext", shown(position));
-    changed(position);
+  };
+  input.addEventListener("input", () => {
+    show(Number(input.value));
+    changed(Number(input.value));
   });
-  return el("div", { class: "slider" }, el("label", { for: id }, text(key)), output, input);
+  const element = el("div", { class: "slider" }, el("label", { for: id }, text(key)), output, input);
+  element.follow = (position) => {
+    input.value = position;
+    show(position);
+  };
+  return element;
 }
 
 /** Buttons of which one is pressed. `options` are [value, key of its text]. */

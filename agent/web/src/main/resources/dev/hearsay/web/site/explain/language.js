@@ -35,9 +35,9 @@ export function number(value, digits = 0) {
   return numbers.get(digits).format(value);
 }
 
-/** A span of time: milliseconds below one second, else seconds with a digit after the point. */
-export function span(ms) {
-  return ms < 1000 ? text("unit.ms", { value: number(Math.round(ms)) }) : text("unit.s", { value: number(ms / 1000, 1) });
+/** A span of time: milliseconds below one second, else seconds with that many digits after the point. */
+export function span(ms, digits = 1) {
+  return ms < 1000 ? text("unit.ms", { value: number(Math.round(ms)) }) : text("unit.s", { value: number(ms / 1000, digits) });
 }
 
 /** Fills in what has data-text (a text) or data-label (a name for assistive technology), and tells the page its language. */

@@ -12,8 +12,8 @@ const RATIO = 2;
 /**
  * A list of marks with their meaning.
  *
- * @param entries [what, key of its text]: a shape of the stage's nodes, "suspect" or "failed" for members, or a class of packets; "copy"
- *     is what a server sends, "lost" a packet that does not arrive; or a function of (context, middle, palette) that draws it
+ * @param entries [what, key of its text]: a shape of the stage's nodes, "suspect" or "failed" for members, or a class of packets;
+ *     "lost" is a packet that does not arrive; or a function of (context, middle, palette) that draws it
  */
 export function legend(entries) {
   const size = SIZE * RATIO;
@@ -33,8 +33,8 @@ function drawMark(context, what) {
     what(context, middle, palette);
   } else if (SHAPES.includes(what)) {
     drawNode(context, middle, middle, middle * 0.62, what, null, palette);
-  } else if (what === "copy" || PACKETS.includes(what)) {
-    drawPacket(context, middle, PACKETS.indexOf(what === "copy" ? "server" : what), palette);
+  } else if (PACKETS.includes(what)) {
+    drawPacket(context, middle, PACKETS.indexOf(what), palette);
   } else if (what === "lost") {
     addMark(context, "cross", middle, middle, middle * 0.36, 0, 0);
     context.strokeStyle = palette.failed;

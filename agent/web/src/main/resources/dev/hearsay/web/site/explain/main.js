@@ -8,12 +8,12 @@ import { progress } from "./frame.js";
 import { fill, pointLanguages, text } from "./language.js";
 import { losses } from "./losses.js";
 import { membership } from "./membership.js";
-import { price } from "./price.js";
+import { modes } from "./modes.js";
 import { rounds } from "./rounds.js";
+import { split } from "./split.js";
 import { Step } from "./step.js";
-import { strangers } from "./strangers.js";
 
-const SCENES = [center, few, rounds, losses, membership, price, strangers];
+const SCENES = [few, center, rounds, modes, losses, membership, split];
 const DOORS = "doors";
 /** The share of a step's pictures that is to be seen when it begins before it is in the middle of the window. */
 const SEEN = 0.8;
@@ -29,10 +29,12 @@ document.title = text("page.document");
 const engine = startEngine();
 // Said on the page; steps that are asked to begin say it, too.
 engine.catch(() => {});
-const steps = SCENES.map((scene, i) => new Step(scene, {
-  step: i + 1, steps: SCENES.length, engine, still, claim,
-  following: i + 1 < SCENES.length ? { id: SCENES[i + 1].id, title: text(`${SCENES[i + 1].id}.title`) } : { id: DOORS, title: "" },
-}));
+const steps = SCENES.map((scene, i) => {
+  const following = i + 1 < SCENES.length ? { id: SCENES[i + 1].id, title: text(`${SCENES[i + 1].id}.title`) } : { id: DOORS };
+  return new Step(scene, { place: { step: i + 1, steps: SCENES.length, following }, engine, still, claim });
+});
+// The title shares the first screen with the first picture.
+steps[0].section.prepend(byId("opening"));
 byId("steps").append(...steps.map((step) => step.section));
 byId("progress").append(progress(SCENES));
 prepareTheme();

@@ -37,10 +37,9 @@ export function drawMesh(context, playback, now, palette) {
     }
   });
   drawFrame(context, places[witness], 1.5 * RADIUS, palette);
-  for (const { peer, score } of opinions.values()) {
-    if (score < 0) {
-      drawScore(context, places[peer], score, palette);
-    }
+  const score = opinions.get(witness)?.score;
+  if (score < 0) {
+    drawScore(context, places[forger], score, palette);
   }
 }
 
@@ -77,7 +76,7 @@ function drawFrame(context, [x, y], half, palette) {
 }
 
 function drawScore(context, [x, y], score, palette) {
-  const label = [`−${-score}`, x, y - 2 * RADIUS];
+  const label = [`−${-score}`, x, y - 2.4 * RADIUS];
   context.font = "600 34px system-ui, sans-serif";
   context.textAlign = "center";
   context.lineJoin = "round";

@@ -19,17 +19,14 @@ export class Replay {
 
   /**
    * @param engine a promise of the engine
-   * @param canvas where to draw
+   * @param canvases the one on which to draw
    * @param onFrame called after each picture
    */
-  constructor({ engine, canvas, onFrame }) {
+  constructor({ engine, canvases: [canvas], onFrame }) {
     this.#engine = engine;
     this.#canvas = canvas;
     this.#onFrame = onFrame;
     this.playback = null;
-    /** The seed, and the trace hash at the end of the run: {hash, at}. */
-    this.seed = null;
-    this.trace = null;
     /** Virtual time of the picture, ms. */
     this.now = 0;
     this.pace = 1;
@@ -46,17 +43,15 @@ export class Replay {
   }
 
   /** Runs the scene, and shows its first moment. Returns false if another beginning came between. */
-  async begin({ settings, pace }) {
+  async begin({ forger, pace }) {
     this.halt();
     this.#generation += 1;
     const generation = this.#generation;
-    const story = await (await this.#engine).strangers(settings.forger);
+    const story = await (await this.#engine).strangers(forger);
     if (generation !== this.#generation) {
       return false;
     }
     this.playback = new MeshPlayback(story);
-    this.seed = story.seed;
-    this.trace = { hash: story.hash, at: story.end };
     this.#end = story.end;
     this.pace = pace;
     this.#show(0);

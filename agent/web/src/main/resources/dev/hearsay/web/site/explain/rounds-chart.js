@@ -1,4 +1,4 @@
-/** Rounds over the number of nodes, on a logarithmic scale: theory as a line, each run of the reader's as a mark. */
+/** Rounds over the number of members, on a logarithmic scale: theory as a line, each run of the reader's as a mark. */
 import { svg } from "../common/dom.js";
 import { number, text } from "./language.js";
 
@@ -18,7 +18,7 @@ export class RoundsChart {
   #fanout = 1;
   #marks = [];
 
-  /** @param expected rounds by number of nodes and fan-out */
+  /** @param expected rounds by number of members and fan-out */
   constructor(expected) {
     this.#expected = expected;
     this.element = svg("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, class: "chart", role: "img", "data-role": "chart" });

@@ -1,4 +1,5 @@
-/** Step 3: rounds grow with the logarithm of the number of nodes. */
+/** Step 3: rounds grow with the logarithm of the number of members. */
+import { el, setText } from "../common/dom.js";
 import { choice, slider } from "./controls.js";
 import { number, text } from "./language.js";
 import { RoundsChart } from "./rounds-chart.js";
@@ -14,20 +15,22 @@ const STEPS = 10;
 /** Two significant digits are enough for a size, and read well. */
 const DIGITS = 2;
 
-const chosen = { n: 1000, fanout: 1, seed: 1 };
+const chosen = { n: 1000, fanout: 2, seed: 2 };
+const sequence = el("p", { class: "sequence mono", "data-role": "sequence" });
 let chart = null;
 
 export const rounds = {
   id: "rounds",
   figures: ["informed", "measured", "theory"],
-  legend: [["tells", "legend.heard"], ["quiet", "legend.quiet"], ["blank", "legend.unheard"]],
-  stage: () => ({ layout: "disc" }),
-  notes: () => [text("rounds.note")],
-  settings: () => ({
-    protocol: "push", n: chosen.n, fanout: chosen.fanout, rounds: MOST_ROUNDS, exchange: 0, interval: INTERVAL, latency: LATENCY,
-    loss: 0, seed: chosen.seed,
+  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"]],
+  below: sequence,
+  begin: () => ({
+    runs: [{
+      settings: { protocol: "push", rounds: MOST_ROUNDS, exchange: 0, interval: INTERVAL, latency: LATENCY, loss: 0, ...chosen },
+      stage: { layout: "disc", plain: true },
+    }],
+    pace: INTERVAL / 650,
   }),
-  pace: () => INTERVAL / 450,
   controls(step) {
     chart = new RoundsChart(expected);
     chart.show(chosen.fanout);
@@ -44,12 +47,12 @@ export const rounds = {
       chart.element,
     ];
   },
-  touched() {},
   tell(show) {
     const { informed, n } = show.playback;
     const over = informed === n;
     const passed = over ? measured(show) : show.now / INTERVAL;
     const theory = number(expected(n, show.settings.fanout), 1);
+    setText(sequence, countsByRound(show).map((count) => number(count)).join(" → "));
     const key = over ? "rounds.done" : "rounds.status";
     return {
       figures: { informed, measured: number(passed, 1), theory },
@@ -73,6 +76,17 @@ function expected(n, fanout) {
 /** Rounds until the last one has heard. */
 function measured(show) {
   return lastArrival(show.playback) / INTERVAL;
+}
+
+/** How many had heard at the start, and after each round so far. */
+function countsByRound({ playback }) {
+  const counts = [];
+  let informed = 0;
+  playback.eachArrival((ms) => {
+    informed += 1;
+    counts[Math.round(ms / INTERVAL)] = informed;
+  });
+  return Array.from(counts, (count, round) => count ?? Math.max(...counts.slice(0, round).filter(Boolean)));
 }
 
 function again(step, changes) {

@@ -1,28 +1,27 @@
 /**
  * A run of the engine on a stage, in real time: virtual time goes on while it plays, the engine is asked for a little more than is
- * shown, and what readers do reaches it at the moment they see. Another run may go beside it, by the same clock.
+ * shown, and what readers do reaches it at the moment they see. Other runs may go beside it, by the same clock.
  */
 import { Playback } from "../common/playback.js";
 import { Stage } from "../common/stage.js";
 import { writeLink } from "../lab/link.js";
-import { Tally } from "./tally.js";
 
 /** How far the engine is ahead of the picture, in ms of the reader's time: enough to hide the worker, too little to be noticed. */
 const AHEAD = 150;
 
-/** Virtual time between two moments of which the trace hash is noted, ms: the same moments in each run, so that runs can be compared. */
-const TRACE_EACH = 250;
-
 /** The most that one frame may be late for, ms: after a hidden tab the picture goes on, it does not jump. */
 export const LONGEST_FRAME = 100;
+
+/** How many runs the lab can compare. */
+const LAB_SIDES = 2;
 
 export class Show {
   #engine;
   #canvas;
-  #options = null;
-  #paint;
+  #scene;
   #onFrame;
   #onError;
+  #options = null;
   #run = null;
   #stage = null;
   #asking = false;
@@ -30,26 +29,25 @@ export class Show {
   #last = 0;
   #asked = 0;
   #generation = 0;
+  #goal = null;
 
   /**
    * @param engine a promise of the engine
-   * @param canvas where to draw
-   * @param paint draws under the nodes of each picture, with (context, stage, playback); may be left out
+   * @param canvases where to draw: the first for this run, and one for each run beside it, to which happens what happens to this one
+   * @param scene may have `create(engine, settings)` for a run that is not the lab's, `Stage` for another picture, and
+   *     `paint(context, stage, show)`, which draws over each picture
    * @param onFrame called after each picture
    * @param onError called with a message when the engine refuses or fails; the show has stopped then
-   * @param beside another show that goes by this one's clock, and to which happens what happens to this one; null for none
    */
-  constructor({ engine, canvas, paint, onFrame, onError, beside = null }) {
+  constructor({ engine, canvases: [canvas, ...more], scene, onFrame, onError }) {
     this.#engine = engine;
     this.#canvas = canvas;
-    this.#paint = paint;
+    this.#scene = scene;
     this.#onFrame = onFrame;
     this.#onError = onError;
-    this.beside = beside;
+    /** This show, and those beside it. */
+    this.all = [this, ...more.map((other) => new Show({ engine, canvases: [other], scene, onFrame() {}, onError }))];
     this.playback = null;
-    this.tally = null;
-    /** The trace hash at the last of the moments at which it is noted: {hash, at}; null before the first. */
-    this.trace = null;
     this.settings = null;
     this.actions = [];
     /** Virtual time of the picture and of the engine, ms. */
@@ -61,14 +59,14 @@ export class Show {
   }
 
   /**
-   * Virtual time begins at 0, and stands still. Whether it has: not if another beginning came between.
+   * Begins new runs, whose time stands still. Whether it has: not if another beginning came between.
    *
+   * @param runs {settings, stage} for each canvas; `stage` has the options of its picture
    * @param pace how many virtual ms pass in one of the reader's
-   * @param stage how the stage shows it: layout, members, server
-   * @param actions what is done to it at 0
-   * @param beside {settings, stage} of the run beside it, if there is one
+   * @param from the first moment that is shown, ms
+   * @param known up to which moment the run is computed at once, ms; nothing can be done to it before that
    */
-  async begin({ settings, pace, stage, actions = [], beside = undefined }) {
+  async begin({ runs: [{ settings, stage }, ...others], pace, from = 0, known = from }) {
     this.halt();
     this.#generation += 1;
     const generation = this.#generation;
@@ -78,9 +76,11 @@ export class Show {
     }
     this.#run?.close();
     this.#run = null;
-    const [run] = await Promise.all([engine.create(settings), this.beside?.begin({ ...beside, pace })]);
-    await Promise.all(actions.map((action) => run.act(action)));
-    const { records } = await run.advance(0);
+    const [run] = await Promise.all([
+      this.#scene.create?.(engine, settings) ?? engine.create(settings),
+      ...others.map((other, i) => this.all[i + 1].begin({ runs: [other], pace, from, known })),
+    ]);
+    const { records } = await run.advance(known);
     if (generation !== this.#generation) {
       run.close();
       return false;
@@ -89,14 +89,11 @@ export class Show {
     this.#asking = false;
     this.playback = new Playback(settings.n);
     this.playback.push(records);
-    this.tally = new Tally();
-    this.tally.push(records);
-    this.trace = null;
     this.settings = settings;
-    this.actions = [...actions];
-    this.now = 0;
-    this.reached = 0;
-    this.#asked = 0;
+    this.actions = [];
+    this.now = from;
+    this.reached = known;
+    this.#asked = known;
     this.ended = false;
     this.done = false;
     this.pace = pace;
@@ -105,17 +102,18 @@ export class Show {
     return true;
   }
 
-  /** The seed of the run. */
-  get seed() {
-    return this.settings.seed;
-  }
-
-  /** Lets time pass. */
-  play() {
+  /** Lets time pass; with a goal {at, jump}, only up to that moment (ms), or by a jump to it in either direction. */
+  play(goal = null) {
+    this.#goal = goal;
     if (this.#run && this.#frame === 0) {
       this.#last = performance.now();
       this.#frame = requestAnimationFrame((at) => this.#tick(at));
     }
+  }
+
+  /** Whether the picture has come to the goal of `play`. */
+  get arrived() {
+    return this.#goal?.at === this.now;
   }
 
   /** Stops time; the picture stays. */
@@ -130,10 +128,10 @@ export class Show {
    */
   async act(action) {
     const generation = this.#generation;
-    const timed = { at: Math.max(...this.#all.map((show) => show.#asked)), ...action };
-    await Promise.all(this.#all.map((show) => show.#run.act(timed)));
+    const timed = { at: this.present, ...action };
+    await Promise.all(this.all.map((show) => show.#run.act(timed)));
     if (generation === this.#generation) {
-      for (const show of this.#all) {
+      for (const show of this.all) {
         show.actions.push(timed);
         show.ended = false;
         show.done = false;
@@ -141,9 +139,14 @@ export class Show {
     }
   }
 
+  /** The earliest moment at which an action can still happen, ms. */
+  get present() {
+    return Math.max(...this.all.map((show) => Math.max(show.#asked, show.reached)));
+  }
+
   /** What follows '#' in a link to the lab that shows the same. */
   async link() {
-    const { link } = await writeLink(await this.#engine, this.#all.map((show) => show.settings), this.actions);
+    const { link } = await writeLink(await this.#engine, this.all.slice(0, LAB_SIDES).map((show) => show.settings), this.actions);
     return link;
   }
 
@@ -152,66 +155,49 @@ export class Show {
     return this.#stage?.nodeAt(x, y) ?? -1;
   }
 
-  /** Marks these nodes on the stage. */
-  select(nodes) {
-    this.#stage.select(nodes);
-  }
-
   /** Paints the present moment once more. */
   draw() {
-    for (const show of this.#all) {
+    for (const show of this.all) {
       show.#picture(this.now);
     }
     this.#onFrame();
   }
 
-  get #all() {
-    return this.beside === null ? [this] : [this, this.beside];
-  }
-
   #picture(now) {
     this.now = now;
     this.playback.seek(now);
-    this.tally.advance(now);
     this.#stage.draw(this.playback, now);
-    this.#under();
+    const context = this.#canvas.getContext("2d");
+    context.save();
+    this.#scene.paint?.(context, this.#stage, this);
+    context.restore();
   }
 
   #setStage(options) {
     const wanted = JSON.stringify(options);
     if (this.#options !== wanted) {
       this.#stage?.close();
-      this.#stage = new Stage(this.#canvas, { ...options, onstale: () => this.#stale() });
+      this.#stage = new (this.#scene.Stage ?? Stage)(this.#canvas, { ...options, onstale: () => this.#stale() });
       this.#options = wanted;
     }
-    this.#stage.select([]);
   }
 
   /** Size or colours have changed: a picture that stands still is painted once more. */
   #stale() {
-    if (this.#frame === 0 && this.playback && this.#stage?.n === this.playback.n) {
-      this.draw();
-    }
-  }
-
-  #under() {
-    if (this.#paint) {
-      const context = this.#canvas.getContext("2d");
-      context.save();
-      context.globalCompositeOperation = "destination-over";
-      this.#paint(context, this.#stage, this.playback);
-      context.restore();
+    if (this.playback && this.#stage?.n === this.playback.n) {
+      this.#picture(this.now);
     }
   }
 
   #tick(at) {
     const passed = Math.min(LONGEST_FRAME, Math.max(0, at - this.#last));
     this.#last = at;
-    const wanted = this.now + passed * this.pace;
-    this.#all.forEach((show) => show.#more(wanted));
-    const running = this.#all.filter((show) => !show.done);
-    const known = running.length > 0 ? Math.min(...running.map((show) => show.reached)) : Math.max(...this.#all.map((show) => show.reached));
-    this.now = Math.max(this.now, Math.min(wanted, known));
+    const goal = this.#goal;
+    const wanted = goal?.jump ? goal.at : Math.min(goal?.at ?? Infinity, this.now + passed * this.pace);
+    this.all.forEach((show) => show.#more(wanted));
+    const running = this.all.filter((show) => !show.done);
+    const known = running.length > 0 ? Math.min(...running.map((show) => show.reached)) : Math.max(...this.all.map((show) => show.reached));
+    this.now = Math.min(wanted, Math.max(this.now, known));
     this.ended = running.length === 0 && this.now >= known;
     this.#frame = requestAnimationFrame((next) => this.#tick(next));
     this.draw();
@@ -219,36 +205,27 @@ export class Show {
 
   /** Asks the engine for what comes next, one question at a time. Whole milliseconds, so that a link can name the moment. */
   async #more(wanted) {
-    const noted = (Math.floor(this.reached / TRACE_EACH) + 1) * TRACE_EACH;
-    const until = Math.min(noted, Math.ceil(wanted + AHEAD * this.pace));
+    const until = Math.ceil(wanted + AHEAD * this.pace);
     if (this.#run === null || this.#asking || this.done || until <= this.reached) {
       return;
     }
     const generation = this.#generation;
-    const run = this.#run;
     this.#asking = true;
     this.#asked = until;
     try {
-      const { records, now, done } = await run.advance(until);
-      const hash = now === noted ? await run.hash() : null;
+      const { records, now, done } = await this.#run.advance(until);
       if (generation === this.#generation) {
         this.playback.push(records);
-        this.tally.push(records);
         this.reached = now;
         // The engine does not count what is still to be done to the run.
         this.done = done && this.actions.every((action) => action.at <= now);
-        this.trace = hash === null ? this.trace : { hash, at: now };
         this.#asking = false;
       }
     } catch (e) {
-      this.#fail(generation, e);
-    }
-  }
-
-  #fail(generation, error) {
-    if (generation === this.#generation) {
-      this.halt();
-      this.#onError(error.message);
+      if (generation === this.#generation) {
+        this.halt();
+        this.#onError(e.message);
+      }
     }
   }
 }

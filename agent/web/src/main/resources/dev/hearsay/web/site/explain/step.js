@@ -1,9 +1,9 @@
 /**
  * How a step behaves: it begins when it comes into view, stands still when it goes, and says what is so.
  *
- * Each step is a file in this folder with settings, pace, controls, automatic actions (`plot`) and `tell`, which
- * describes the moment shown. Texts are in text.en.js and text.ru.js, with the same keys in the same order. Browser
- * tests rely on data-state, data-role, data-figure and data-control. A step that the lab cannot run brings its own `show`.
+ * Each step is a file in this folder with its `runs`, controls, automatic actions (`plot`) and `tell`, which describes the moment
+ * shown. Texts are in text.en.js and text.ru.js, with the same keys in the same order. Browser tests rely on data-state, data-role,
+ * data-figure and data-control.
  */
 import { setText } from "../common/dom.js";
 import { frame } from "./frame.js";
@@ -14,6 +14,8 @@ import { Show } from "./show.js";
 const STATUS_EVERY = 1000;
 /** How early the engine is told what happens by itself, ms of the reader's: before it has come there, so that each run is the same. */
 const BEFORE = 300;
+/** What the main button does in a state; in all others, it starts the step. */
+const BUTTON = { running: "step.pause", halted: "step.continue", held: "step.continue", done: "step.again" };
 
 export class Step {
   #scene;
@@ -23,43 +25,45 @@ export class Step {
   #said = -STATUS_EVERY;
   #timer = 0;
   #plot = [];
+  #applying = 0;
 
   /**
-   * @param scene what this step shows: one of center.js, few.js, ...
+   * @param scene what this step shows: one of few.js, center.js, ...
+   * @param place {step, steps, following} in the tour; left out on a page of its own
    * @param engine a promise of the engine
    * @param still whether nothing may move before the reader has asked for it
    * @param claim called with this step when the reader has touched it: no other may run then
    */
-  constructor(scene, { step, steps, following, engine, still, claim }) {
+  constructor(scene, { place, engine, still, claim }) {
     this.#scene = scene;
     this.#still = still;
     this.#claim = claim;
     this.id = scene.id;
-    this.parts = frame({
-      id: scene.id, step, steps, following, figures: scene.figures, notes: scene.notes(), captions: scene.captions?.() ?? [],
-      marks: [scene.legend, scene.legendOfValue].filter(Boolean),
-    });
+    /** Whether the reader has done anything here. */
+    this.touched = false;
+    this.parts = frame(scene, place);
     this.section = this.parts.section;
-    const onError = (problem) => this.#failed(problem);
-    const [canvas, second] = this.parts.canvases;
-    this.show = scene.show?.({ engine, canvas, onFrame: () => this.#pictured() }) ?? new Show({
-      engine, canvas, paint: scene.paint, onFrame: () => this.#pictured(), onError,
-      beside: second ? new Show({ engine, canvas: second, onFrame: () => {}, onError }) : null,
+    const { canvases } = this.parts;
+    this.show = new (scene.Show ?? Show)({
+      engine, canvases, scene, onFrame: () => this.#pictured(), onError: (problem) => this.#failed(problem),
     });
-    if (!this.show.link) {
-      this.parts.lab.remove();
+    this.parts.controls.append(...scene.controls(this));
+    this.parts.start.addEventListener("click", () => this.#pressed());
+    this.section.addEventListener("click", () => (this.touched = true));
+    if (scene.touched) {
+      canvases.forEach((canvas) => canvas.addEventListener("click", (event) => this.#clicked(event)));
     }
-    this.#showLegend();
-    this.parts.controls.append(...[scene.controls(this)].flat());
-    this.parts.start.addEventListener("click", () => this.restart());
-    canvas.addEventListener("click", (event) => this.#clicked(event, this.show));
-    second?.addEventListener("click", (event) => this.#clicked(event, this.show.beside));
     this.say(text(still ? "step.waiting" : "step.soon"));
   }
 
-  /** "waiting", "loading", "running", "halted", "done" or "failed". */
+  /** "waiting", "loading", "running", "halted" (out of view), "held" (by the reader), "done" or "failed". */
   get state() {
     return this.section.dataset.state;
+  }
+
+  /** Whether this step is the one that may run. */
+  get visible() {
+    return this.#visible;
   }
 
   /** This step is the one that may run. */
@@ -71,7 +75,7 @@ export class Step {
   async prepare() {
     if (this.state === "waiting" && !this.show.playback) {
       try {
-        await this.#load(this.#scene.settings());
+        await this.show.begin(this.#scene.begin());
       } catch {
         // Whoever starts it is told.
       }
@@ -91,8 +95,7 @@ export class Step {
   leave() {
     this.#visible = false;
     if (this.state === "running") {
-      this.show.halt();
-      this.#become("halted");
+      this.#stop("halted");
     }
   }
 
@@ -100,41 +103,40 @@ export class Step {
   async restart() {
     this.#claim(this);
     this.#become("loading");
-    this.say(text("step.loading"));
     try {
-      if (await this.#load(this.#scene.settings())) {
-        this.#plot = this.#scene.plot?.() ?? [];
-        this.parts.start.textContent = text("step.again");
-        this.parts.seed.textContent = String(this.show.seed);
-        this.#showLegend();
-        this.#scene.begun?.(this);
+      if (await this.show.begin(this.#scene.begin())) {
+        this.#plot = this.#scene.plot ?? [];
         this.#go();
+        await this.#linkToLab();
       }
     } catch (e) {
       this.#failed(e.message);
     }
   }
 
-  /** Does something to the run; begins one if there is none. Whether it was done. */
-  async act(action) {
+  /** Makes sure that a run has begun, and returns whether one has. */
+  async begun() {
     this.#claim(this);
     if (["waiting", "loading", "failed"].includes(this.state)) {
       await this.restart();
     }
-    if (!this.show.playback || this.state === "failed") {
-      return false;
+    return !["loading", "failed"].includes(this.state);
+  }
+
+  /** Does something to the run, which from then on is the reader's: nothing more happens by itself. */
+  async act(...actions) {
+    if (await this.begun()) {
+      this.#plot = [];
+      await this.#apply(actions);
+      this.#go();
     }
-    let done = true;
-    this.#plot = [];
-    try {
-      await this.show.act(action);
-    } catch (e) {
-      // Whoever clicks twice on the same node asks for what cannot be: the run goes on.
-      this.say(e.message);
-      done = false;
+  }
+
+  /** Goes to a moment {at, jump} of the run, and holds the picture there. */
+  async goTo(goal) {
+    if (await this.begun()) {
+      this.#go(goal);
     }
-    this.#go();
-    return done;
   }
 
   /** Puts a sentence into the status line; it is spoken as soon as one may be. */
@@ -146,93 +148,103 @@ export class Step {
     }
   }
 
-  #load(settings) {
-    const scene = this.#scene;
-    return this.show.begin({ settings, pace: scene.pace(), stage: scene.stage(), actions: scene.before?.(), beside: scene.beside?.() });
-  }
-
   #speak() {
     this.#timer = 0;
     this.#said = performance.now();
-    const sentence = this.parts.status.textContent;
-    setText(this.parts.spoken, sentence);
-    if (this.show.playback && this.state !== "failed") {
-      this.#showTrace();
+    setText(this.parts.spoken, this.parts.status.textContent);
+  }
+
+  #pressed() {
+    this.#claim(this);
+    if (this.state === "running") {
+      this.#stop("held");
+    } else if (this.state === "held" || this.state === "halted") {
+      this.#go();
+    } else {
+      this.restart();
     }
   }
 
-  #go() {
+  #go(goal = null) {
     if (this.#visible) {
       this.#become("running");
-      this.show.play();
+      this.show.play(goal);
     } else {
       this.#become("halted");
     }
   }
 
+  #stop(state) {
+    this.show.halt();
+    this.#become(state);
+  }
+
   #become(state) {
     this.section.dataset.state = state;
+    if (state !== "loading") {
+      setText(this.parts.start, text(BUTTON[state] ?? "step.start"));
+    }
   }
 
   /** After each picture: figures, status, and whether it is over. */
   #pictured() {
     const { figures, status, over } = this.#scene.tell(this.show);
     for (const [name, value] of Object.entries(figures)) {
-      const shown = typeof value === "number" ? number(value) : value;
-      setText(this.parts.figures.get(name), shown);
+      setText(this.parts.figures.get(name), typeof value === "number" ? number(value) : value);
     }
     if (this.state !== "waiting" && status !== this.parts.status.textContent) {
       this.say(status);
     }
-    if (this.state === "running") {
-      this.#unfold();
-      if (over || this.show.ended) {
-        this.show.halt();
-        this.#become("done");
-        this.#scene.ended?.(this);
-      }
-    }
-  }
-
-  /** Has happen what the scene has for those who only watch. Once the reader has done something, that is the reader's. */
-  #unfold() {
-    const [next] = this.#plot;
-    if (next && this.show.now >= next.at - BEFORE * this.show.pace) {
-      this.#plot = this.#plot.slice(1);
-      this.show.act(next).catch((e) => this.#failed(e.message));
-    }
-  }
-
-  /** Where a step shows now members, now a value, each has its legend; both keep their room. */
-  #showLegend() {
-    const shown = this.#scene.showsValue?.() ? 1 : 0;
-    this.parts.legends.forEach((list, i) => list.classList.toggle("away", i !== shown));
-  }
-
-  async #showTrace() {
-    const { trace } = this.show;
-    this.parts.hash.textContent = trace ? text("step.traceat", { hash: trace.hash, at: trace.at }) : "–";
-    if (!this.show.link) {
+    if (this.state !== "running") {
       return;
     }
-    try {
-      this.parts.lab.setAttribute("href", `lab.html#${await this.show.link()}`);
-    } catch (e) {
-      this.#failed(e.message);
+    this.#unfold();
+    const pending = this.#plot.length + this.#applying > 0 || this.show.actions?.some(({ at }) => at > this.show.now);
+    if ((over && !pending) || this.show.ended) {
+      this.#stop("done");
+      this.#scene.ended?.(this);
+    } else if (this.show.arrived) {
+      this.#stop("held");
     }
   }
 
-  #clicked(event, show) {
+  /** Has happen what the scene has for those who only watch. Each entry of the plot is actions that belong together. */
+  #unfold() {
+    const [next] = this.#plot;
+    if (next && this.show.now >= next[0].at - BEFORE * this.show.pace) {
+      this.#plot = this.#plot.slice(1);
+      this.#apply(next);
+    }
+  }
+
+  async #apply(actions) {
+    this.#applying += 1;
+    try {
+      await Promise.all(actions.map((action) => this.show.act(action)));
+      await this.#linkToLab();
+    } catch (e) {
+      // Whoever clicks twice on the same node asks for what cannot be: the run goes on.
+      this.say(e.message);
+    }
+    this.#applying -= 1;
+  }
+
+  async #linkToLab() {
+    if (this.#scene.elsewhere === undefined) {
+      this.parts.lab.setAttribute("href", `lab.html#${await this.show.link()}`);
+    }
+  }
+
+  #clicked(event) {
     const box = event.currentTarget.getBoundingClientRect();
-    const node = show.nodeAt(event.clientX - box.left, event.clientY - box.top);
+    const node = this.show.nodeAt(event.clientX - box.left, event.clientY - box.top);
     if (node >= 0) {
       this.#scene.touched(this, node);
     }
   }
 
   #failed(problem) {
-    this.show.halt();
-    this.#become("failed");
+    this.#stop("failed");
     this.say(text("step.failed", { problem }));
   }
 }

@@ -1,4 +1,4 @@
-/** Step 7: GossipSub. A block crosses a mesh of strangers, a forger is cut out, and the next block arrives all the same. */
+/** GossipSub, on a page of the lab. A block crosses a mesh of strangers, a forger is cut out, and the next block arrives all the same. */
 import { el, setText } from "../common/dom.js";
 import { button } from "./controls.js";
 import { number, text } from "./language.js";
@@ -24,13 +24,12 @@ export const strangers = {
   figures: ["informed", "score", "connected"],
   legend: [["tells", "legend.block"], [MESH_MARKS.mesh, "legend.mesh"], [MESH_MARKS.open, "legend.connection"],
     ["failed", "legend.forger"], ["lost", "legend.forged"], [MESH_MARKS.witness, "legend.witness"]],
-  show: (options) => new Replay(options),
-  stage: () => ({}),
-  notes: () => [text("strangers.note")],
-  settings: () => ({ forger }),
-  pace: () => 0.5,
+  note: "strangers.note",
+  elsewhere: "lab.html",
+  Show: Replay,
+  begin: () => ({ forger, pace: 0.5 }),
   controls: (step) => [
-    button("strangers.another", () => choose(step, (forger + STRIDE) % PEERS)),
+    button("strangers.another", () => choose(step, (forger + STRIDE) % PEERS), "primary"),
     el("p", { class: "quote" }, el("span", { class: "quiet" }, text("strangers.quote")), quote),
   ],
   touched: choose,

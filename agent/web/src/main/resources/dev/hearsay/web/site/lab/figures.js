@@ -1,5 +1,6 @@
 /** Figures of the runs, and the line that says in words what is to be seen. */
 import { byId, el, setText } from "../common/dom.js";
+import { finishOf, resultOf, winnerOf } from "./race.js";
 import { bytes, nodes, number, time } from "./words.js";
 
 /** Wall-clock time between two changes of the line, ms: a screen reader reads each. */
@@ -21,7 +22,9 @@ export class Figures {
     this.#table();
     if (settled || wall - this.#said > SAY_EACH) {
       this.#said = wall;
-      setText(byId("status"), this.#inWords());
+      const finishes = this.#session.player.tracks.map(({ playback }) => finishOf(playback, this.#session.members));
+      setText(byId("status"), this.#inWords(finishes));
+      showFinishes(finishes);
     }
   }
 
@@ -58,10 +61,14 @@ export class Figures {
       ["Copies of the rumor per node", number(copies / settings.n), "copies"], ...common];
   }
 
-  #inWords() {
+  #inWords(finishes) {
     const { player, settings, members } = this.#session;
     if (player.forking) {
       return `Replaying the run from its seed: ${time(player.forking.done)} of ${time(player.forking.of)}.`;
+    }
+    const result = resultOf(finishes, settings, members);
+    if (result !== "") {
+      return result;
     }
     const texts = player.tracks.map((track, i) => {
       const { playback } = track;
@@ -71,11 +78,20 @@ export class Figures {
       }
       return `${of}informed ${number(playback.informed)} of ${number(settings[i].n)}`;
     });
-    const after = `${texts.join("; ")} after ${time(player.now)}`;
+    const after = `${texts.join("; ")} after ${time((members ? null : finishes[0]) ?? player.now)}`;
     const over = player.settled && !members ? ", and no node spreads it any more" : "";
     const slow = player.playing && player.lag > 0.7 ? "; the engine cannot go faster" : "";
     return `${after}${over}${slow}${player.goal === null ? "" : "; running on to the moment you chose"}.`;
   }
+}
+
+/** Writes each side's time under its picture. */
+function showFinishes(finishes) {
+  byId("pictures").querySelectorAll(".finish").forEach((element, side) => {
+    const wins = winnerOf(finishes) === side;
+    setText(element, finishes[side] === null ? "" : `${wins ? "Wins in " : ""}${time(finishes[side])}`);
+    element.classList.toggle("wins", wins);
+  });
 }
 
 function membersInWords(playback) {

@@ -70,7 +70,8 @@ export class Stages {
     const overlay = svg("svg", { class: "cut-line", "aria-hidden": "true" }, line);
     const which = this.#session.settings.length === 2 ? `${side.toUpperCase()}: ` : "";
     const caption = `${which}${nameOf(settings.protocol)}, ${number(settings.n)} nodes`;
-    const figure = el("figure", { "data-side": side }, el("div", { class: "picture" }, canvas, overlay), el("figcaption", {}, caption));
+    const figure = el("figure", { "data-side": side }, el("div", { class: "picture" }, canvas, overlay), el("figcaption", {}, caption),
+      which === "" ? null : el("p", { class: "finish" }));
     const view = { figure, canvas, line, stage: null };
     this.#listen(view);
     return view;
