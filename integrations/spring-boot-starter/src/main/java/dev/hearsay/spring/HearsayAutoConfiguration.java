@@ -50,6 +50,11 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
+    static ServingStart hearsayServing() {
+        return new ServingStart();
+    }
+
+    @Bean
     static ListenerSubscriptions hearsayListeners(ConfigurableApplicationContext context) {
         return new ListenerSubscriptions(context);
     }

@@ -19,7 +19,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Keeps a member with seeds or seed sources unready until its join, and begins the join early for a bean that needs the
- * cluster. Otherwise the join waits for {@link SeedJoin}, so that other members get no work for beans that do not exist yet.
+ * cluster. Otherwise the join waits for {@link SeedJoin}, when all seed sources exist.
  *
  * <p>It post-processes the {@link Cluster} bean to come before every bean that uses the member. Thread-safe.
  */

@@ -7,8 +7,11 @@ abstract class LifecycleStep implements SmartLifecycle {
     /** Before the join, so that little has to wait for the listeners. */
     static final int LISTEN = Integer.MIN_VALUE;
 
+    /** After the listeners have their beans, and before the join, so that a member usually arrives as a finished one. */
+    static final int SERVE = LISTEN + 1;
+
     /** Before the web server and message consumers, which may call other services. */
-    static final int JOIN = LISTEN + 1;
+    static final int JOIN = SERVE + 1;
 
     /** After the join, which has used up some of the wait. */
     static final int VOTE = JOIN + 1;

@@ -19,7 +19,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Offers the service while the application is ready and its readiness group is up. At shutdown it withdraws it, and gives callers time to notice. */
+/**
+ * Tells the cluster what the readiness probe says. While the application is ready and its readiness group is up, it offers
+ * the service, and the member accepts traffic. At shutdown it withdraws the service, and gives callers time to notice.
+ */
 final class ServiceRegistration extends LifecycleStep
         implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
     private static final Logger log = LoggerFactory.getLogger(ServiceRegistration.class);
@@ -50,6 +53,15 @@ final class ServiceRegistration extends LifecycleStep
                 properties.registration().readinessInterval());
         // The group reads the state from this bean. Being created first, it hears each change first.
         context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
+        acceptTraffic(false);
+    }
+
+    private void acceptTraffic(boolean accepts) {
+        try {
+            cluster.lifecycle().acceptTraffic(accepts);
+        } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
+            // The application's own bean hides it.
+        }
     }
 
     @Override
@@ -59,7 +71,7 @@ final class ServiceRegistration extends LifecycleStep
         // calls.
         boolean needsNoPort = test && cluster.members().size() == 1;
         service = local.describe(context.containsBean("servletContext") && !test, needsNoPort);
-        group = service == null || checkInterval.isZero() ? null : ReadinessGroup.of(context);
+        group = checkInterval.isZero() ? null : ReadinessGroup.of(context);
         if (group != null) {
             checks = Executors.newSingleThreadScheduledExecutor(task -> {
                 Thread thread = new Thread(task, "hearsay-readiness");
@@ -106,6 +118,7 @@ final class ServiceRegistration extends LifecycleStep
     }
 
     private synchronized void publish(boolean offered) {
+        acceptTraffic(offered);
         if (service == null || offered == registered || cluster.closed().isDone()) {
             return;
         }

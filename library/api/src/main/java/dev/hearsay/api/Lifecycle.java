@@ -102,6 +102,13 @@ public interface Lifecycle {
      */
     Subscription hold();
 
+    /**
+     * Says whether the application can do its work, as a readiness probe does; at first it can. While it cannot, this member
+     * owns no {@linkplain Cluster#entities(String) entities} of a type that has a ready owner. Nothing else changes, not even the
+     * phase. The Spring Boot starter makes this call itself. A life cycle that is not a member's own ignores it.
+     */
+    default void acceptTraffic(boolean accepts) {}
+
     /** Sets {@link Bootstrap#ALWAYS}, unless the setting is {@link Bootstrap#NEVER}. */
     void ignoreRefusals();
 

@@ -3,10 +3,16 @@ package dev.hearsay.api.internal;
 import dev.hearsay.api.Cluster;
 import java.util.Optional;
 
-/** Lets a framework that gives the member its seeds late do so at once when the application needs the cluster. */
+/**
+ * Lets a framework start the member before the application is built. It may give the member its seeds late, and does so
+ * at once when the application needs the cluster.
+ */
 public interface DeferredJoin {
     /** Tells the framework of such calls until the result is closed. */
     Cluster.Subscription defer(Framework framework);
+
+    /** Keeps requests, partitions, entities and jobs from the application, which is being built, until the result is closed. */
+    Cluster.Subscription deferServing();
 
     /** Is called on the application's threads, and never on the member's loop. */
     interface Framework {

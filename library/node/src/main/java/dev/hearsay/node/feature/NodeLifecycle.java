@@ -59,6 +59,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Runnable advance;
+    private final Serving serving;
     private final List<ListenerQueue<Phase>> watchers = new CopyOnWriteArrayList<>();
     private final List<Consumer<Phase>> observers = new CopyOnWriteArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
@@ -82,6 +83,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         this.loop = context.loop();
         this.context = context;
         this.advance = advance;
+        this.serving = new Serving(context);
     }
 
     @Override
@@ -157,6 +159,23 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         figures.put("hearsay.phase", (long) phase.ordinal());
     }
 
+    // ---- the application's side
+
+    /** Returns whether the application can take work. */
+    public Serving serving() {
+        return serving;
+    }
+
+    @Override
+    public void acceptTraffic(boolean accepts) {
+        serving.acceptTraffic(accepts);
+    }
+
+    @Override
+    public Subscription deferServing() {
+        return serving.beginStart();
+    }
+
     // ---- a join that a framework has deferred
 
     @Override
@@ -199,7 +218,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     // ---- subscribers
 
     /**
-     * On the loop: runs the action once, as soon as the condition holds. The condition may depend on this life cycle, the
+     * On the loop: runs the action once, as soon as the condition holds. The condition may depend on this life cycle, {@link Serving}, the
      * joins and the member list, and is tested again after each of their changes.
      */
     public void when(BooleanSupplier condition, Runnable action) {

@@ -140,7 +140,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private Subscription enter(Contender contender) {
         loop.command(() -> {
             contenders.add(contender);
-            contender.compete();
+            context.lifecycle().when(() -> !context.lifecycle().serving().isStarting(), contender::compete);
         });
         return () -> loop.command(() -> dismiss(contender));
     }

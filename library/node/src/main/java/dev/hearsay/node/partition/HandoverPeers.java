@@ -6,6 +6,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
+import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.partition.Inventory.Holder;
 import dev.hearsay.node.presence.Presence;
 import dev.hearsay.node.runtime.Endpoints;
@@ -203,7 +204,9 @@ final class HandoverPeers {
         map = next;
         digest = null;
         map.members().forEach(this::add);
-        listed.stream().filter(this::handsOver).forEach(member -> add(member.name()));
+        listed.stream()
+                .filter(member -> handsOver(member) || standsBack(member))
+                .forEach(member -> add(member.name()));
         unseen.names().forEach(this::add);
         unseen.inherit(this::inMap);
     }
@@ -343,15 +346,27 @@ final class HandoverPeers {
                 .toList();
     }
 
-    /** Returns whether a peer may yet enter the empty map: it is silent, its service is not listed yet, or its leave is stale news. */
+    /** Returns whether a peer may yet enter the empty map: it is silent or starting, its service is not listed yet, or its leave is stale news. */
     boolean mayGetHeir(long now) {
         return mayBeHung().stream().anyMatch(name -> Presence.mayEndSoon(now - requireNonNull(peers.get(name)).since))
                 || !unseenHolders(now).isEmpty()
                 || mayHaveMissedSuccessor(now)
+                || (!settings.withoutData() && members.values().stream().anyMatch(this::isStarting))
                 || running().stream()
                         .map(members::get)
                         .anyMatch(member -> !handsOver(member)
                                 && (settings.amongService() || member.status() == ClusterMember.Status.LEAVING));
+    }
+
+    private boolean isStarting(ClusterMember member) {
+        return !member.name().equals(self)
+                && isRunning(member.name())
+                && HoldsTag.state(member) == Serving.State.STARTING;
+    }
+
+    /** Such a member may have left the map, and still hold entities. */
+    private boolean standsBack(ClusterMember member) {
+        return new Subject(settings.name()).isEntities() && HoldsTag.state(member) != Serving.State.READY;
     }
 
     private boolean handsOver(ClusterMember member) {

@@ -2,8 +2,10 @@ package dev.hearsay.node.partition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.feature.Serving;
 import java.net.URLEncoder;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,8 +14,15 @@ import java.util.stream.Stream;
 /**
  * Writes and reads {@link Partitions#HOLDS_TAG}. A tag arrives and ends with its member's entry, so no map lags behind the
  * member list, and an ordinary filter selects by it. All names share one tag, because a member's tags have 512 bytes.
+ *
+ * <p>An owner that is not ready adds a mark to the list, such as {@code !unready}. No escaped name looks like that, so
+ * releases up to 0.8 ignore the mark, and count as ready themselves.
  */
 final class HoldsTag {
+    // A mark is shorter than the tag of a leave, for which there is room, and which replaces it.
+    private static final String UNREADY = "!unready";
+    private static final String STARTING = "!starting";
+
     private HoldsTag() {}
 
     /** Returns the settings with a filter for the members that list the name. */
@@ -22,9 +31,23 @@ final class HoldsTag {
         return settings.withAmong(Partitions.HOLDS_TAG, "(^|,)" + literal + "(,|$)");
     }
 
-    /** Makes the tags list exactly these names. */
-    static void put(Map<String, String> tags, Stream<String> names) {
-        String list = names.map(HoldsTag::escape).sorted().collect(Collectors.joining(","));
+    /** Returns what a member's mark says. */
+    static Serving.State state(ClusterMember member) {
+        String list = member.tags().getOrDefault(Partitions.HOLDS_TAG, "");
+        if (list.startsWith(STARTING)) {
+            return Serving.State.STARTING;
+        }
+        return list.startsWith(UNREADY) ? Serving.State.UNREADY : Serving.State.READY;
+    }
+
+    /** Makes the tags list exactly these names, after the mark of that state. */
+    static void put(Map<String, String> tags, Serving.State state, Stream<String> names) {
+        Stream<String> mark = switch (state) {
+            case READY -> Stream.empty();
+            case UNREADY -> Stream.of(UNREADY);
+            case STARTING -> Stream.of(STARTING);
+        };
+        String list = Stream.concat(mark, names.map(HoldsTag::escape).sorted()).collect(Collectors.joining(","));
         if (list.isEmpty()) {
             tags.remove(Partitions.HOLDS_TAG);
         } else {

@@ -58,6 +58,7 @@ final class LivePartitions implements Partitions {
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final @Nullable HandoverDriver handover;
     private final KeyRequests requests;
+    private final Participation participation;
 
     /** Completes on the loop when a closed map has handed over. */
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -94,6 +95,7 @@ final class LivePartitions implements Partitions {
         this.nextRefresh = host.loop().nanoTime();
         this.handover = handover == null ? null : new HandoverDriver(host, handover, map, node.counters);
         this.requests = new KeyRequests(host, name, this::map);
+        this.participation = new Participation(host, name);
         this.closedFuture = host.loop().promise();
     }
 
@@ -121,7 +123,11 @@ final class LivePartitions implements Partitions {
         return handover != null && !closed && name.equals(other);
     }
 
-    /** Returns whether this member must list the name in its {@link HoldsTag}. Any thread. */
+    Participation participation() {
+        return participation;
+    }
+
+    /** Returns whether this member takes part by listing the name in its {@link HoldsTag}. Any thread. */
     boolean isListedInTag() {
         return handsOver(name) && isAmongHolders();
     }
@@ -213,7 +219,24 @@ final class LivePartitions implements Partitions {
             logLastingWarnings();
         }
         if (handover != null && !handover.hasEnded()) {
-            handover.follow(after, seeksHeir() ? Arrival.Stage.SEEKING_HEIR : node.arrival());
+            if (!leaving && participation.decide(after)) {
+                node.onParticipationChanged();
+            }
+            handover.follow(after, stage());
+        }
+    }
+
+    private Arrival.Stage stage() {
+        if (seeksHeir()) {
+            return Arrival.Stage.SEEKING_HEIR;
+        }
+        return participation.isHeld() ? Arrival.Stage.HELD : node.arrival();
+    }
+
+    /** On the loop: a start waits for these partitions, so this member acquires its share even if it is starting too. */
+    void onNeeded() {
+        if (participation.need()) {
+            onMembersChanged();
         }
     }
 
@@ -291,6 +314,7 @@ final class LivePartitions implements Partitions {
     }
 
     private void checkLoads() {
+        onNeeded();
         if (closed || leaving) {
             failLoads(Verdict.REFUSED, "are closed, or their member is shutting down");
         } else if (handover != null && mine().stream().anyMatch(handover::hasFailedToLoad)) {

@@ -14,10 +14,12 @@ import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.feature.Loss;
+import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Counters;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +45,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     private final Host host;
     private final Arrival arrival;
+    private final Serving serving;
 
     /** The maps that follow the members. A closed one stays until it has handed over. */
     private final List<LivePartitions> open = new CopyOnWriteArrayList<>();
@@ -63,6 +66,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     public NodePartitions(FeatureContext context) {
         this.host = new Host(context, context.callbacks());
         this.arrival = new Arrival(host, this::onMembersChanged);
+        this.serving = context.lifecycle().serving();
+        serving.observe(this::onMembersChanged);
     }
 
     /** Registers what every member does for the handovers of others, even if it has no partitions. Any thread. */
@@ -120,7 +125,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     /** The tag of a leave must fit too, or the member could not hand over. */
     private void checkRoomInTags(String name) {
         Map<String, String> tags = new TreeMap<>(host.members().self().tags());
-        HoldsTag.put(tags, Stream.concat(listedNames(), Stream.of(name)));
+        Stream<String> listed =
+                open.stream().filter(LivePartitions::isListedInTag).map(LivePartitions::name);
+        HoldsTag.put(tags, Serving.State.READY, Stream.concat(listed, Stream.of(name)));
         tags.put(Partitions.LEAVING_TAG, "1");
         try {
             var unused = host.context().setup().meta(tags);
@@ -132,8 +139,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         }
     }
 
-    private Stream<String> listedNames() {
-        return open.stream().filter(LivePartitions::isListedInTag).map(LivePartitions::name);
+    /** Returns the open maps that have a handover. */
+    private Stream<LivePartitions> hosted() {
+        return open.stream().filter(each -> each.handsOver(each.name()));
     }
 
     private void install(String name, HandoverDriver handover) {
@@ -149,7 +157,24 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     private void register(String name) {
         handle(Routes.INVENTORY, name, HandoverDriver::onInventory);
         handle(Routes.TAKE, name, HandoverDriver::onTake);
-        handle(KeyCall.REQUEST, name, HandoverDriver::onRequest);
+        handle(
+                KeyCall.REQUEST,
+                name,
+                (handover, request) ->
+                        serving.isStarting() ? onEarlyRequest(name, request) : handover.onRequest(request));
+    }
+
+    /** A caller that is turned away tries again, until this start has ended or another member has the key. */
+    private CompletableFuture<byte[]> onEarlyRequest(String name, Request<byte[]> request) {
+        CompletableFuture<Boolean> decision = new CompletableFuture<>();
+        serving.decideEarlyCall(request.from(), decision::complete);
+        return decision.thenCompose(serves -> {
+            if (!serves) {
+                return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
+            }
+            hosted().filter(each -> each.name().equals(name)).forEach(LivePartitions::onNeeded);
+            return requireNonNull(handovers.get(name)).onRequest(request);
+        });
     }
 
     private void handle(
@@ -213,10 +238,24 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     private void onMembersChanged() {
         open.forEach(LivePartitions::onMembersChanged);
-        if (withdrawn || !closedNames.isEmpty()) {
+        if (withdrawn || !closedNames.isEmpty() || state() != Serving.State.READY) {
             // The application may have replaced the tags.
             host.loop().execute(this::updateTags);
         }
+    }
+
+    /** This member enters or leaves a map, or its mark changes. */
+    void onParticipationChanged() {
+        host.members().onRetag();
+        updateTags();
+        open.forEach(LivePartitions::onMembersChanged);
+    }
+
+    /** Returns the application's state, as far as it matters to any map. */
+    private Serving.State state() {
+        return hosted().map(each -> each.participation().state())
+                .max(Comparator.naturalOrder())
+                .orElse(Serving.State.READY);
     }
 
     @Override
@@ -295,11 +334,17 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         ClusterMember self = host.members().self();
         Map<String, String> tags = new TreeMap<>(self.tags());
         tags.keySet().removeIf(tag -> tag.startsWith(CLOSED_TAG));
-        HoldsTag.put(tags, listedNames());
+        Stream<String> listed = hosted().filter(
+                        each -> each.isListedInTag() && !each.participation().standsBack())
+                .map(LivePartitions::name);
+        HoldsTag.put(tags, withdrawn ? Serving.State.READY : state(), listed);
         if (withdrawn) {
             tags.put(Partitions.LEAVING_TAG, "1");
         } else {
             closedNames.forEach(name -> tags.put(closedTag(name), "1"));
+            hosted().filter(each ->
+                            !each.isListedInTag() && each.participation().standsBack())
+                    .forEach(each -> tags.put(closedTag(each.name()), "1"));
         }
         boolean gone =
                 host.loop().stopped() || self.restarting() || !self.status().live();

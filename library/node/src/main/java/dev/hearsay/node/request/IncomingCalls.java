@@ -11,10 +11,12 @@ import dev.hearsay.node.callback.BatchingExecutor;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +38,15 @@ final class IncomingCalls {
     private final Links links;
     private final Callbacks callbacks;
     private final InFlight inFlight;
+    private final NodeLifecycle lifecycle;
     private final HandlerFailures failures;
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
 
     private final Map<Sequence, SerialQueue> sequences = new HashMap<>();
+
+    /** The calls that wait for the application's start, in their order of arrival. They count as in flight. */
+    private final List<Call<?, ?>> held = new ArrayList<>();
 
     private record Key(Link link, long id) {}
 
@@ -48,8 +55,10 @@ final class IncomingCalls {
     private record Handler<Q, R>(
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code, boolean untilLeave) {}
 
-    IncomingCalls(Links links, InFlight inFlight, Callbacks callbacks, HandlerFailures failures) {
+    IncomingCalls(
+            Links links, InFlight inFlight, Callbacks callbacks, HandlerFailures failures, NodeLifecycle lifecycle) {
         this.links = links;
+        this.lifecycle = lifecycle;
         this.failures = failures;
         this.callbacks = callbacks;
         this.inFlight = inFlight;
@@ -95,8 +104,53 @@ final class IncomingCalls {
         if (unanswered.put(key, call) == null) {
             link.owe(1);
         }
+        if (lifecycle.serving().isStarting() && !Interception.isInternal(head.text())) {
+            hold(call);
+        } else {
+            dispatch(call);
+        }
+    }
+
+    private void hold(Call<?, ?> call) {
+        held.add(call);
+        if (lifecycle.phase().departing()) {
+            refuseHeld();
+            return;
+        }
+        lifecycle.serving().decideEarlyCall(call.from(), serves -> {
+            if (serves) {
+                takeHeld(each -> each.from().equals(call.from())).forEach(this::dispatch);
+            }
+        });
+    }
+
+    void onServingChanged() {
+        if (!lifecycle.serving().isStarting()) {
+            takeHeld(any -> true).forEach(this::dispatch);
+        }
+    }
+
+    /** The start has failed or was given up, so the stop need not wait for these calls. */
+    void refuseHeld() {
+        for (Call<?, ?> call : takeHeld(any -> true)) {
+            call.finish(() -> {
+                if (call.takeTurnToAnswer()) {
+                    refuseAsLeaving(call.key);
+                }
+            });
+        }
+    }
+
+    private List<Call<?, ?>> takeHeld(Predicate<Call<?, ?>> due) {
+        List<Call<?, ?>> calls = held.stream().filter(due).toList();
+        held.removeIf(due);
+        return calls;
+    }
+
+    private void dispatch(Call<?, ?> call) {
         // The node's own requests, such as those of a handover, must not wait for the application's threads.
-        Executor executor = handler.untilLeave() ? callbacks.handlers() : links.loop::execute;
+        Executor executor = call.handler.untilLeave() ? callbacks.handlers() : links.loop::execute;
+        Sequence sequence = call.sequence;
         if (sequence != null) {
             sequences
                     .computeIfAbsent(sequence, first -> newQueue(first, executor))

@@ -10,6 +10,7 @@ import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.link.Frame;
@@ -39,7 +40,11 @@ public final class Requests implements HandsOver, Links.Receiver {
         this.interception = context.feature(Interception.class);
         this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this);
         this.failures = new HandlerFailures(links);
-        this.incoming = new IncomingCalls(links, newInFlight(context), context.callbacks(), failures);
+        this.incoming =
+                new IncomingCalls(links, newInFlight(context), context.callbacks(), failures, context.lifecycle());
+        Serving serving = context.lifecycle().serving();
+        serving.observe(incoming::onServingChanged);
+        register(Serving.IS_STARTING, request -> CompletableFuture.completedFuture(serving.answer()));
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
     }
 
@@ -100,6 +105,7 @@ public final class Requests implements HandsOver, Links.Receiver {
 
     @Override
     public Step begin(Stage stage, TimeLeft time) {
+        incoming.refuseHeld();
         if (stage == Stage.FINISH_LISTENERS) {
             incoming.refuseUnstarted();
         }

@@ -68,10 +68,14 @@ final class Deployment {
                 "--spring.datasource.url=" + database.url().replace("user=postgres", "user=" + instance.role()),
                 "--server.port=" + instance.httpPort(),
                 "--hearsay.name=" + name,
-                "--hearsay.bind=127.0.0.1:" + instance.gossipPort(),
-                instances.values().stream()
-                        .map(each -> "127.0.0.1:" + each.gossipPort())
+                "--hearsay.bind=" + gossipAddress(name),
+                instances.keySet().stream()
+                        .map(this::gossipAddress)
                         .collect(Collectors.joining(",", "--hearsay.seeds=", "")));
+    }
+
+    String gossipAddress(String name) {
+        return "127.0.0.1:" + instances.get(name).gossipPort();
     }
 
     // ---- what happens to an instance
@@ -137,6 +141,11 @@ final class Deployment {
         patiently()
                 .failFast(() -> assertThat(failures).as("failed requests").isEmpty())
                 .untilAsserted(() -> assertThat(depositToAll(name)).containsOnly(bookers));
+    }
+
+    /** Returns how many deposits an instance has booked. */
+    int booked(String name) {
+        return sql.queryForObject("SELECT count(*) FROM deposit WHERE instance = ?", Integer.class, name);
     }
 
     String balance(String name, String account) throws IOException, InterruptedException {

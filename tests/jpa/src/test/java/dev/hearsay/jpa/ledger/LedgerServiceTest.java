@@ -1,10 +1,15 @@
 package dev.hearsay.jpa.ledger;
 
+import static dev.hearsay.jpa.ledger.Deployment.ACCOUNTS;
+import static dev.hearsay.jpa.ledger.Deployment.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.entity.Entities;
 import dev.hearsay.jpa.Database;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -21,10 +26,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 @ExtendWith(Database.Resolver.class)
 class LedgerServiceTest {
     private final List<ConfigurableApplicationContext> contexts = new CopyOnWriteArrayList<>();
-
-    private static <T> CompletableFuture<T> inBackground(Supplier<T> task) {
-        return CompletableFuture.supplyAsync(task, runnable -> new Thread(runnable).start());
-    }
 
     /** The settings only shorten waits. */
     private ConfigurableApplicationContext start(Deployment deployment, String name) {
@@ -46,12 +47,33 @@ class LedgerServiceTest {
     }
 
     @Test
-    void every_deposit_has_all_its_effects(Database database) throws Exception {
+    void an_instance_gets_work_only_while_it_is_built_and_has_its_database(Database database) throws Exception {
         Deployment deployment = new Deployment(database, "one", "two");
-        start(deployment, "one");
-        deployment.depositToAll("one");
+        Cluster one = start(deployment, "one").getBean(Cluster.class);
 
-        inBackground(() -> start(deployment, "two")).join();
+        deployment.holdStart("two");
+        var two = CompletableFuture.supplyAsync(() -> start(deployment, "two"), task -> new Thread(task).start());
+        try {
+            deployment.awaitSlowBean("two");
+            // Its seeds would lead the first instance there within seconds.
+            one.join(deployment.gossipAddress("two")).join().orThrow();
+            deployment.depositToAll("one");
+            deployment.depositToAll("one");
+        } finally {
+            deployment.finishStart("two");
+            two.join();
+        }
+        deployment.audit("one", "two");
+        deployment.depositUntilBookedBy("one", "one", "two");
+
+        deployment.lockOut("two");
+        deployment.awaitReadiness("two", 503);
+        Entities<?> accounts = contexts.get(0).getBean(Entities.class);
+        patiently()
+                .untilAsserted(() -> assertThat(ACCOUNTS).map(accounts::owner).containsOnly("one"));
+        assertThat(deployment.depositToAll("one")).containsOnly("one");
+
+        deployment.letIn("two");
         deployment.depositUntilBookedBy("one", "one", "two");
         deployment.audit("one", "two");
     }

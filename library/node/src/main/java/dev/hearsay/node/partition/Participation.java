@@ -1,0 +1,76 @@
+package dev.hearsay.node.partition;
+
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.node.feature.Serving;
+import dev.hearsay.node.feature.Serving.State;
+import java.util.Optional;
+
+/**
+ * Decides whether this member takes part in one map with a handover: <b>it stands back while the map has a member in a
+ * better {@link State}</b>. Only entities tell unready from ready, because other partitions may have data to lose.
+ *
+ * <p>Each member decides for itself, and says so in tags that every release understands. So all members compute the same
+ * map. If the last ready owners stand back together, each finds the map empty and returns, while callers retry.
+ *
+ * <p>A starting member that takes part acquires nothing until a start needs the partitions. Runs on the loop, unless stated
+ * otherwise.
+ */
+final class Participation {
+    private final Host host;
+    private final Serving serving;
+    private final boolean entities;
+    private State state = State.READY;
+    private boolean standsBack;
+    private boolean needed;
+
+    /** Any thread. */
+    Participation(Host host, String name) {
+        this.host = host;
+        this.serving = host.context().lifecycle().serving();
+        this.entities = new Subject(name).isEntities();
+        this.standsBack = currentState() != State.READY;
+    }
+
+    private State currentState() {
+        return entities || serving.isStarting() ? serving.state() : State.READY;
+    }
+
+    /** Returns the application's state at the last decision, as far as it matters to this map. */
+    State state() {
+        return state;
+    }
+
+    boolean standsBack() {
+        return standsBack;
+    }
+
+    /** Returns whether the state or the decision has changed. */
+    boolean decide(PartitionMap map) {
+        State stateBefore = state;
+        boolean stoodBack = standsBack;
+        state = currentState();
+        standsBack = state != State.READY && hasBetterMember(map);
+        needed &= !standsBack;
+        return state != stateBefore || standsBack != stoodBack;
+    }
+
+    private boolean hasBetterMember(PartitionMap map) {
+        return map.members().stream()
+                .filter(name -> !name.equals(host.name()))
+                .map(host.members()::find)
+                .flatMap(Optional::stream)
+                .anyMatch(member -> HoldsTag.state(member).compareTo(state) < 0);
+    }
+
+    /** A start waits for these partitions. Returns whether that is news. */
+    boolean need() {
+        boolean news = serving.isStarting() && !needed;
+        needed = true;
+        return news;
+    }
+
+    /** Returns whether the member must acquire nothing, even if a map still names it. */
+    boolean isHeld() {
+        return standsBack || (serving.isStarting() && !needed);
+    }
+}

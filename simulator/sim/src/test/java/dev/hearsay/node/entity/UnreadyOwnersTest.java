@@ -1,0 +1,118 @@
+package dev.hearsay.node.entity;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.partition.Shards;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** An unready member owns no entities while a ready owner exists. */
+class UnreadyOwnersTest {
+    private static final List<String> KEYS = AuctionHouse.keys(40).toList();
+
+    private static void acceptTraffic(AuctionHouse house, int node, boolean accepts) {
+        house.clusters.cluster(node).lifecycle().acceptTraffic(accepts);
+    }
+
+    /** Reads all keys through a member after that time, and returns their owners. */
+    private static Set<String> owners(AuctionHouse house, int node, Duration after) {
+        house.clusters.run(after);
+        KEYS.forEach(key -> house.clusters.await(house.on(node).request(key, AuctionHouse.READ, ""), ofSeconds(1)));
+        return KEYS.stream().map(house.on(node)::owner).collect(Collectors.toSet());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void unreadyMemberOwnsNothingUntilItIsReadyAgain(SimulatedClustersBuilder builder) {
+        AuctionHouse house = new AuctionHouse(builder).startAll();
+        assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, Duration.ZERO));
+
+        acceptTraffic(house, 2, false);
+        house.clusters.await(house.clusters.cluster(2).tags(Map.of("color", "red")), ofSeconds(1));
+        assertEquals(Set.of("n0", "n1"), owners(house, 0, ofSeconds(1)), "owners beside an unready member");
+        assertEquals(Set.of("n0", "n1"), owners(house, 2, Duration.ZERO));
+        assertEquals(0, house.figure(2, "partitions_held"));
+
+        acceptTraffic(house, 2, true);
+        assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, ofSeconds(1)));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void keysStayServedIfAllAreUnready(SimulatedClustersBuilder builder) {
+        AuctionHouse house = new AuctionHouse(builder).startAll();
+
+        for (int node = 0; node < 3; node++) {
+            acceptTraffic(house, node, false);
+        }
+        assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, ofSeconds(2)));
+
+        acceptTraffic(house, 1, true);
+        assertEquals(Set.of("n1"), owners(house, 0, ofSeconds(2)));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void unreadyMemberTakesOverWhenTheLastReadyOneLeaves(SimulatedClustersBuilder builder) {
+        AuctionHouse house = new AuctionHouse(builder).startAll();
+        acceptTraffic(house, 1, false);
+        assertEquals(Set.of("n0"), owners(house, 1, ofSeconds(1)));
+        var slow = house.on(1).request(KEYS.get(0), AuctionHouse.RAISE, 3_000L);
+        house.clusters.run(ofMillis(100));
+
+        var unused = house.clusters.cluster(0).leave();
+        house.clusters.run(ofSeconds(1));
+
+        assertEquals(2, house.clusters.await(house.on(1).request(KEYS.get(0), AuctionHouse.RAISE, 0L), ofSeconds(5)));
+        assertEquals(1, slow.join());
+        assertEquals(Set.of("n1"), owners(house, 1, ofSeconds(1)));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void unreadyMemberTakesOverWhenTheLastReadyOneCrashes(SimulatedClustersBuilder builder) {
+        AuctionHouse house = new AuctionHouse(builder).startAll();
+        acceptTraffic(house, 1, false);
+        assertEquals(Set.of("n0"), owners(house, 1, ofSeconds(1)));
+
+        house.clusters.crash(0);
+
+        assertEquals(Set.of("n1"), owners(house, 1, ofSeconds(30)));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 5)
+    void flappingLosesNoUpdateAndFailsNoRequest(SimulatedClustersBuilder builder) {
+        AuctionHouse house = new AuctionHouse(builder).startAll();
+        Random random = new Random(house.clusters.seed());
+        List<CompletableFuture<Long>> replies = new ArrayList<>();
+
+        for (int step = 0; step < 400; step++) {
+            if (random.nextInt(8) == 0) {
+                acceptTraffic(house, random.nextInt(4), random.nextInt(3) == 0);
+            }
+            replies.add(house.on(random.nextInt(4)).request(KEYS.get(random.nextInt(10)), AuctionHouse.RAISE, 80L));
+            house.clusters.run(ofMillis(50));
+        }
+
+        replies.forEach(reply -> house.clusters.await(reply, ofSeconds(10)));
+        assertEquals(
+                400, house.prices.values().stream().mapToLong(price -> price).sum());
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void partitionsStayAtAnUnreadyMember(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(2, Partitions.Builder::amongHolders);
+
+        shards.clusters.cluster(1).lifecycle().acceptTraffic(false);
+        shards.clusters.run(ofSeconds(5));
+
+        assertEquals(Shards.COUNT / 2, shards.held.get(1).size());
+    }
+}
