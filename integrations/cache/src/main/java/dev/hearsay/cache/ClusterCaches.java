@@ -74,12 +74,12 @@ public final class ClusterCaches implements AutoCloseable {
         scheduler = builder.scheduler == null ? ownScheduler() : builder.scheduler;
         budget = new HeartbeatBudget(group);
         local = new LocalCaches(group);
-        freshness = new Freshness(group, local);
         publisher = new Publisher(
                 group,
                 scheduler,
                 builder.random.nextLong(),
                 groupsOf(builder.cluster).containsKey(builder.group));
+        freshness = new Freshness(group, local, publisher::isRetired);
         confirmer = new Confirmer(group, publisher, freshness);
         unknownCommits = new UnknownCommits(group);
     }

@@ -1,5 +1,6 @@
 package dev.hearsay.cache;
 
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.cache.Summary.Row;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,7 +87,7 @@ final class Collector {
         List<String> expired = new ArrayList<>();
         reports.forEach((member, report) -> {
             long age = now - report.sentNanos();
-            boolean late = age > LATE_INTERVALS * group.heartbeatNanos();
+            boolean late = age > LATE_INTERVALS * group.heartbeatNanos() || mayStop(member);
             put(new Row(member, report.position(), late ? report.sentNanos() : null));
             if (!late && age > now - punctualNanos) {
                 punctualNanos = report.sentNanos();
@@ -103,6 +104,14 @@ final class Collector {
         if (2 * expired.size() > reports.size()) {
             prune(expired);
         }
+    }
+
+    /** In a rolling update, some instance has always just sent its last report. */
+    private boolean mayStop(String member) {
+        return group.cluster()
+                .member(member)
+                .filter(listed -> listed.status() != ClusterMember.Status.ALIVE)
+                .isPresent();
     }
 
     private void put(Row row) {

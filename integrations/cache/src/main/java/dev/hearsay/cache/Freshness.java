@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ final class Freshness {
     private final Group group;
     private final String self;
     private final LocalCaches caches;
+    private final BooleanSupplier retired;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Newcomers newcomers;
     private final Reconnections reconnections;
@@ -47,10 +49,11 @@ final class Freshness {
 
     private volatile Verdict verdict;
 
-    Freshness(Group group, LocalCaches caches) {
+    Freshness(Group group, LocalCaches caches, BooleanSupplier retired) {
         this.group = group;
         this.self = group.cluster().self().name();
         this.caches = caches;
+        this.retired = retired;
         this.newcomers = new Newcomers(group);
         this.reconnections = new Reconnections(group);
         this.wills = new Wills(group, caches);
@@ -286,6 +289,12 @@ final class Freshness {
      */
     private void judge() {
         long now = group.ticker().read();
+        if (retired.getAsBoolean()) {
+            // This instance reads no cache any more. It has also stopped reporting, so everybody would look silent.
+            caches.close();
+            verdict = new Verdict(now + group.stalenessNanos(), true, List.of());
+            return;
+        }
         long oldest = 0;
         int connected = 1;
         int cutOff = 0;

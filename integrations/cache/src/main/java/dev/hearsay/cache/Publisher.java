@@ -53,6 +53,11 @@ final class Publisher {
         this.reopened = reopened;
     }
 
+    /** Returns whether this instance has left the group, which is final. */
+    boolean isRetired() {
+        return retired;
+    }
+
     /** Returns whether this instance takes part in the group. */
     boolean active() {
         return !retired && !refused;

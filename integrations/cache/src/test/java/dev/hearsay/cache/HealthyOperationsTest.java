@@ -5,11 +5,14 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import com.github.benmanes.caffeine.cache.Ticker;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +102,37 @@ class HealthyOperationsTest {
         app.sim.await(app.sim.heal().cluster(1).join("n0"), ofSeconds(5));
         app.sim.run(ofSeconds(7));
         assertEquals(opensFirst, app.rows(1).getIfPresent(UNCHANGED) == null);
+    }
+
+    /** It no longer reports, so it hears of nobody. Its shutdown may take longer than the staleness bound. */
+    @Test
+    void instanceThatHasLeftTheGroupWarnsOfNothing() {
+        Instances app = new Instances(5, 1);
+        app.read(0, UNCHANGED);
+        try (LogLines log = new LogLines()) {
+            app.sim.await(app.sim.cluster(0).gracefulLeave().handOff(), ofSeconds(30));
+            app.sim.run(ofSeconds(12));
+            assertEquals("", log.toString());
+        }
+    }
+
+    @Test
+    void reportOfALeavingInstanceDoesNotHoldBackTheTimeOfTheOthers() {
+        Instances app = new Instances(3, 1);
+        Ticker clock = () -> app.sim.now().toNanos();
+        Collector collector = new Collector(
+                new Group(app.sim.cluster(0), "default", ofSeconds(5).toNanos(), 0, clock), 1);
+        Position position = new Position(1, 0);
+        long epoch = collector
+                .onReport("n1", new Report(0, 0, 0, position, List.of(), List.of()))
+                .epoch();
+        Supplier<Report> report = () -> new Report(epoch, 0, clock.read(), position, List.of(), List.of());
+        collector.onReport("n2", report.get());
+
+        var unused = app.sim.cluster(2).leave();
+        app.sim.run(ofMillis(1500));
+
+        assertEquals(clock.read(), collector.onReport("n1", report.get()).punctualNanos());
     }
 
     private static void leave(Instances app, int node) {
