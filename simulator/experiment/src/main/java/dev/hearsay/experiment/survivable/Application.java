@@ -64,6 +64,7 @@ final class Application {
     private final State.SharedMap<String> map;
     private final ConfirmedWrites confirmed;
     private final LockedIncrements locked;
+    private final TypedWrites typed;
     private final Collection<Application> running;
     private final TopicLedger.Account account;
     private CompletableFuture<?> openCalls = CompletableFuture.completedFuture(null);
@@ -96,6 +97,7 @@ final class Application {
         this.account = ledger.topic().open(machine, cluster.self().name());
         this.map = cluster.state().map(NAME, Codec.TEXT);
         this.confirmed = new ConfirmedWrites(this, cluster.state(), script, ledger, running);
+        this.typed = new TypedWrites(this, cluster.state(), ledger);
         this.locked = new LockedIncrements(this, cluster, script, ledger, running);
     }
 
@@ -242,6 +244,9 @@ final class Application {
         if (script.has(Trait.CONFIRMS_WRITES)) {
             track("a confirmed write", confirmed.writeWithOneCopy());
             track("a write for all", confirmed.writeAndReadEverywhere());
+        }
+        if (script.has(Trait.ALL_TYPES)) {
+            track("a write to another type", typed.write());
         }
         track("a locked increment", locked.increment());
         if (carts != null) {
@@ -440,6 +445,9 @@ final class Application {
     private void writeLast() {
         if (!rolledBack) {
             writeUntilRefused(script.burst());
+            if (script.has(Trait.ALL_TYPES)) {
+                typed.write();
+            }
         }
     }
 
@@ -475,8 +483,11 @@ final class Application {
         return map.size();
     }
 
+    /** Returns the map's keys, and the names of the writes to other types. */
     Set<String> keys() {
-        return map.all().keySet();
+        Set<String> keys = typed.names();
+        keys.addAll(map.all().keySet());
+        return keys;
     }
 
     /** Compares with the ledger once all is calm. After a fault, the final round starts afresh with topic and cache. */

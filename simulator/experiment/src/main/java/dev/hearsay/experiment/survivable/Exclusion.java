@@ -38,11 +38,9 @@ enum Exclusion {
     /** An old member may stop only while another is ready, and the fault's victim does not count. */
     VICTIM_IS_LAST_REPLICA(new Limit("docs/reference/guarantees.md#rolling-updates"), Exclusion::victimIsLastReplica),
 
-    /** A member that is cut off, or paused until the supervisor kills it, cannot hand its data over. */
+    /** A member that is cut off or paused until its shutdown has run out of time cannot hand its data over. */
     ISOLATED_MEMBER_STOPS(
-            new Limit("docs/run/lifecycle.md#when-a-shutdown-loses-data"),
-            script -> (script.hasFault(Kind.ISOLATE) || script.hasLongOutage())
-                    && !script.replicasThroughoutFault().contains(script.fault().victim())),
+            new Limit("docs/run/lifecycle.md#when-a-shutdown-loses-data"), Exclusion::outageOutlastsShutdown),
 
     /** Without a third replica that relays, a cut link is a split. */
     CUT_WITHOUT_RELAY(new Limit("docs/reference/guarantees.md#an-example"), Exclusion::cutHasNoRelay),
@@ -85,6 +83,9 @@ enum Exclusion {
 
     /** The most time for the {@code onRelease} calls of all partitions. Twice that time and a fault fit into {@code leaveTimeout}. */
     static final int ALL_RELEASES = 4_000;
+
+    /** The longest isolation after a stop signal. The rest of the shutdown timeout is for finding the others, and for the data. */
+    static final int OUTAGE_IN_SHUTDOWN = 18_000;
 
     static final int LEAST_MEGABITS = 10;
 
@@ -136,7 +137,10 @@ enum Exclusion {
                 && script.hasFault(Kind.ISOLATE, Kind.CUT_LINK)
                 && (script.fault().victim() == 0
                         || (script.hasFault(Kind.CUT_LINK) && script.fault().peer() == 0));
-        return (seedIsCutOff || script.hasFault(Kind.FIREWALL))
+        boolean restartsCutOff = script.hasFault(Kind.ISOLATE)
+                && Script.machines(script.stepsDuringFault(), Action.START)
+                        .contains(script.fault().victim());
+        return (seedIsCutOff || restartsCutOff || script.hasFault(Kind.FIREWALL))
                 && !script.setup().majority()
                 && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN);
     }
@@ -173,6 +177,14 @@ enum Exclusion {
         return script.hasFault(Kind.CUT_LINK)
                 && List.of(script.fault().victim(), script.fault().peer())
                         .containsAll(script.replicasThroughoutFault());
+    }
+
+    private static boolean outageOutlastsShutdown(Script script) {
+        return script.hasFault(Kind.ISOLATE)
+                ? script.faultAfterVictimStops() > OUTAGE_IN_SHUTDOWN
+                : script.hasLongOutage()
+                        && !script.replicasThroughoutFault()
+                                .contains(script.fault().victim());
     }
 
     private static boolean loadsOutlastRequests(Script script) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ final class Ledger {
     private final Set<String> writes = new LinkedHashSet<>();
     private final Set<String> writtenOff = new LinkedHashSet<>();
 
+    /** What has been removed or has expired, and by whose write. */
+    private final Map<String, Remover> removals = new TreeMap<>();
+
     /** By process, the keys that another member has confirmed to it. */
     private final Map<Integer, Set<String>> confirmed = new TreeMap<>();
 
@@ -42,10 +46,13 @@ final class Ledger {
     private final EntityLedger entities;
 
     private int lastId;
+    private int rounds;
     private int lostStates;
     private int incrementedTo;
     private boolean finalRound;
     private @Nullable InvariantViolation violation;
+
+    private record Remover(int process, BooleanSupplier stops) {}
 
     /** A partition's state is the number of its updates. It is held from the start of onAcquire to the end of onRelease. */
     private static final class Partition {
@@ -70,6 +77,23 @@ final class Ledger {
     /** Returns a number for a key or a message, higher than all before. */
     int nextId() {
         return ++lastId;
+    }
+
+    /** Numbers the rounds of {@link TypedWrites} from 0. */
+    int nextRound() {
+        return rounds++;
+    }
+
+    int rounds() {
+        return rounds;
+    }
+
+    void onTypedWrite(String name) {
+        writes.add(name);
+    }
+
+    void onRemoved(String name, BooleanSupplier stops, int process) {
+        removals.put(name, new Remover(process, stops));
     }
 
     void onInitialData(Collection<String> keys) {
@@ -220,6 +244,8 @@ final class Ledger {
     void onKilled(int process, Set<String> soleCopies) {
         topic.onKilled(process);
         entities.onKilled(process);
+        // A process that stops may have handed its removals to the victim alone.
+        removals.values().removeIf(remover -> remover.process == process || remover.stops.getAsBoolean());
         writtenOff.addAll(soleCopies);
         writtenOff.removeAll(confirmed.getOrDefault(process, Collections.emptySet()));
         for (Partition partition : partitions) {
@@ -287,6 +313,10 @@ final class Ledger {
         if (!lost.isEmpty()) {
             fail(process, "an acknowledged write is lost: " + lost.get(0) + ", and " + (lost.size() - 1) + " more");
         }
+        removals.keySet().stream()
+                .filter(keys::contains)
+                .findFirst()
+                .ifPresent(name -> fail(process, "a value has returned: " + name));
     }
 
     /** Demands each acknowledged message that was published after the one with that number. */

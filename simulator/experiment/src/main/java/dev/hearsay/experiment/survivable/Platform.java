@@ -13,6 +13,7 @@ import dev.hearsay.experiment.survivable.Script.Trait;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.cluster.StoreCopy;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -110,6 +111,9 @@ final class Platform implements AutoCloseable {
 
     /** Starts a process, and returns the action that gives its member the seeds. */
     Runnable start(int machine) {
+        if (script.setup().hasStores() && script.has(Trait.LOSES_DISKS)) {
+            clusters.restoreStore(machine, StoreCopy.EMPTY);
+        }
         Cluster cluster = fault == Kind.DUPLICATE_NAME && newcomers.isEmpty()
                 ? clusters.restartAs(machine, script.fault().victim())
                 : clusters.restart(machine);

@@ -78,6 +78,26 @@ final class RandomScript {
         if (script.partitions() > 0 && new Dice(Prng.mix(script.seed() + 2)).chance(25)) {
             traits.add(Trait.ENTITIES);
         }
+        Dice ofData = new Dice(Prng.mix(script.seed() + 11));
+        if (ofData.chance(40)) {
+            traits.add(Trait.ALL_TYPES);
+        }
+        if (ofData.chance(30) && script.setup().hasStores()) {
+            traits.add(Trait.LOSES_DISKS);
+        }
+        // Partitions, requests and publishes wait for the end of a cut too, and so hide a handoff that gives up early.
+        boolean onlyWrites = script.isFaultless()
+                && script.partitions() == 0
+                && script.setup().hasStores();
+        if (ofData.chance(50) && (onlyWrites || script.hasFault(Fault.Kind.ISOLATE))) {
+            Set<Trait> kept = EnumSet.noneOf(Trait.class);
+            kept.addAll(traits);
+            kept.removeAll(onlyWrites ? List.of(Trait.REQUESTS, Trait.TOPIC, Trait.CONFIRMS_WRITES) : List.of());
+            Script harder = script.with(kept, cutOffLeaver(script, ofData), mishaps);
+            if (!harder.isFaultless() && off.matching(harder, Effect.NOT_DRAWN).isEmpty()) {
+                return harder;
+            }
+        }
         if (dice.chance(50) && script.hasFault(Fault.Kind.PAUSE, Fault.Kind.ISOLATE)) {
             Fault longer =
                     script.fault().lasting(dice.between(Exclusion.OUTAGE + 1, dice.pick(45_000, LONGEST_OUTAGE)));
@@ -87,6 +107,19 @@ final class RandomScript {
             }
         }
         return script.with(traits, script.fault(), mishaps);
+    }
+
+    /** Moves the fault to the first replica that is stopped, and ends it late in that replica's shutdown. */
+    private static Fault cutOffLeaver(Script script, Dice dice) {
+        for (int index = 1; index < script.steps().size(); index++) {
+            Step step = script.steps().get(index);
+            if (step.action() == Action.STOP) {
+                int before = dice.between(0, step.pause());
+                int after = dice.between(Exclusion.OUTAGE, Exclusion.OUTAGE_IN_SHUTDOWN);
+                return new Fault(Fault.Kind.ISOLATE, dice.pick(step.machines()), -1, index, -before, before + after);
+            }
+        }
+        return script.fault();
     }
 
     private Script script() {

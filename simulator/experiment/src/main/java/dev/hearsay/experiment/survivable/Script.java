@@ -66,6 +66,10 @@ record Script(
         NEVER_BOOTSTRAPS_AGAIN,
         JOBS_PUBLISH,
         JOBS_ONLY_CLOSE,
+        /** Replicas also write to counters, sets and registers, and keys with a time to live. */
+        ALL_TYPES,
+        /** A state file ends with its process, as in a pod's {@code emptyDir}. */
+        LOSES_DISKS,
         /** Replicas start as in Spring: the application is built first, and the member gets its seeds afterwards. */
         JOINS_LATE,
         /** Replicas call {@code every} and {@code lead}. */
@@ -251,6 +255,18 @@ record Script(
             remaining -= steps.get(end++).pause;
         }
         return steps.subList(fault.step, end);
+    }
+
+    /** Returns for how long the fault can go on after its victim's stop signal; 0 if the victim is not stopped meanwhile. */
+    int faultAfterVictimStops() {
+        int remaining = fault.offset + fault.lasts + steps.get(fault.step).pause;
+        for (Step step : stepsDuringFault()) {
+            remaining -= step.pause;
+            if (step.action == Action.STOP && step.machines.contains(fault.victim)) {
+                return remaining;
+            }
+        }
+        return 0;
     }
 
     /** Returns the replicas that are ready before the fault, and are not stopped until it is over. */

@@ -75,6 +75,16 @@ class LedgerTest {
     }
 
     @Test
+    void killWritesOffOnlyTheRemovalsThatItsVictimMayHaveHadAlone() {
+        ledger.onRemoved("by the victim", () -> false, 0);
+        ledger.onRemoved("by a leaver", () -> true, 1);
+        ledger.onRemoved("by one that stays", () -> false, 2);
+        ledger.onKilled(0, Set.of());
+        ledger.verifyWrites(2, Set.of("by the victim", "by a leaver", "by one that stays"));
+        assertRunFails("n2: a value has returned: by one that stays");
+    }
+
+    @Test
     void faultAllowsNoFailureInTheFinalRound() {
         ledger.onDisruption(1, "early");
         ledger.beginFinalRound();

@@ -109,6 +109,14 @@ class SurvivableRunTest {
     }
 
     @Test
+    void replicaThatIsCutOffAtItsStopHandsOverAllTypesAlthoughItsStateFileIsLost() {
+        passFirst(script -> script.hasFault(Fault.Kind.ISOLATE)
+                && script.faultAfterVictimStops() > Exclusion.OUTAGE
+                && script.has(Trait.ALL_TYPES)
+                && script.has(Trait.LOSES_DISKS));
+    }
+
+    @Test
     void confirmedWritesSurviveTheirWriter() {
         passFirst(script ->
                 script.hasFault(Fault.Kind.POWER_OFF) && script.has(Trait.CONFIRMS_WRITES) && script.partitions() == 0);
