@@ -49,7 +49,7 @@ class NotYetTest {
     private static final String PEER = "127.0.74.2";
     private static final int SERVFAIL = 2;
     private static final int NXDOMAIN = 3;
-    private static final String WAY_OUT = "delete its snapshot file";
+    private static final String WAY_OUT = "force-leave each: peer";
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -129,6 +129,26 @@ class NotYetTest {
                 type(agent, "join", PEER + ":" + peer.self().address().getPort());
                 Await.until("it knows that there is no such service", BOUND, () -> dnsCode() == NXDOMAIN);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clock: 1\n", "not-alive: peer\n# failed: peer\n"})
+    void aForcedLeaveEndsTheRefusalsForGood(String lastLine, @TempDir Path folder) throws Exception {
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n" + lastLine);
+        try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1s")) {
+            Await.until(
+                    "it refuses",
+                    BOUND,
+                    () -> send("GET 7474 /v1/services").join().body().contains(WAY_OUT));
+            assertEquals(200, send("PUT 8500 /v1/agent/force-leave/peer").join().statusCode());
+            assertEquals(NXDOMAIN, dnsCode());
+            Await.until("it is healthy", BOUND, () -> type(agent, "doctor").contains("Problems found: 0"));
+            agent.signal("TERM");
+            agent.exitCode();
+        }
+        try (AgentProcess agent = start("-snapshot=" + snapshot)) {
+            assertEquals(200, send("GET 7474 /v1/services").join().statusCode(), agent.log());
         }
     }
 

@@ -23,12 +23,9 @@ import dev.hearsay.agent.metrics.StatsSender;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
-import dev.hearsay.net.snapshot.SnapshotFile;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
@@ -123,8 +120,6 @@ public final class Agent {
     @SuppressWarnings("deprecation") // The setting leave_budget needs it.
     private int startAndWait() {
         startSyslog();
-        List<String> remembered = Joining.remembered(settings);
-        SnapshotFile.History history = Joining.history(settings);
         security = new SecuritySettings(settings).http();
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
@@ -141,14 +136,14 @@ public final class Agent {
         JoinGate gate = new JoinGate(
                 cluster,
                 Bootstrap.parse(settings.text(Setting.BOOTSTRAP)),
-                joining.expectsOthers(remembered),
+                joining.seeksOthers() || cluster.snapshot().rejoins(),
                 settings.time(Setting.JOIN_WAIT),
                 cluster::certificateExpired);
-        ClusterMember self = cluster.self();
-        if (history.hadCompany(self.name(), Endpoints.toAddress(self.address()))
+        List<String> former = cluster.snapshot().formerCompany(joining.seeksOthers());
+        if (!former.isEmpty()
                 && settings.on(Setting.STATE)
                 && !settings.time(Setting.JOIN_WAIT).isZero()) {
-            cluster.feature(NodeServices.class).expectFormerMembers();
+            cluster.feature(NodeServices.class).expectFormerMembers(former);
         }
         cluster.startServices();
         if (settings.has(Setting.A2A_CARD)) {

@@ -23,10 +23,12 @@ import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
-import dev.hearsay.node.NodeCluster;
+import dev.hearsay.net.NetCluster;
+import dev.hearsay.net.SnapshotKeeper;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Reading;
+import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.wire.WireConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,14 +50,14 @@ import org.jspecify.annotations.Nullable;
  * change takes effect first and is saved afterwards. If saving fails, the change stays in effect and the caller gets the error.
  */
 final class AgentCluster implements Cluster {
-    private final NodeCluster<?> node;
+    private final NetCluster node;
     private final @Nullable TagsFile tagsFile;
     private final AgentSettings settings;
 
     /** Made on first use, so that an agent without services pays nothing for them. */
     private volatile @Nullable AgentServices services;
 
-    AgentCluster(NodeCluster<?> node, AgentSettings settings) {
+    AgentCluster(NetCluster node, AgentSettings settings) {
         this.node = node;
         this.settings = settings;
         this.tagsFile = settings.has(Setting.TAGS_FILE) ? new TagsFile(settings.file(Setting.TAGS_FILE)) : null;
@@ -74,6 +76,10 @@ final class AgentCluster implements Cluster {
         return file == null
                 ? changed
                 : changed.thenRun(() -> save(file, node.self().tags()));
+    }
+
+    SnapshotKeeper snapshot() {
+        return node.snapshotKeeper();
     }
 
     boolean certificateExpired() {
@@ -217,7 +223,11 @@ final class AgentCluster implements Cluster {
 
     @Override
     public CompletableFuture<Boolean> forceLeave(String name, boolean prune) {
-        return node.forceLeave(name, prune);
+        if (!snapshot().giveUp(name)) {
+            return node.forceLeave(name, prune);
+        }
+        node.feature(NodeServices.class).giveUp(name);
+        return node.forceLeave(name, prune).thenApply(listed -> true);
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.hearsay.agent.config.Setting;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Seeds;
-import dev.hearsay.net.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -45,37 +44,9 @@ final class Joining implements AutoCloseable {
         this.replay = settings.on(Setting.REPLAY);
     }
 
-    /**
-     * Returns the names of the members that the snapshot remembers. Call it before the node starts, which rewrites the file.
-     */
-    static List<String> remembered(AgentSettings settings) {
-        return settings.has(Setting.SNAPSHOT)
-                ? SnapshotFile.members(settings.file(Setting.SNAPSHOT), settings.on(Setting.REJOIN))
-                : List.of();
-    }
-
-    /**
-     * Returns what the snapshot shows of the agent's past. An agent that has left, and has no way to find its cluster
-     * again, is alone on purpose. Call it before the node starts.
-     */
-    static SnapshotFile.History history(AgentSettings settings) {
-        return settings.has(Setting.SNAPSHOT)
-                ? SnapshotFile.history(
-                        settings.file(Setting.SNAPSHOT), settings.on(Setting.REJOIN) || seeksOthers(settings))
-                : SnapshotFile.History.NONE;
-    }
-
-    private static boolean seeksOthers(AgentSettings settings) {
-        return !settings.list(Setting.JOIN).isEmpty()
-                || !settings.list(Setting.RETRY_JOIN).isEmpty()
-                || settings.has(Setting.DISCOVER);
-    }
-
-    /** Returns whether the agent has a way to find others: seeds, discovery, or members that it {@link #remembered}. */
-    boolean expectsOthers(List<String> remembered) {
-        return seeksOthers(settings)
-                || remembered.stream()
-                        .anyMatch(name -> !name.equals(cluster.self().name()));
+    /** Returns whether the agent has seeds or discovery. */
+    boolean seeksOthers() {
+        return !seeds.isEmpty() || !retrySeeds.isEmpty() || settings.has(Setting.DISCOVER);
     }
 
     /** Joins the seeds of {@code -join}, if there are any. If none answers, the agent stops. */

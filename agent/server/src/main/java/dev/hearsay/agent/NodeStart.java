@@ -10,7 +10,7 @@ import dev.hearsay.agent.state.KeyringFile;
 import dev.hearsay.agent.state.RotatedKeys;
 import dev.hearsay.api.service.Prefer;
 import dev.hearsay.core.Versions;
-import dev.hearsay.node.NodeCluster;
+import dev.hearsay.net.NetCluster;
 import dev.hearsay.node.file.PrivateFiles;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
@@ -86,7 +86,7 @@ final class NodeStart {
         if (settings.has(Setting.SNAPSHOT)) {
             builder.snapshotFile(settings.file(Setting.SNAPSHOT), settings.on(Setting.REJOIN));
         }
-        AgentCluster cluster = new AgentCluster((NodeCluster<?>) builder.start(), settings);
+        AgentCluster cluster = new AgentCluster((NetCluster) builder.start(), settings);
         reportExposure(settings, cluster.conditionList());
         return cluster;
     }

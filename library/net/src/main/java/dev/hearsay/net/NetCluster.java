@@ -125,7 +125,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         boolean started = false;
         try {
             C cluster = maker.apply(resources);
-            begin(cluster, resources.lane().loop(), resources.store() != null);
+            begin(cluster, resources.lane().loop(), resources.store() != null || settings.snapshotFile != null);
             started = true;
             return cluster;
         } finally {
@@ -135,7 +135,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         }
     }
 
-    /** Starts the node on its loop. With a state store, this waits until the stored state can be read. */
+    /** Starts the node on its loop. With a state store or a snapshot, this waits until their content can be read. */
     private static void begin(NetCluster cluster, EventLoop loop, boolean keeps) {
         cluster.beginReporting();
         Promise<Void> begun = loop.newPromise();
@@ -174,7 +174,12 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();
-        snapshot.rejoin(this, loop, resources.settings().config.reconnectIntervalNanos());
+        snapshot.rejoin(this, loop, resources.settings().config);
+    }
+
+    /** Returns the keeper of the snapshot file, for an agent that asks whom it remembers. Any thread. */
+    public final SnapshotKeeper snapshotKeeper() {
+        return snapshot;
     }
 
     /** Runs the action on the loop, later if this is the loop. */

@@ -1,6 +1,8 @@
 package dev.hearsay.net;
 
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.net.snapshot.SnapshotContent;
@@ -13,7 +15,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +28,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Connects a node with its snapshot file: restores the clocks, rejoins the members in it, and records changes. Without
  * a file it does nothing. On the loop, unless said otherwise.
+ *
+ * <p>The file gets no line for the node itself, which would look like another member after a change of name and address.
+ * A member that the file names, and that the node does not meet, is forgotten like a failed one: after
+ * {@code reapFailedAfter}, or by {@link #giveUp}.
  */
-final class SnapshotKeeper {
+public final class SnapshotKeeper {
     /** How many members are tried at once, until one answers. Serf tries one at a time. */
     static final int TRIED_AT_ONCE = 3;
 
@@ -32,6 +41,13 @@ final class SnapshotKeeper {
 
     private final @Nullable SnapshotFile file;
     private final SnapshotContent remembered;
+
+    /** The members to rejoin, by name. */
+    private final Map<String, Address> rejoinable = new ConcurrentSkipListMap<>();
+
+    /** All members that the file named at the start, and that the node has not listed since. */
+    private final Set<String> unmet = new ConcurrentSkipListSet<>();
+
     private String self = "";
     private boolean hasMetOthers;
     private long eventTime;
@@ -56,29 +72,76 @@ final class SnapshotKeeper {
         if (file != null) {
             self = node.self().name();
             node.restore(remembered.clock(), remembered.eventClock(), remembered.queryClock());
-            remembered.alive().forEach(known -> node.remember(known.name(), known.address()));
+            unmet.addAll(file.rememberedFailures());
+            unmet.addAll(file.rememberedBeforeLeave());
+            for (SnapshotContent.Known known : remembered.alive()) {
+                node.remember(known.name(), known.address());
+                unmet.add(known.name());
+                rejoinable.put(known.name(), known.address());
+                if (known.address().equals(node.self().address())) {
+                    giveUp(known.name());
+                }
+            }
+            giveUp(self);
         }
+    }
+
+    /** Returns whether the node tries to rejoin any member. Any thread. */
+    public boolean rejoins() {
+        return !rejoinable.isEmpty();
+    }
+
+    /**
+     * Returns the members that the node was with before this start, and has not met since. Any thread.
+     *
+     * @param seeksOthers whether the node has seeds or discovery. Without them, a node that has left is alone on purpose
+     */
+    public List<String> formerCompany(boolean seeksOthers) {
+        if (file == null || seeksOthers) {
+            return List.copyOf(unmet);
+        }
+        // Releases up to 0.8 also wrote the node's own names. Only a clock or a failure proves company.
+        boolean proven = remembered.clock() > 0 || !file.rememberedFailures().isEmpty();
+        return unmet.stream()
+                .filter(name -> proven && !file.rememberedBeforeLeave().contains(name))
+                .toList();
+    }
+
+    /** Forgets a member that the node knows only from the file, and returns whether there was one. Any thread. */
+    public boolean giveUp(String name) {
+        boolean wasTried = rejoinable.remove(name) != null;
+        return forget(name) || wasTried;
+    }
+
+    private boolean forget(String name) {
+        boolean known = unmet.remove(name);
+        if (known && file != null) {
+            file.notAlive(name);
+        }
+        return known;
     }
 
     /**
      * Joins the remembered members in random order until one answers, and repeats that after each reconnect interval
      * while the node is alone. The node hears the events that it has missed, as far as others remember them.
      */
-    void rejoin(NetCluster cluster, EventLoop loop, long intervalNanos) {
+    void rejoin(NetCluster cluster, EventLoop loop, Config config) {
+        if (!unmet.isEmpty()) {
+            var unused = loop.schedule(
+                    () -> unmet.forEach(this::forget), config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
+        }
         List<String> known = new ArrayList<>();
-        for (SnapshotContent.Known each : remembered.alive()) {
-            if (!each.name().equals(cluster.nodeName())) {
-                known.add(each.address().toString());
-            }
-        }
-        if (!known.isEmpty()) {
-            Collections.shuffle(known);
-            attempt(cluster, loop, intervalNanos, known, 0);
-        }
+        rejoinable.values().forEach(address -> known.add(address.toString()));
+        Collections.shuffle(known);
+        attempt(cluster, loop, config.reconnectIntervalNanos(), known, 0);
     }
 
     private void attempt(NetCluster cluster, EventLoop loop, long intervalNanos, List<String> known, int from) {
         if (cluster.hasCompany() || known.isEmpty()) {
+            return;
+        }
+        if (!rejoins()) {
+            cluster.conditionList().clear(ConditionKind.CUT_OFF);
             return;
         }
         if (from >= known.size()) {
@@ -86,7 +149,7 @@ final class SnapshotKeeper {
                     .raise(
                             ConditionKind.CUT_OFF,
                             "could not re-join any of the " + known.size() + " members that it remembers",
-                            "check the network, or join a running member. If they are gone for good, restart it without the snapshot");
+                            "check the network, or join a running member. If they are gone for good, force-leave them");
             if (intervalNanos > 0) {
                 var unused = loop.schedule(
                         () -> attempt(cluster, loop, intervalNanos, known, 0), intervalNanos, TimeUnit.NANOSECONDS);
@@ -127,21 +190,8 @@ final class SnapshotKeeper {
         if (file == null) {
             return;
         }
-        if (event instanceof Event.MemberJoined joined) {
-            if (!hasMetOthers && !joined.member().name().equals(self)) {
-                // The node does not list those members, so no event would ever remove them.
-                file.rememberedFailures().forEach(file::notAlive);
-                hasMetOthers = true;
-            }
-            file.alive(joined.member().name(), joined.member().address());
-        } else if (event instanceof Event.MemberUpdated updated) {
-            file.alive(updated.member().name(), updated.member().address());
-        } else if (event instanceof Event.MemberFailed failed) {
-            file.failed(failed.member().name());
-        } else if (event instanceof Event.MemberLeft left) {
-            file.notAlive(left.member().name());
-        } else if (event instanceof Event.MemberReaped reaped) {
-            file.notAlive(reaped.member().name());
+        if (event instanceof Event.MemberEvent about && !about.member().name().equals(self)) {
+            record(file, about);
         } else if (event instanceof Event.UserEvent user) {
             eventTime = Math.max(eventTime, user.time());
         } else if (event instanceof Event.QueryAsked asked) {
@@ -149,10 +199,28 @@ final class SnapshotKeeper {
         }
     }
 
-    /** Records the Lamport time of intents, after a batch of events. */
+    private void record(SnapshotFile file, Event.MemberEvent event) {
+        String name = event.member().name();
+        if (!hasMetOthers) {
+            hasMetOthers = true;
+            // The node does not list those members, so no event would ever remove them.
+            file.rememberedFailures().forEach(this::forget);
+            file.rememberedBeforeLeave().forEach(this::forget);
+        }
+        unmet.remove(name);
+        if (event instanceof Event.MemberJoined || event instanceof Event.MemberUpdated) {
+            file.alive(name, event.member().address());
+        } else if (event instanceof Event.MemberFailed) {
+            file.failed(name);
+        } else if (event instanceof Event.MemberLeft || event instanceof Event.MemberReaped) {
+            file.notAlive(name);
+        }
+    }
+
+    /** Records the Lamport time of intents, after a batch of events. It is at least 1 once the node has had company. */
     void clock(long memberTime) {
         if (file != null) {
-            file.clocks(memberTime - 1, eventTime, queryTime);
+            file.clocks(Math.max(memberTime - 1, hasMetOthers ? 1 : 0), eventTime, queryTime);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * cluster. Belongs to one thread at a time.
  */
 final class FormerMembers {
-    /** One of them may be the node itself. */
+    /** One of them may be the node itself, if Serf or a release up to 0.8 wrote the file. */
     private static final int KEPT_BEFORE_LEAVE = 2;
 
     private final Map<String, String> linesBeforeLeave = new LinkedHashMap<>();
@@ -25,9 +25,14 @@ final class FormerMembers {
         return failed.size() < SnapshotReader.MAX_NAMES && failed.add(name) ? failedLine(name) : "";
     }
 
-    /** Notes later news of a member, and returns whether it had failed. */
-    boolean removeFailed(String name) {
-        return failed.remove(name);
+    /** Notes later news of a member, and returns whether it was among these. */
+    boolean remove(String name) {
+        boolean wasBeforeLeave = linesBeforeLeave.remove(name) != null;
+        return failed.remove(name) || wasBeforeLeave;
+    }
+
+    List<String> beforeLeave() {
+        return List.copyOf(linesBeforeLeave.keySet());
     }
 
     List<String> failed() {

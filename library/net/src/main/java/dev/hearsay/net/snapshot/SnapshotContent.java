@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The content of a snapshot file.
  *
- * @param alive members that were alive when it was last written, this node mostly among them, in the order of their
+ * @param alive members that were alive when it was last written, perhaps this node among them, in the order of their
  *     lines; at most {@value SnapshotReader#MAX_NAMES}
  * @param clock the last Lamport time seen of intents, 0 if none
  * @param eventClock the last Lamport time of a user event that was delivered, 0 if none

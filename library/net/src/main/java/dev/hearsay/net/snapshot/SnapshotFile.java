@@ -37,6 +37,7 @@ public final class SnapshotFile {
 
     private final SnapshotContent remembered;
     private final List<String> rememberedFailures;
+    private final List<String> rememberedBeforeLeave;
     private final SnapshotWriter writer;
     private final AtomicLong notRecorded = new AtomicLong();
 
@@ -53,6 +54,7 @@ public final class SnapshotFile {
     private SnapshotFile(Path file, SnapshotContent remembered, FormerMembers former, SnapshotLog open) {
         this.remembered = remembered;
         this.rememberedFailures = former.failed();
+        this.rememberedBeforeLeave = former.beforeLeave();
         this.clock = remembered.clock();
         this.eventClock = remembered.eventClock();
         this.queryClock = remembered.queryClock();
@@ -102,51 +104,6 @@ public final class SnapshotFile {
         }
     }
 
-    /** Returns the names of the members that a node would rejoin, and its own. A file that {@link #open} refuses has none. */
-    public static List<String> members(Path file, boolean rejoinAfterLeave) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return SnapshotReader.read(in, rejoinAfterLeave, (why, line) -> {}).alive().stream()
-                    .map(SnapshotContent.Known::name)
-                    .toList();
-        } catch (IOException e) {
-            return List.of();
-        }
-    }
-
-    /**
-     * What a file shows of its node's past.
-     *
-     * @param alive the members that were alive, the node itself mostly among them
-     * @param lacksMember whether a member had {@linkplain SnapshotFile#failed failed}
-     */
-    public record History(List<SnapshotContent.Known> alive, boolean lacksMember) {
-        /** The past of a node without a file. */
-        public static final History NONE = new History(List.of(), false);
-
-        /** Returns whether this node has been in a cluster. A member at its address is itself, under an earlier name. */
-        public boolean hadCompany(String name, Address address) {
-            return lacksMember
-                    || alive.stream()
-                            .anyMatch(known -> !known.name().equals(name)
-                                    && !known.address().equals(address));
-        }
-    }
-
-    /**
-     * Returns the node's past. A file that cannot be read has none.
-     *
-     * @param beforeLeave whether the lines above a {@code leave} line count
-     */
-    public static History history(Path file, boolean beforeLeave) {
-        try (InputStream in = Files.newInputStream(file)) {
-            FormerMembers former = new FormerMembers();
-            SnapshotContent content = SnapshotReader.read(in, beforeLeave, former, (why, line) -> {});
-            return new History(content.alive(), !former.failed().isEmpty());
-        } catch (IOException e) {
-            return History.NONE;
-        }
-    }
-
     private static SnapshotContent read(Path file, boolean rejoinAfterLeave, FormerMembers former) throws IOException {
         int[] damaged = new int[1];
         try (InputStream in = Files.newInputStream(file)) {
@@ -193,6 +150,11 @@ public final class SnapshotFile {
     /** Returns the names of the members that had failed at the time of opening. */
     public List<String> rememberedFailures() {
         return rememberedFailures;
+    }
+
+    /** Returns some of the names above a {@code leave} line at the time of opening, unless those members are rejoined. */
+    public List<String> rememberedBeforeLeave() {
+        return rememberedBeforeLeave;
     }
 
     /** Records that a member has joined or come back. */

@@ -154,7 +154,7 @@ final class SnapshotReader {
         } else if (line.startsWith(NOT_ALIVE)) {
             String name = line.substring(NOT_ALIVE.length());
             alive.remove(name);
-            former.removeFailed(name);
+            former.remove(name);
         } else if (line.startsWith(FAILED)) {
             former.addFailed(line.substring(FAILED.length()));
         } else if (line.startsWith(CLOCK)) {
@@ -190,7 +190,7 @@ final class SnapshotReader {
             ignore("is one too many: more than " + MAX_NAMES + " members");
         } else {
             alive.put(name, address);
-            former.removeFailed(name);
+            former.remove(name);
         }
     }
 

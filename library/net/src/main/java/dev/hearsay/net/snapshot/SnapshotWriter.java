@@ -150,10 +150,10 @@ final class SnapshotWriter {
      */
     private String apply(String name, Change change) {
         Address before = alive.remove(name);
-        boolean hadFailed = former.removeFailed(name);
+        boolean wasFormer = former.remove(name);
         Address address = change.address();
         if (address == null) {
-            return (before != null || hadFailed ? notAlive(name) : "")
+            return (before != null || wasFormer ? notAlive(name) : "")
                     + (change.failed() ? former.addFailed(name) : "");
         }
         String displaced = "";

@@ -53,9 +53,17 @@ class SnapshotFileTest {
             Files.writeString(file, "alive: a " + A + "\nalive: b " + B + "\n" + end + "clo");
             reopened(false);
             assertFalse(text().endsWith("clo"));
-            assertTrue(SnapshotFile.history(file, true).hadCompany("a", A), end);
-            assertEquals(
-                    !end.contains("leave"), SnapshotFile.history(file, false).hadCompany("a", A), end);
+            SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
+            List<String> former =
+                    end.contains("leave") ? snapshot.rememberedBeforeLeave() : snapshot.rememberedFailures();
+            assertTrue(former.contains("b"), end);
+            assertEquals(end.contains("leave"), snapshot.rememberedFailures().isEmpty(), end);
+            snapshot.notAlive("b");
+            end(snapshot);
+            snapshot = SnapshotFile.open(file, false, Thread::new);
+            assertFalse(snapshot.rememberedBeforeLeave().contains("b"), end);
+            assertEquals(List.of(), snapshot.rememberedFailures(), end);
+            end(snapshot);
         }
     }
 
@@ -79,14 +87,10 @@ class SnapshotFileTest {
         SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
         change.accept(snapshot);
         snapshot.close().get(30, TimeUnit.SECONDS);
-        return SnapshotFile.history(file, true).hadCompany("a", A);
-    }
-
-    @Test
-    void aNodeIsNoCompanyForItselfUnderAnotherNameOrAddress() throws Exception {
-        Files.writeString(file, "alive: a " + A + "\n");
-        assertFalse(SnapshotFile.history(file, true).hadCompany("renamed", A));
-        assertFalse(SnapshotFile.history(file, true).hadCompany("a", B));
+        SnapshotFile next = SnapshotFile.open(file, false, Thread::new);
+        end(next);
+        return !next.rememberedFailures().isEmpty()
+                || !next.remembered().alive().isEmpty();
     }
 
     @Test
@@ -196,7 +200,12 @@ class SnapshotFileTest {
                 end(snapshot);
                 int lines = (int) written.chars().filter(each -> each == '\n').count();
                 assertEquals(
-                        afterLines.get(lines), SnapshotFile.members(file, false).toString(), written);
+                        afterLines.get(lines),
+                        reopened(false).alive().stream()
+                                .map(Known::name)
+                                .toList()
+                                .toString(),
+                        written);
             }
         }
     }

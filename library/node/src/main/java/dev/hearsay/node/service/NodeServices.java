@@ -45,13 +45,17 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePSet;
 
 /** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
 public final class NodeServices implements Services, HandsOver {
     private final FeatureContext context;
     private final Catalog catalog;
     private final NodePresence presence;
-    private volatile boolean lacksCatalog;
+
+    /** The {@linkplain #expectFormerMembers former members}, while this member lacks a catalog. */
+    private volatile TreePSet<String> awaited = TreePSet.empty();
+
     private boolean fetchesCatalog;
     private final AtomicBoolean reportedLack = new AtomicBoolean();
     private final Registry registry;
@@ -123,7 +127,7 @@ public final class NodeServices implements Services, HandsOver {
 
     /** Ends the lack of a catalog once another member's state is here. Its name arrives a moment before its services. */
     private void seekCatalog() {
-        if (!lacksCatalog || fetchesCatalog || context.loop().snapshot().live() <= 1) {
+        if (awaited.isEmpty() || fetchesCatalog || context.loop().snapshot().live() <= 1) {
             return;
         }
         if (context.lifecycle().phase().arriving() && !context.lifecycle().hasBootstrappedUnasked()) {
@@ -247,48 +251,59 @@ public final class NodeServices implements Services, HandsOver {
 
     /**
      * Notes that this member had company before its restart, and so lacks a catalog until it has another member's
-     * state. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do {@link #instancesWithFailed}
+     * state, has {@linkplain #giveUp given up} all those members, or would have forgotten failed ones. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do {@link #instancesWithFailed}
      * and {@link #discover} if they find nothing. Any thread.
      */
-    public void expectFormerMembers() {
+    public void expectFormerMembers(List<String> names) {
         context.loop().command(() -> {
-            lacksCatalog = true;
+            awaited = TreePSet.from(names);
             seekCatalog();
             context.loop()
                     .schedule(this::endLackOfCatalog, context.setup().config().reapFailedAfterNanos());
         });
     }
 
+    /** Stops expecting a former member. Any thread. */
+    public void giveUp(String member) {
+        context.loop().command(() -> {
+            awaited = awaited.minus(member);
+            reportLackOfCatalog();
+        });
+    }
+
     /** Throws {@link CatalogUnknown} while this member cannot tell what is absent from the cluster. Any thread. */
     public void requireCatalog() {
-        if (lacksCatalog) {
+        Set<String> names = awaited;
+        if (!names.isEmpty()) {
             // An answer of DNS has no room for the reason.
             if (reportedLack.compareAndSet(false, true)) {
                 context.loop().command(this::reportLackOfCatalog);
             }
-            throw new CatalogUnknown();
+            throw new CatalogUnknown(names);
         }
     }
 
     private void reportLackOfCatalog() {
-        if (lacksCatalog) {
+        if (awaited.isEmpty()) {
+            context.loop().conditions().clear(ConditionKind.CATALOG_UNKNOWN);
+        } else if (reportedLack.get()) {
             context.loop()
                     .conditions()
                     .raise(
                             ConditionKind.CATALOG_UNKNOWN,
                             "look-ups fail, because " + CatalogUnknown.CAUSE,
-                            CatalogUnknown.REMEDY);
+                            CatalogUnknown.remedy(awaited));
         }
     }
 
     private void endLackOfCatalog() {
-        lacksCatalog = false;
-        context.loop().conditions().clear(ConditionKind.CATALOG_UNKNOWN);
+        awaited = TreePSet.empty();
+        reportLackOfCatalog();
     }
 
     /** Returns the instances. If none of them is wanted, that takes a {@linkplain #requireCatalog catalog}. Any thread. */
     public List<ServiceInstance> requireKnown(List<ServiceInstance> found, Predicate<ServiceInstance> wanted) {
-        if (lacksCatalog && found.stream().noneMatch(wanted)) {
+        if (!awaited.isEmpty() && found.stream().noneMatch(wanted)) {
             requireCatalog();
         }
         return found;

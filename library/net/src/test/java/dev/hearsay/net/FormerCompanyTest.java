@@ -1,0 +1,109 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whom a snapshot shows that a node has been with. Each start has a new address. */
+class FormerCompanyTest {
+    @TempDir
+    Path folder;
+
+    private final Nodes nodes = new Nodes();
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    @Test
+    void aLoneNodeIsNoCompanyForItsSuccessors() throws Exception {
+        for (String name : List.of("first", "second", "third")) {
+            Cluster lone = nodes.start(remembering(name));
+            assertEquals(List.of(), company(lone, true));
+            assertFalse(keeper(lone).rejoins());
+            lone.tags(Map.of("role", "web")).get(20, TimeUnit.SECONDS);
+            stop(lone);
+        }
+    }
+
+    @Test
+    void aSeedWithoutSeedsRemembersWhoJoinedIt() throws Exception {
+        Cluster seed = nodes.start(remembering("seed"));
+        Cluster other = nodes.start("other");
+        Nodes.join(other, seed);
+        Nodes.awaitAlive(List.of(seed, other), 2);
+        stop(seed);
+        stop(other);
+        assertEquals(List.of("other"), company(nodes.start(remembering("renamed")), false));
+    }
+
+    /** A semicolon ends a line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            alive: me 127.0.0.1:1;clock: 1                        | []  | []
+            alive: me 127.0.0.1:1;leave                           | []  | []
+            alive: renamed OWN;clock: 1                           | []  | []
+            alive: a 127.0.0.1:1                                  | []  | [a]
+            alive: a 127.0.0.1:1;clock: 1                         | [a] | [a]
+            alive: a 127.0.0.1:1;not-alive: a;# failed: a         | [a] | [a]
+            alive: a 127.0.0.1:1;clock: 1;not-alive: a            | []  | []
+            alive: a 127.0.0.1:1;clock: 1;leave                   | []  | [a]
+            alive: a 127.0.0.1:1;clock: 1;leave;not-alive: a      | []  | []
+            """)
+    void theLinesDecide(String lines, String withoutSeeds, String withSeeds) throws Exception {
+        int port = Ports.free();
+        Files.writeString(file(), lines.replace("OWN", "127.0.0.1:" + port).replace(';', '\n') + "\n");
+        Cluster node = nodes.start(remembering("me").bind("127.0.0.1", port));
+        assertEquals(withoutSeeds, company(node, false).toString());
+        assertEquals(withSeeds, company(node, true).toString());
+    }
+
+    @Test
+    void whoIsNotMetInTimeIsForgottenForGood() throws Exception {
+        Files.writeString(file(), "alive: a 127.0.0.1:1\nleave\nalive: b 127.0.0.1:1\n# failed: c\nclock: 1\n");
+        Cluster first = nodes.start(remembering("me")
+                .config(Nodes.FAST.toBuilder()
+                        .reapFailedAfter(Duration.ofMillis(200))
+                        .build()));
+        Await.until("it has forgotten them", () -> company(first, true).isEmpty());
+        assertTrue(keeper(first).rejoins());
+        stop(first);
+        assertEquals(List.of(), company(nodes.start(remembering("me")), true));
+    }
+
+    private Path file() {
+        return folder.resolve("snapshot");
+    }
+
+    private Hearsay.Builder remembering(String name) {
+        return Nodes.builder(name).snapshotFile(file(), false);
+    }
+
+    private static SnapshotKeeper keeper(Cluster cluster) {
+        return ((NetCluster) cluster).snapshotKeeper();
+    }
+
+    private static List<String> company(Cluster cluster, boolean seeksOthers) {
+        return keeper(cluster).formerCompany(seeksOthers);
+    }
+
+    private static void stop(Cluster cluster) throws Exception {
+        cluster.close();
+        cluster.closed().get(20, TimeUnit.SECONDS);
+    }
+}
