@@ -110,7 +110,8 @@ final class DialedPath extends Path {
         } else if (next == null) {
             next = leg;
             movingSince = links.loop.nanoTime();
-            leg.send(Chunks.RESUME, id);
+            leg.move = links.nextUse() + " " + id;
+            leg.send(Chunks.RESUME, leg.move);
         } else {
             drop(leg, true);
         }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   dialer                 acceptor
  *     |--- BEGIN id ---------&gt;|    the first chunk, if the first leg is a tunnel
- *     |=== RESUME id ========&gt;|    on the new leg
- *     |&lt;-- END ---------------|    each side's last chunk on the old leg
- *     |--- END --------------&gt;|
+ *     |=== RESUME move id ===&gt;|    on the new leg
+ *     |&lt;-- END move id -------|    each side's last chunk on the old leg
+ *     |--- END move id ------&gt;|
  * </pre>
  */
 class Path implements Connection {
@@ -26,6 +26,9 @@ class Path implements Connection {
 
     /** A connection, and the path that hears of it. */
     static final class Leg implements Listener {
+        /** Names the move to this leg: a number, a space and the path's id. */
+        String move = "";
+
         private Path path;
 
         @SuppressWarnings("NullAway.Init") // The dial needs the listener first.
@@ -35,8 +38,8 @@ class Path implements Connection {
             this.path = path;
         }
 
-        void send(byte type, String id) {
-            byte[] content = id.getBytes(UTF_8);
+        void send(byte type, String text) {
+            byte[] content = text.getBytes(UTF_8);
             connection.write(new byte[] {type}, content, 0, content.length);
         }
 
@@ -110,19 +113,20 @@ class Path implements Connection {
             if (earlyBytes > MAX_EARLY_BYTES) {
                 link.fail("it has exceeded the window of a relay");
             }
-        } else if (type == Chunks.END && next != null) {
-            finishMove(leg, next);
+        } else if (type == Chunks.END) {
+            finishMove(leg, textIn(chunk));
         } else if (type == Chunks.BEGIN && link.awaitsHello() && id.isEmpty() && relay() != null) {
-            id = idIn(chunk);
+            id = textIn(chunk);
             links.paths.onRelayed(this);
         } else if (type == Chunks.RESUME && link.awaitsHello()) {
-            handOver(leg, links.paths.find(idIn(chunk)));
+            leg.move = textIn(chunk);
+            handOver(leg, links.paths.find(leg.move.substring(leg.move.indexOf(' ') + 1)));
         } else {
             listener.onChunk(chunk);
         }
     }
 
-    private static String idIn(ByteBuffer chunk) {
+    private static String textIn(ByteBuffer chunk) {
         return UTF_8.decode(chunk.position(chunk.position() + 1)).toString();
     }
 
@@ -138,11 +142,16 @@ class Path implements Connection {
     }
 
     private void switchWriting() {
-        requireNonNull(writing).send(Chunks.END, "");
+        requireNonNull(writing).send(Chunks.END, requireNonNull(next).move);
         writing = next;
     }
 
-    private void finishMove(Leg old, Leg current) {
+    private void finishMove(Leg old, String move) {
+        Leg current = next;
+        if (current == null || !current.move.equals(move)) {
+            link.fail("it has moved to a connection that has ended");
+            return;
+        }
         if (writing == old) {
             switchWriting();
         }

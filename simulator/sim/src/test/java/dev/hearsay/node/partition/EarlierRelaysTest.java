@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EarlierRelaysTest {
     /** Bit 0 stands for the relay, bit 1 for the member that leaves, and bit 2 for the one behind the cut. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
-    void leaveHandsOverAcrossACutWhicheverMembersLackTunnels(int earlier) {
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7})
+    void leaveHandsOverAcrossACutWhicheverMembersLackTunnels(long earlier) {
         Shards shards = new Shards(LinkAccess.playRelease08(
                         SimulatedClusters.of(3).seed(earlier), node -> (earlier >> node & 1) == 1))
                 .begin(3);
