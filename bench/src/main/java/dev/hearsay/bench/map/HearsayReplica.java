@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Hearsay's shared map. Settings are the defaults, but for room for a million keys, and {@code -Drate} if it is given. */
 public final class HearsayReplica implements Replica {
     private static final int PORTS = 25_600;
-    private static final long RATE = Long.getLong("rate", StateConfig.DEFAULTS.bytesPerSecond());
+    private static final @Nullable Long RATE = Long.getLong("rate");
 
     private final Cluster cluster;
     private final State.SharedMap<String> map;
@@ -29,7 +29,7 @@ public final class HearsayReplica implements Replica {
         return Hearsay.builder()
                 .name("n" + number)
                 .bind("127.0.0.1", PORTS + number)
-                .state(StateConfig.DEFAULTS.withRate(RATE).with(config -> {
+                .state((RATE == null ? StateConfig.DEFAULTS : StateConfig.DEFAULTS.withRate(RATE)).with(config -> {
                     config.maxEntries = 2_000_000;
                     config.maxBytes = 1L << 30;
                 }));

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.StringUtils;
+import org.springframework.util.unit.DataSize;
 
 /** Starts the node that the properties describe. It has no seeds yet: see {@link SeedJoin}. */
 final class ClusterFactory {
@@ -136,10 +137,11 @@ final class ClusterFactory {
             throw new InvalidPropertyException(
                     "hearsay.state.sync", "there is no file to synchronize. Set hearsay.state.file");
         }
-        InvalidPropertyException.naming(
-                "hearsay.state.rate",
-                () -> builder.state(
-                        StateConfig.DEFAULTS.withRate(properties.state().rate().toBytes())));
+        DataSize rate = properties.state().rate();
+        if (rate != null) {
+            InvalidPropertyException.naming(
+                    "hearsay.state.rate", () -> builder.state(StateConfig.DEFAULTS.withRate(rate.toBytes())));
+        }
         apply("hearsay.voters", String.join(",", properties.voters()), builder::voters);
         apply("hearsay.lease-group", properties.leaseGroup(), builder::leaseGroup);
         InvalidPropertyException.naming(

@@ -126,12 +126,12 @@ record HearsayProperties(
      *
      * @param file File that keeps shared state across restarts.
      * @param sync Whether a write completes only after fsync, so that it survives a power cut.
-     * @param rate Most shared state to send in a second. Raise it on all members for faster bulk writes.
+     * @param rate Most shared state to send in a second. By default, bulk writes go as fast as the network carries them.
      */
     record Store(
             @Nullable String file,
             @DefaultValue("false") boolean sync,
-            @DefaultValue("8MB") DataSize rate) {}
+            @Nullable DataSize rate) {}
 
     /**
      * STOMP without an external broker.

@@ -52,6 +52,11 @@ public final class Bytes {
         return content.clone();
     }
 
+    /** Returns the array itself, for reading. */
+    byte[] content() {
+        return content;
+    }
+
     /** Copies all bytes into the target, beginning at that index. */
     public void copyTo(byte[] target, int index) {
         requireNonNull(target, "target is null");

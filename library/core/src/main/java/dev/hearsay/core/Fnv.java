@@ -52,8 +52,9 @@ public final class Fnv {
     /** Adds bytes, without their length. */
     public static long bytes(long hash, Bytes bytes) {
         long next = hash;
-        for (int i = 0; i < bytes.length(); i++) {
-            next = octet(next, bytes.at(i));
+        // Without calls, because a new JVM hashes megabytes before it inlines them.
+        for (byte octet : bytes.content()) {
+            next = (next ^ (octet & 0xFF)) * PRIME;
         }
         return next;
     }

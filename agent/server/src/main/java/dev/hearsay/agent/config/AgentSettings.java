@@ -244,10 +244,13 @@ public final class AgentSettings {
 
     /** Returns the settings of shared state. One member's fetch gets at most half of the rate, so that others are not starved. */
     public StateConfig state() {
-        long usualRate =
-                text(Setting.PROFILE).equalsIgnoreCase("wan") ? WAN_STATE_RATE : StateConfig.DEFAULTS.bytesPerSecond();
-        long rate = has(Setting.STATE_RATE) ? longNumber(Setting.STATE_RATE) : usualRate;
-        return StateConfig.DEFAULTS.withRate(rate).with(state -> {
+        StateConfig paced = StateConfig.DEFAULTS;
+        if (has(Setting.STATE_RATE)) {
+            paced = paced.withRate(longNumber(Setting.STATE_RATE));
+        } else if (text(Setting.PROFILE).equalsIgnoreCase("wan")) {
+            paced = paced.withRate(WAN_STATE_RATE);
+        }
+        return paced.with(state -> {
             state.enabled = on(Setting.STATE);
             state.mode = word(Setting.STATE_MODE, StateConfig.Mode.class);
             state.fanout = number(Setting.STATE_FANOUT);

@@ -364,7 +364,7 @@ public enum Setting {
             .flag(
                     "-state-rate",
                     "BYTES",
-                    "Maximum bytes of shared state to send per second. Default: 8388608; with -profile=wan 1048576.")
+                    "Maximum bytes of shared state to send per second. Default: what the network carries; with -profile=wan 1048576.")
             .example("1048576")),
     STATE_MAX_ENTRIES(
             number("state_max_entries", "1000000", 1, Integer.MAX_VALUE)

@@ -19,7 +19,8 @@ import java.time.Duration;
  *     the pause is up to 14 times as long, unless a round has an own write or fills a packet
  * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100
  *     bytes. Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
- * @param bytesPerSecond the most bytes of entries that this member sends in all; default 8 MiB
+ * @param bytesPerSecond the most bytes of entries that this member sends in all. The default, {@link #UNCAPPED},
+ *     lets bulk writes go as fast as the link carries them, and gives gossip 8 MiB
  * @param peerBytesPerSecond the most bytes of entries that one member gets on request; default 4 MiB
  * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. Facts may exceed this
  *     and {@code maxBytes} by a tenth. A member on real sockets
@@ -30,7 +31,7 @@ import java.time.Duration;
  *     into a packet is announced, and fetched over a stream
  * @param maxBacklogBytes how many bytes of this member's own writes may wait to be pushed; then a write is refused.
  *     Beyond an eighth of it, writes complete later.
- *     Default 4 MiB: half a second at {@code bytesPerSecond}
+ *     Default 4 MiB
  * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and how
  *     long a nearly full state keeps one; default 1 h
  * @param skewNanos how far this machine's clock may differ from most members' before the member warns and uses the
@@ -75,6 +76,9 @@ public record StateConfig(
     /** The upper limit of {@link #maxValueBytes}. */
     public static final int MOST_VALUE_BYTES = 1 << 20;
 
+    /** The highest {@link #bytesPerSecond}, and its default. */
+    public static final long UNCAPPED = 1L << 40;
+
     /** An eighth of this fills the largest batch. */
     private static final int RATE_BACKLOG_BYTES = 10 << 20;
 
@@ -90,7 +94,7 @@ public record StateConfig(
             3,
             Duration.ofMillis(10).toNanos(),
             Duration.ofSeconds(1).toNanos(),
-            8 << 20,
+            UNCAPPED,
             4 << 20,
             1_000_000,
             256 << 20,
@@ -110,7 +114,7 @@ public record StateConfig(
         between("rounds", rounds, 1, MAX_ROUNDS);
         between("roundNanos", roundNanos, 1, Long.MAX_VALUE);
         between("exchangeNanos", exchangeNanos, 1_000_000, Long.MAX_VALUE);
-        between("bytesPerSecond", bytesPerSecond, 1 << 10, 1L << 40);
+        between("bytesPerSecond", bytesPerSecond, 1 << 10, UNCAPPED);
         between("peerBytesPerSecond", peerBytesPerSecond, 1 << 10, 1L << 40);
         between("maxEntries", maxEntries, 1, Integer.MAX_VALUE);
         between("maxBytes", maxBytes, 1, Long.MAX_VALUE);

@@ -2,6 +2,7 @@ package dev.hearsay.core.state.spread;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -38,6 +39,7 @@ public final class Partners {
     /** The other members in the order of {@link #successors}, cached for one {@link #version}. */
     private List<Member> circle = List.of();
 
+    private boolean routable;
     private long circleVersion;
 
     public Partners(NodeContext node, @Nullable Membership membership, long bytesPerSecond) {
@@ -96,16 +98,27 @@ public final class Partners {
         return known != null && known.claimed().live() && takesPart(known);
     }
 
-    /**
-     * Returns up to {@code count} partners that follow this node in the circle of names. It sorts all members, so it is
-     * for small pools.
-     */
+    /** Returns the first {@code count} of the {@link #successors()}. */
     public List<Member> successors(int count) {
+        List<Member> all = successors();
+        return all.subList(0, Math.min(count, all.size()));
+    }
+
+    /** Returns the partners in the circle of names, from this node on. It sorts them after each change of the member list. */
+    List<Member> successors() {
         if (circleVersion != version()) {
             circleVersion = version();
             circle = circle();
+            routable = circle.size() <= Gossip.MAIL
+                    || circle.stream().allMatch(member -> peers.can(member, Ability.LONG_ROUTES));
         }
-        return circle.subList(0, Math.min(count, circle.size()));
+        return circle;
+    }
+
+    /** Returns the route of a batch: all successors, or none if one of them would drop so long a route. */
+    List<Member> route() {
+        List<Member> all = successors();
+        return routable ? all : List.of();
     }
 
     /** Returns all partners in the member list, including those that have failed or left. */

@@ -24,11 +24,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries bulk writes through a small pool in batches, over streams. The writer sends a batch to the member that
+ * Carries bulk writes through the pool in batches, over streams. The writer sends a batch to the member that
  * follows it by name, which passes it to the next, and so on. Each member sends one copy, so all get the writes at the
  * rate that one may send.
  *
- * <p>A member has one batch on its way at a time. If the receiver fails, the batch goes to the next on its route. If
+ * <p>A member has one batch on its way at a time, so the answer to one is the credit for the next. If the receiver fails, the batch goes to the next on its route. If
  * the receiver is slow to answer, later batches go around it. If all are slow, the batch waits, and so
  * the link paces the writer. Whatever a member misses, it finds in an exchange.
  */
@@ -42,8 +42,8 @@ final class Relay {
     /** The largest batch that every member passes on whole, also one of release 0.4. */
     private static final int MAX_BATCH_BYTES = 2 * Chunks.BYTES;
 
-    /** The size of batches until the link proves fast. On a slow one, larger batches hold up the renewal of leases. */
-    private static final int CAUTIOUS_BATCH_BYTES = Chunks.BYTES / 2;
+    /** The size of a load's first batch. On a slow link, larger ones would hold up probes and the renewal of leases. */
+    private static final int LEAST_BATCH_BYTES = 16 << 10;
 
     /** Batches that may wait here. Beyond that, those of other writers are left to an exchange. */
     private static final int MAX_BATCHES = 32;
@@ -84,7 +84,10 @@ final class Relay {
 
     private long lastAnswered;
 
-    /** What the link carries before it counts as congested, judged by that batch. */
+    /** The quickest transfer of this load, which stands for the round trips. */
+    private long leastNanos;
+
+    /** What the link carries before it counts as congested, judged by the last answered batch. */
     private long linkBytes;
 
     Relay(StateContext context, Partners partners, Sending sending) {
@@ -95,7 +98,7 @@ final class Relay {
         this.sending = sending;
         // A batch has to fill before a waiting writer is slowed.
         long unslowed = config.maxBacklogBytes() / 8;
-        long fills = unslowed - Math.min(unslowed / 2, CAUTIOUS_BATCH_BYTES);
+        long fills = unslowed - Math.min(unslowed / 2, Chunks.BYTES / 2);
         this.batchBytes = Math.min(MAX_BATCH_BYTES, Math.min(config.bytesPerSecond() / 4, fills));
         this.gatherNanos = GATHER_ROUNDS * config.roundNanos();
         this.patienceNanos = config.exchangeNanos() / 2;
@@ -110,7 +113,7 @@ final class Relay {
         // A writer that a slow link holds back stays below the rate, but its load goes on.
         boolean bulk = !writeRate.halfFull(now) || backlog >= batchBytes / 2;
         writeRate.drain(sending.bytes(write));
-        if (!bulk || partners.successors(1).isEmpty()) {
+        if (!bulk || partners.route().isEmpty()) {
             return false;
         }
         // A waiting writer is slowed before two batches have gathered, however small its writes are.
@@ -137,7 +140,7 @@ final class Relay {
         if (stuck != null) {
             counters.add(Counter.STATE_HOT_DROPPED, stuck.entries.size());
         }
-        if (batches.size() >= MAX_BATCHES || batch.route().size() > Gossip.MAIL) {
+        if (batches.size() >= MAX_BATCHES || batch.route().size() > Gossip.MAIL + 2 * partners.live()) {
             counters.add(Counter.STATE_HOT_DROPPED, batch.entries().size());
         } else if (!batch.route().isEmpty()) {
             batches.add(new Batch(stillHeld(batch.entries()), batch.route(), false));
@@ -172,10 +175,9 @@ final class Relay {
 
     private boolean awaitsReceiver(Batch batch) {
         return nextOn(batch.route) == null
-                && partners.successors(Gossip.MAIL).stream().anyMatch(member -> batch.route.contains(nameHash(member)));
+                && partners.successors().stream().anyMatch(member -> batch.route.contains(nameHash(member)));
     }
 
-    /** A batch avoids a debt in the budget, which would hold back gossip, and with it the facts of services. */
     private boolean maySend(long now) {
         // Going around helps against one slow receiver. On a slow link it only adds to the queue, so back off.
         long patience = transfers.containsKey(lastStream)
@@ -184,20 +186,17 @@ final class Relay {
         boolean overdue = lastStream == 0 || now - lastSentAt >= patience;
         return overdue
                 ? sending.budget().open(now)
-                : !transfers.containsKey(lastStream) && sending.budget().covers(batchBytes, now);
+                : !transfers.containsKey(lastStream) && sending.affords(batchBytes, now);
     }
 
     private Batch ownBatch() {
-        long bytes = Math.min(batchBytes, Math.max(CAUTIOUS_BATCH_BYTES, linkBytes));
+        long bytes = Math.min(batchBytes, Math.max(LEAST_BATCH_BYTES, linkBytes));
         List<Entry> entries = sending.heads().firstChunk(gathered.values(), bytes);
         for (Entry entry : entries) {
             gathered.remove(entry.id());
             backlog -= entry.bytes();
         }
-        return new Batch(
-                entries,
-                partners.successors(Gossip.MAIL).stream().map(Relay::nameHash).toList(),
-                true);
+        return new Batch(entries, partners.route().stream().map(Relay::nameHash).toList(), true);
     }
 
     private void transfer(Batch batch, long now, Outbox out) {
@@ -214,6 +213,7 @@ final class Relay {
         if (transfers.isEmpty() && (lastStream == 0 || now - lastSentAt >= transferNanos + patienceNanos)) {
             // At the start of a load, the link counts as slow until it proves otherwise.
             transferNanos = patienceNanos / 2;
+            leastNanos = Long.MAX_VALUE;
         }
         lastStream = sending.request(next.address(), new StateFrame.Relayed(entries, rest), out);
         lastSentAt = now;
@@ -222,7 +222,7 @@ final class Relay {
 
     /** Returns this node's nearest successor on a route that owes it no answer; null if there is none. */
     private @Nullable Member nextOn(List<Long> route) {
-        for (Member member : partners.successors(Gossip.MAIL)) {
+        for (Member member : partners.successors()) {
             long name = nameHash(member);
             if (route.contains(name) && transfers.values().stream().noneMatch(open -> open.receiver == name)) {
                 return member;
@@ -250,7 +250,8 @@ final class Relay {
             transferNanos = now - ended.sentAt;
             double bytes = (double)
                     ended.batch.entries.stream().mapToLong(Entry::bytes).sum();
-            linkBytes = (long) (bytes * patienceNanos / 2 / Math.max(1, transferNanos));
+            leastNanos = Math.min(leastNanos, transferNanos);
+            linkBytes = (long) (bytes * (leastNanos + patienceNanos / 2) / Math.max(1, transferNanos));
         }
     }
 

@@ -12,6 +12,7 @@ import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.merge.RegisterHeads;
 import dev.hearsay.core.state.table.StateTable;
@@ -28,10 +29,14 @@ public final class Sending {
     /** The most bytes that a message spends on the lengths of its lists and on hops. */
     private static final int FRAMING_BYTES = 16;
 
+    /** The budget if the rate is not capped. Packets have no answer that could pace them. */
+    private static final int GOSSIP_BYTES_PER_SECOND = 8 << 20;
+
     private final Config config;
     private final Sizes sizes;
     private final Counters counters;
     private final TokenBucket budget;
+    private final boolean capped;
     private final RegisterHeads heads;
     private long lastStream;
 
@@ -40,11 +45,17 @@ public final class Sending {
         this.config = node.config();
         this.sizes = node.sizes();
         this.counters = node.counters();
-        this.budget = new TokenBucket(bytesPerSecond);
+        this.capped = bytesPerSecond < StateConfig.UNCAPPED;
+        this.budget = new TokenBucket(capped ? bytesPerSecond : GOSSIP_BYTES_PER_SECOND);
     }
 
     TokenBucket budget() {
         return budget;
+    }
+
+    /** Returns whether the rate lets a batch of that size go without a debt, which would hold back gossip. */
+    boolean affords(long batchBytes, long now) {
+        return !capped || budget.covers(batchBytes, now);
     }
 
     RegisterHeads heads() {
@@ -99,14 +110,17 @@ public final class Sending {
         }
     }
 
-    /** Sends a request over a new stream, and returns the stream's number. A relayed batch is charged as news. */
+    /** Sends a request over a new stream, and returns the stream's number. A relayed batch is charged only if the rate is capped. */
     public long request(Address to, StateFrame frame, Outbox out) {
         long stream = STREAMS | ++lastStream;
         StreamMessage.StateExchange request = new StreamMessage.StateExchange(withHeads(frame));
-        if (frame instanceof StateFrame.Relayed) {
-            pay(sizes.of(request));
+        int bytes = (int) sizes.of(request);
+        if (!(frame instanceof StateFrame.Relayed)) {
+            payStream(bytes);
+        } else if (capped) {
+            pay(bytes);
         } else {
-            payStream((int) sizes.of(request));
+            counters.add(Counter.STATE_BYTES_SENT, bytes);
         }
         out.open(stream, to, request);
         return stream;

@@ -30,7 +30,7 @@ import java.util.List;
  * <p>Nothing is sent while there is no news. The first round comes a moment after the news, and further rounds after
  * longer pauses. While news keeps coming, each round carries all that has arrived since the last, at the {@link RoundPace}.
  *
- * <p>In a small pool, a writer mails its entries to all members, and the {@link Relay} takes over writes that come too fast for packets.
+ * <p>In a small pool, a writer mails its entries to all members. In any pool, the {@link Relay} takes over writes that come too fast for packets.
  */
 public final class Spreading {
     /** Packets to each member in a round. What does not fit has to wait for the next. */
@@ -134,9 +134,9 @@ public final class Spreading {
         return hot.size() + receipts.size();
     }
 
-    /** Returns how many entries have come or gone by mail so far. Relayed ones count too, and a large one as several. */
+    /** Returns how many entries have come or gone by mail so far. Each relayed byte counts as one, so that a load is a flood even on a slow link. */
     public long mailed() {
-        return recentMail.count() + relay.carriedBytes() / Entry.OVERHEAD_BYTES;
+        return recentMail.count() + relay.carriedBytes();
     }
 
     /** Returns whether this version is being spread, so that an exchange need not send it. */
@@ -153,7 +153,7 @@ public final class Spreading {
         boolean own = hops == 0 && entry.writer() == replica;
         boolean wasIdle = relay.isIdle();
         if (own
-                && mails()
+                && adapts()
                 && StateKind.isData(entry.id().kind())
                 && relay.offer(entry, HotQueue.MAX_ENTRIES - hot.size(), now)) {
             if (wasIdle) {
@@ -315,8 +315,13 @@ public final class Spreading {
         send(filler, partners.successors(config.fanout()), now, out);
     }
 
+    /** Returns whether the settings leave the way of a write to this class. */
+    private boolean adapts() {
+        return config.mode() == Mode.PUSH_THEN_PULL && config.switchHops() < 0;
+    }
+
     private boolean mails() {
-        return config.mode() == Mode.PUSH_THEN_PULL && config.switchHops() < 0 && partners.live() <= Gossip.MAIL;
+        return adapts() && partners.live() <= Gossip.MAIL;
     }
 
     /**
