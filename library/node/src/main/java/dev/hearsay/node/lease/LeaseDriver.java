@@ -98,6 +98,7 @@ final class LeaseDriver {
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final Map<Long, Consumer<LeaseStatus>> surveys = new HashMap<>();
     private final Turns turns = new Turns();
+    private final NestedHolds nested;
     private @Nullable LeaseProtocol protocol;
     private @Nullable Visibility visibility;
     private @Nullable LeaseLinks links;
@@ -109,6 +110,7 @@ final class LeaseDriver {
         this.loop = context.loop();
         this.voters = context.setup().voters();
         this.table = table;
+        this.nested = new NestedHolds(context.name(), loop);
         this.onClaimsChanged = onClaimsChanged;
     }
 
@@ -160,6 +162,10 @@ final class LeaseDriver {
         request.waits = waits;
         request.ask = ask;
         ask.run();
+    }
+
+    NestedHolds nestedHolds() {
+        return nested;
     }
 
     long nanosUntilTurn(List<String> names) {
@@ -293,6 +299,7 @@ final class LeaseDriver {
         if (request != null && request.handle != null) {
             request.handle.end();
             counters.add(request.handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
+            nested.onEnded(request.names, request.handle);
             turns.onReleased(request.names, request.grantedAt, loop.nanoTime());
             if (request.handle instanceof Handle.OfLease lease && lease.endangered()) {
                 reportLoss(lease);
@@ -352,6 +359,7 @@ final class LeaseDriver {
         request.endAcquisition();
         request.handle = handle;
         request.grantedAt = loop.nanoTime();
+        nested.onGranted(request.names, handle);
         counters.add(handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, 1);
         ActivityLog activity = context.started(ActivityLog.class);
         if (activity != null && handle instanceof Lease lease) {
@@ -488,6 +496,7 @@ final class LeaseDriver {
                 loop.command(() -> startOver(id));
             } else if (request != null && request.handle != null) {
                 requests.remove(id);
+                nested.onEnded(request.names, request.handle);
                 boolean lease = request.handle instanceof Lease;
                 counters.add(lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
                 counters.add(lease ? Count.LEASES_LOST : Count.CLAIMS_LOST, 1);

@@ -208,7 +208,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private <T> CompletableFuture<T> lease(
             String name, long term, boolean waits, long timeout, Function<Optional<Handle>, T> outcome) {
         checkLease(name);
-        return request(List.of(name), waits, timeout, outcome, id -> driver.askForLease(id, name, term, waits));
+        return request(List.of(name), true, waits, timeout, outcome, id -> driver.askForLease(id, name, term, waits));
     }
 
     @Override
@@ -233,11 +233,12 @@ public final class NodeLeases implements Leases, HandsOver {
             throw new IllegalArgumentException("names is empty: must have at least one");
         }
         List<String> names = given.stream().distinct().sorted().toList();
-        return request(names, waits, timeout, outcome, id -> driver.askForClaim(id, names, waits));
+        return request(names, false, waits, timeout, outcome, id -> driver.askForClaim(id, names, waits));
     }
 
     private <T> CompletableFuture<T> request(
             List<String> names,
+            boolean lease,
             boolean waits,
             long timeout,
             Function<Optional<Handle>, T> outcome,
@@ -271,6 +272,9 @@ public final class NodeLeases implements Leases, HandsOver {
         loop.command(() -> {
             if (!result.isDone()) {
                 driver.open(id, names, requester);
+                if (waits && timeout == FOREVER) {
+                    driver.nestedHolds().onWaiting(names, lease, result);
+                }
                 driver.beginAfter(waits ? driver.nanosUntilTurn(names) : 0, id, () -> {
                     begin.accept(id);
                     if (timeout != FOREVER) {
