@@ -34,7 +34,7 @@ class EntranceRuleTest {
     /** The methods that post to the loop without the entrance, and why they may. */
     private static final String EXEMPT = """
             # Stops and releases are never refused.
-            NodeShutdown.command NodePartitions.handOver NodeLeases.resign NodeServices.call
+            NodeShutdown.command NodePartitions.handOver NodeLeases.resign NodeServices.remove
             # These continue a call that has been admitted, or has ended.
             RegisterUpdates.write Promises.run
             # These have no payload, and wait for an event or for other members. The loop's queue is the least of their wait.

@@ -425,7 +425,7 @@ public final class NodeServices implements Services, HandsOver {
     @Override
     public CompletableFuture<Boolean> deregister(String serviceId) {
         requireNonNull(serviceId, "serviceId is null");
-        return call(() -> registry.deregister(serviceId));
+        return remove(() -> registry.deregister(serviceId));
     }
 
     @Override
@@ -438,7 +438,7 @@ public final class NodeServices implements Services, HandsOver {
     @Override
     public CompletableFuture<Boolean> removeCheck(String checkId) {
         requireNonNull(checkId, "checkId is null");
-        return call(() -> registry.removeCheck(checkId));
+        return remove(() -> registry.removeCheck(checkId));
     }
 
     @Override
@@ -473,23 +473,36 @@ public final class NodeServices implements Services, HandsOver {
     }
 
     private CompletableFuture<Void> run(Runnable change) {
-        return call(() -> {
-            change.run();
-            return null;
-        });
+        CompletableFuture<Void> promise = newPromise();
+        context.promises()
+                .post(
+                        promise,
+                        0,
+                        () -> settle(promise, () -> {
+                            change.run();
+                            return null;
+                        }));
+        return promise;
     }
 
-    private <T> CompletableFuture<T> call(Supplier<@Nullable T> change) {
-        CompletableFuture<T> promise = context.promises()
-                .reported("a change of a service or check", context.promises().make());
-        context.loop().command(() -> {
-            try {
-                context.promises().complete(promise, change.get());
-            } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException refused) {
-                context.promises().fail(promise, Refusals.of(refused));
-            }
-        });
+    /** A removal is never refused for lack of room. */
+    private CompletableFuture<Boolean> remove(Supplier<@Nullable Boolean> removal) {
+        CompletableFuture<Boolean> promise = newPromise();
+        context.loop().command(() -> settle(promise, removal));
         return promise;
+    }
+
+    private <T> CompletableFuture<T> newPromise() {
+        return context.promises()
+                .reported("a change of a service or check", context.promises().make());
+    }
+
+    private <T> void settle(CompletableFuture<T> promise, Supplier<@Nullable T> change) {
+        try {
+            context.promises().complete(promise, change.get());
+        } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException refused) {
+            context.promises().fail(promise, Refusals.of(refused));
+        }
     }
 
     /** Collects changed names while its listener is busy, so at most one call waits and no change is lost. */
