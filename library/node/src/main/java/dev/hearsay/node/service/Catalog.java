@@ -329,7 +329,7 @@ public final class Catalog {
     /**
      * Decides whether a member's services are listed. Returns null if the member has failed or
      * left, if another process has registered them, or if it has come back and not yet confirmed them.
-     * A suspect's services stay.
+     * A suspect's services stay. This is not the question of {@code Presence}: a damped member runs, but gets no calls.
      */
     private @Nullable Host hostIfListed(String name, NavigableMap<EntryId, Entry> entries) {
         Member known = loop.member(name);

@@ -1,19 +1,21 @@
 package dev.hearsay.node.service;
 
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import java.util.Collection;
 
 /**
  * A look-up has no answer, because the agent cannot tell what the other members offer. See
  * {@link NodeServices#expectFormerMembers}.
  */
-public final class CatalogUnknown extends IllegalStateException {
+public final class CatalogUnknown extends HearsayStateException {
     static final String CAUSE = "the agent has not reached its cluster since its restart";
 
     private static final int NAMED = 5;
     private static final long serialVersionUID = 1L;
 
     CatalogUnknown(Collection<String> awaited) {
-        super(CAUSE + ": " + remedy(awaited));
+        super(Verdict.NOT_NOW, CAUSE + ": " + remedy(awaited));
     }
 
     static String remedy(Collection<String> awaited) {
