@@ -78,8 +78,6 @@
     <!-- What is published says false: the modules that library/bom/pom.xml lists, and that list. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <with.sources.and.javadoc>false</with.sources.and.javadoc>
-    <!-- Packages that programs may not use: Javadoc leaves them out. public.txt in tests/compatibility is the list, and its tests hold this and the manifests. -->
-    <internal.packages/>
 
     <maven.compiler.release>17</maven.compiler.release>
     <!-- A newer JDK has new warnings, which must not fail a user's build. The profile "analysis" sets true. -->
@@ -564,7 +562,79 @@
           <configuration>
             <skip>${maven.deploy.skip}</skip>
             <quiet>true</quiet>
-            <excludePackageNames>${internal.packages}</excludePackageNames>
+            <!-- The classes of public.txt in tests/compatibility, whose tests compare the two. -->
+            <sourceFileIncludes>
+              <sourceFileInclude>dev/hearsay/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/api/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/api/entity/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/api/lease/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/api/message/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/api/metrics/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/api/partition/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/api/service/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/api/topic/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/cache/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/cache/spring/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Address.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Bytes.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Config.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/ConfigBuilder.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Counters.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Event.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Health.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/HeartbeatConfig.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Message.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Node.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Reach.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/SerfConfig.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/StreamFailure.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/StreamMessage.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Suspected.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Versions.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/Vitals.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/coordinate/Coordinate.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/coordinate/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/membership/Member.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/membership/MemberState.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/membership/MemberTable.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/membership/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/state/StateConfig.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/state/StateOverrun.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/state/StateVitals.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/core/state/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/gossipsub/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/gossipsub/testing/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/learning/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/net/HearsayRuntime.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/net/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/sim/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/sim/cluster/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/sim/junit/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/sim/rumor/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/spark/SparkSweep.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/spark/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/spring/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/spring/test/*.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/wire/Capability.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/wire/GossipKey.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/wire/Keyring.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/wire/WireConfig.java</sourceFileInclude>
+              <sourceFileInclude>dev/hearsay/wire/package-info.java</sourceFileInclude>
+            </sourceFileIncludes>
+            <sourceFileExcludes>
+              <sourceFileExclude>dev/hearsay/cache/Moment.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/Agreement.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/FrameHash.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/Invariants.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/TcpModel.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/rumor/EverybodyTable.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/cluster/VirtualFuture.java</sourceFileExclude>
+            </sourceFileExcludes>
+            <!-- Where the tool finds the classes that are left out. -->
+            <additionalOptions>
+              <additionalOption>-sourcepath '${project.build.sourceDirectory}'</additionalOption>
+            </additionalOptions>
             <doclint>all,-missing</doclint>
             <bottom>Hearsay ${project.version}, Apache License 2.0</bottom>
             <!-- By class path, as the sources are compiled: net's module-info.java lies beside them. -->

@@ -11,7 +11,7 @@
 
   <artifactId>hearsay-cache</artifactId>
   <name>Hearsay cache</name>
-  <description>Caffeine caches whose invalidations reach all instances, with a CacheManager for Spring.</description>
+  <description>A near cache for a cluster: Caffeine with distributed invalidation and bounded staleness, and a CacheManager for Spring.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>

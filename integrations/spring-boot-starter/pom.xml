@@ -11,12 +11,11 @@
 
   <artifactId>hearsay-spring-boot-starter</artifactId>
   <name>Hearsay Spring Boot starter</name>
-  <description>Makes a Spring Boot application a member, with discovery and load balancing for Spring Cloud.</description>
+  <description>Spring Boot starter for a gossip cluster without a registry server: service discovery and load balancing for Spring Cloud, distributed locks for ShedLock, leader election and messaging.</description>
 
   <properties>
     <shedlock.version>7.12.0</shedlock.version>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.spring.actuator,dev.hearsay.spring.cloud,dev.hearsay.spring.join,dev.hearsay.spring.relay</internal.packages>
   </properties>
 
   <dependencies>

@@ -11,11 +11,10 @@
 
   <artifactId>hearsay-api</artifactId>
   <name>Hearsay API</name>
-  <description>What an application calls: one interface, implemented over real sockets and by the simulator.</description>
+  <description>The interfaces of Hearsay's gossip cluster: membership, service discovery, distributed locks, sharding, shared state and messaging. Applications depend on the artifact hearsay.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.api.internal</internal.packages>
   </properties>
 
   <dependencies>

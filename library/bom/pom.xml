@@ -12,7 +12,7 @@
   <artifactId>hearsay-bom</artifactId>
   <packaging>pom</packaging>
   <name>Hearsay BOM</name>
-  <description>One version for all libraries of Hearsay: import it, and leave their versions out.</description>
+  <description>The bill of materials (BOM) of Hearsay's gossip and cluster libraries: import it, and leave their versions out.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>

@@ -11,11 +11,10 @@
 
   <artifactId>hearsay-core</artifactId>
   <name>Hearsay core</name>
-  <description>The gossip protocols as state machines: no clock, no thread, no socket.</description>
+  <description>The SWIM gossip protocol with Lifeguard, and CRDT replication, as state machines without I/O. A part of Hearsay's cluster library.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.core.detector,dev.hearsay.core.dissemination,dev.hearsay.core.event,dev.hearsay.core.query,dev.hearsay.core.state.exchange,dev.hearsay.core.state.merge,dev.hearsay.core.state.spread,dev.hearsay.core.state.table,dev.hearsay.core.state.time,dev.hearsay.core.sync</internal.packages>
     <test.jit>${test.jit.optimizing}</test.jit>
   </properties>
 

@@ -11,11 +11,10 @@
 
   <artifactId>hearsay-gossipsub</artifactId>
   <name>Hearsay GossipSub</name>
-  <description>A peer of libp2p's GossipSub networks, over TCP.</description>
+  <description>A libp2p GossipSub peer for Java: peer-to-peer publish/subscribe over TCP, with Noise encryption and peer scoring.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.gossipsub.net,dev.hearsay.gossipsub.node,dev.hearsay.gossipsub.router,dev.hearsay.gossipsub.wire</internal.packages>
   </properties>
 
   <dependencies>

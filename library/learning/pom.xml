@@ -11,7 +11,7 @@
 
   <artifactId>hearsay-learning</artifactId>
   <name>Hearsay learning</name>
-  <description>Members average their models with a few random peers, without a server.</description>
+  <description>Decentralized federated learning by gossip: the members of a cluster average their models with a few random peers, without a server.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>

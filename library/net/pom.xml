@@ -11,11 +11,10 @@
 
   <artifactId>hearsay</artifactId>
   <name>Hearsay</name>
-  <description>What an application depends on: the public API over UDP and TCP.</description>
+  <description>Cluster membership and failure detection by gossip (SWIM), embedded in a Java application, with service discovery, distributed locks, leader election, sharding, replicated maps (CRDTs) and publish/subscribe. Compatible with memberlist and Serf.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.net.callback,dev.hearsay.net.check,dev.hearsay.net.dns,dev.hearsay.net.file,dev.hearsay.net.host,dev.hearsay.net.snapshot,dev.hearsay.net.store,dev.hearsay.net.tls,dev.hearsay.net.transport</internal.packages>
     <second.jdk.skip>false</second.jdk.skip>
     <!-- What touches class loaders, threads, files and sockets. -->
     <second.jdk.tests>RedeployTest,LifecycleTest,CloseTest,JoinTest,WaitingCallbacksTest,EntryStoreTest,SnapshotFileTest,MembershipOverSocketsTest,GuardStreamsOverSocketsTest,SharedStateOverSocketsTest</second.jdk.tests>
@@ -104,6 +103,35 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Applications depend on this artifact alone, so its Javadoc also has Cluster and the types in its signatures. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <includeDependencySources>true</includeDependencySources>
+          <dependencySourceIncludes>
+            <dependencySourceInclude>${project.groupId}:*</dependencySourceInclude>
+          </dependencySourceIncludes>
+          <!-- The API's optional dependency. -->
+          <additionalDependencies>
+            <additionalDependency>
+              <groupId>io.micrometer</groupId>
+              <artifactId>micrometer-core</artifactId>
+              <version>${micrometer.version}</version>
+            </additionalDependency>
+          </additionalDependencies>
+          <groups>
+            <group>
+              <title>Cluster</title>
+              <packages>dev.hearsay:dev.hearsay.api*:dev.hearsay.net:dev.hearsay.wire</packages>
+            </group>
+            <group>
+              <title>Protocol settings and types for simulations</title>
+              <packages>dev.hearsay.core*</packages>
+            </group>
+          </groups>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>

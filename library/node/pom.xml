@@ -15,8 +15,6 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- All packages are internal. The top one says so in the Javadoc, which Maven Central requires. -->
-    <internal.packages>dev.hearsay.node.*</internal.packages>
   </properties>
 
   <dependencies>
@@ -54,6 +52,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
+          <!-- Nothing here is public API, but Maven Central wants a Javadoc jar. -->
+          <sourceFileIncludes combine.self="override">
+            <sourceFileInclude>dev/hearsay/node/NodeCluster.java</sourceFileInclude>
+            <sourceFileInclude>dev/hearsay/node/package-info.java</sourceFileInclude>
+          </sourceFileIncludes>
           <!-- Protected members are for the drivers. They name records of excluded packages, on which JDK 17's tool crashes. -->
           <show>public</show>
         </configuration>

@@ -11,11 +11,10 @@
 
   <artifactId>hearsay-wire</artifactId>
   <name>Hearsay wire</name>
-  <description>Bytes to messages and back: the memberlist and Serf wire formats.</description>
+  <description>Encodes and decodes the gossip messages of memberlist and Serf. A part of Hearsay's cluster library.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.wire.binary,dev.hearsay.wire.compression,dev.hearsay.wire.message,dev.hearsay.wire.msgpack</internal.packages>
     <!-- Allocates less for the message of each malformed part, of which a packet may have hundreds. -->
     <string.concat>indyWithConstants</string.concat>
     <test.jit>${test.jit.optimizing}</test.jit>

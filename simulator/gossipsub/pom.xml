@@ -11,11 +11,10 @@
 
   <artifactId>hearsay-gossipsub-sim</artifactId>
   <name>Hearsay GossipSub simulator</name>
-  <description>GossipSub peers in virtual time.</description>
+  <description>Simulates libp2p GossipSub networks in virtual time, with attacks and a fixture for tests.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.gossipsub.sim,dev.hearsay.gossipsub.trial</internal.packages>
   </properties>
 
   <dependencies>

@@ -11,11 +11,10 @@
 
   <artifactId>hearsay-sim</artifactId>
   <name>Hearsay simulator</name>
-  <description>The same protocol code in virtual time: faults, invariants, seeds and trace hashes.</description>
+  <description>Deterministic simulation testing for clusters: runs Hearsay's members in virtual time, with crashes, network partitions, seeds and a JUnit 5 extension.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.sim.digest,dev.hearsay.sim.table,dev.hearsay.sim.time</internal.packages>
     <!-- One JVM is enough: seeds run on all cores, and a second JVM would compile everything again. -->
     <test.jit>${test.jit.simulations}</test.jit>
     <second.jdk.skip>false</second.jdk.skip>

@@ -7,6 +7,7 @@ import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,27 +74,39 @@ class PublicPackagesTest {
     }
 
     @Test
-    void javadocShowsPublicPackagesOnly() throws IOException {
+    void javadocShowsExactlyThePublicClasses() throws IOException {
         assumeTrue(Boolean.getBoolean("with.sources.and.javadoc"), "only mvn -Prelease makes it");
         List<String> problems = new ArrayList<>();
         for (Library library : Library.published(repository)) {
-            if (library.hasCode()) {
-                Set<String> offered =
-                        types.packages(ClassFiles.in(library.target().resolve("classes")));
-                try (JarFile jar = new JarFile(library.jar("-javadoc").toFile())) {
-                    Set<String> shown = jar.stream()
-                            .map(ZipEntry::getName)
-                            .filter(name -> name.endsWith("/package-summary.html"))
-                            .map(name ->
-                                    name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
-                            .collect(Collectors.toCollection(TreeSet::new));
-                    // Maven Central wants a Javadoc jar even of a library with nothing public.
-                    if (!offered.isEmpty() && !shown.equals(offered)) {
-                        problems.add(jar.getName() + " shows " + shown + ", not " + offered);
-                    }
+            Set<String> offered = library.hasCode() ? publicClasses(library.target()) : Set.of();
+            // Maven Central wants a Javadoc jar even of a library with nothing public.
+            if (offered.isEmpty()) {
+                continue;
+            }
+            if (offered.contains("dev/hearsay/Hearsay")) {
+                for (String module : List.of("api", "core", "wire")) {
+                    offered.addAll(publicClasses(repository.root().resolve("library/" + module + "/target")));
                 }
             }
+            try (JarFile jar = new JarFile(library.jar("-javadoc").toFile())) {
+                Set<String> shown = jar.stream()
+                        .map(ZipEntry::getName)
+                        .filter(name -> name.matches("dev(/[a-z]+)+/[A-Z]\\w*\\.html"))
+                        .map(name -> name.replace(".html", ""))
+                        .collect(Collectors.toCollection(TreeSet::new));
+                offered.stream()
+                        .filter(name -> !shown.remove(name))
+                        .forEach(name -> problems.add(jar.getName() + " lacks " + name));
+                shown.forEach(name -> problems.add(jar.getName() + " shows " + name));
+            }
         }
-        Baseline.none("internal.packages in the poms is not what public.txt leaves out:", problems);
+        Baseline.none("The Javadoc's sourceFileIncludes in the root pom are not what public.txt lists:", problems);
+    }
+
+    private Set<String> publicClasses(Path target) throws IOException {
+        Map<String, byte[]> classes = ClassFiles.in(target.resolve("classes"));
+        return classes.keySet().stream()
+                .filter(name -> !name.contains("$") && types.held(name) && Signature.visible(name, classes))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }
