@@ -232,9 +232,8 @@ final class LeaseDriver {
             machines.guard.onVoters(name, 0, false, now(), out);
             return;
         }
-        Trailer trailer = Trailer.decode(member.meta());
-        boolean runs = member.claimed().live() && trailer.restartSeconds() == 0;
-        machines.claimant.onMember(name, runs && trailer.capabilities().contains(Capability.LEASES), now(), out);
+        boolean hasLeases = Trailer.decode(member.meta()).capabilities().contains(Capability.LEASES);
+        machines.claimant.onMember(name, hasLeases && mustAnswer(member), now(), out);
         visibility().arrival.onMember(name, machines.voter.startingNanos(now()));
         // A member that has failed may run on beyond a split.
         machines.guard.onVoters(
@@ -243,6 +242,15 @@ final class LeaseDriver {
                 voters.needConsentOf(member.meta()),
                 now(),
                 out);
+    }
+
+    /**
+     * Returns whether a claim or a greeting waits for the member. Leases go by what the cluster believes, and not by
+     * {@code Presence}, which adds this member's own view: a firewall can refuse a dial to a running holder, and a damped
+     * member counts as running there even during its announced restart.
+     */
+    static boolean mustAnswer(Member member) {
+        return member.claimed().live() && Trailer.decode(member.meta()).restartSeconds() == 0;
     }
 
     private Time now() {

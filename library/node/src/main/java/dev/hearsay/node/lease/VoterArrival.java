@@ -6,7 +6,6 @@ import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.StateFetches.Mark;
-import dev.hearsay.wire.Trailer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -67,10 +66,7 @@ final class VoterArrival {
 
     private boolean awaits(String voter) {
         Member member = unheard.contains(voter) ? loop.member(voter) : null;
-        return member != null
-                && member.claimed().live()
-                && Trailer.decode(member.meta()).restartSeconds() == 0
-                && voters.digestOf(member.meta()) != 0;
+        return member != null && LeaseDriver.mustAnswer(member) && voters.digestOf(member.meta()) != 0;
     }
 
     private long greetingOf(String name) {
