@@ -165,9 +165,7 @@ final class WriteQueue {
             pending.remove(id);
             return false;
         }
-        Optional<Entry> change = Optional.ofNullable(after);
-        Optional<Entry> replaced = pending.put(id, change);
-        deletionReplaced |= replaced != null && isDeletion(replaced) && !isDeletion(change);
+        put(pending, id, Optional.ofNullable(after));
         return idle && pending.size() == 1;
     }
 
@@ -218,12 +216,12 @@ final class WriteQueue {
 
     /** Begins a round. */
     Step begin(long now) {
-        Batch batch = new Batch(waiters, marks, deletionReplaced, closing, now);
         if (unsaved.isEmpty()) {
             unsaved = pending;
         } else {
-            unsaved.putAll(pending);
+            pending.forEach((id, change) -> put(unsaved, id, change));
         }
+        Batch batch = new Batch(waiters, marks, deletionReplaced, closing, now);
         pending = new LinkedHashMap<>();
         waiters = new ArrayList<>();
         deletionAwaited = false;
@@ -277,6 +275,11 @@ final class WriteQueue {
         pending = new LinkedHashMap<>();
         waiters = new ArrayList<>();
         return remains;
+    }
+
+    private void put(Map<EntryId, Optional<Entry>> changes, EntryId id, Optional<Entry> change) {
+        Optional<Entry> replaced = changes.put(id, change);
+        deletionReplaced |= replaced != null && isDeletion(replaced) && !isDeletion(change);
     }
 
     private boolean isFailing() {

@@ -236,6 +236,26 @@ class StoreWriterTest {
     }
 
     @Test
+    void refusedDeletionThatIsOverwrittenIsNotAcknowledged() throws Exception {
+        EntryId other = new EntryId(StateKind.MAP, "other", Bytes.EMPTY, 0);
+        disk.broken = true;
+        writer.changed(ID, entry(1).deletedAt(2, 1));
+        writer.start(Thread::new);
+        Await.until("the disk is busy", () -> disk.allowed.hasQueuedThreads());
+        CompletableFuture<@Nullable IOException> deletion = new CompletableFuture<>();
+        writer.whenDeleted(deletion::complete);
+        writer.changed(ID, entry(3));
+        writer.changed(other, Entry.of(other, 1, 1, 0, Bytes.EMPTY).deletedAt(2, 1));
+        disk.allowed.release();
+        Await.until("it has refused", () -> writer.figures().get("store_failures") == 1);
+        disk.takesOnlyDeletions = true;
+        disk.broken = false;
+        disk.allowed.release(100);
+        assertTrue(deletion.get(20, TimeUnit.SECONDS) != null);
+        writer.close().get(20, TimeUnit.SECONDS);
+    }
+
+    @Test
     void anInterruptedWriterReportsItsDeath() throws Exception {
         writer.start(task -> new Thread(() -> {
             Thread.currentThread().interrupt();

@@ -96,6 +96,7 @@ class WriteQueueTest {
             }
             default -> {
                 delete(key);
+                pause(random);
                 whenDeleted(key);
             }
         }
