@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,12 +46,14 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The cache holds only what was committed: two instances with JPA on PostgreSQL. Each case has its own row and cache. */
 @Tag("slow")
@@ -331,6 +334,19 @@ class CommittedValuesTest {
         assertThat(row.isCached(0)).isTrue();
     }
 
+    /** Spring has savepoints only for JDBC. */
+    @Test
+    void aLoadBeforeARollbackToASavepointIsNotKept() {
+        Row row = new Row();
+        new TransactionTemplate(new JdbcTransactionManager(bean(0, DataSource.class))).executeWithoutResult(status -> {
+            Object savepoint = status.createSavepoint();
+            bean(0, JdbcTemplate.class).update("UPDATE item SET price = ? WHERE id = ?", NEW, row.id);
+            assertThat(annotated(0).load(row.cache, row.id, row::stored)).isEqualTo(NEW);
+            status.rollbackToSavepoint(savepoint);
+        });
+        row.assertBothRead(OLD);
+    }
+
     @Test
     void aHitOpensNoTransaction() {
         Row row = new Row();
@@ -381,7 +397,8 @@ class CommittedValuesTest {
 
         assertThat(answer).as("the session's own copy").isEqualTo(String.valueOf(OLD));
         assertThat(inWebRequest(() -> row.read(0))).isEqualTo(String.valueOf(NEW));
-        assertThat(row.isCached(0)).isTrue();
+        // The eviction comes twice: for the writer's confirmation, and in its heartbeat.
+        patiently().until(() -> inWebRequest(() -> row.read(0)).equals(String.valueOf(NEW)) && row.isCached(0));
     }
 
     private static String inWebRequest(IntSupplier body) throws IOException {
