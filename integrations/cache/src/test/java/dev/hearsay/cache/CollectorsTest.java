@@ -48,6 +48,8 @@ class CollectorsTest {
     void an_instance_that_stays_stranded_costs_the_group_a_fixed_rate() {
         Instances large = new Instances(20, 1);
         List<Integer> order = rank(20);
+        // Such tags leave no room to announce tunnels, so no third member helps.
+        large.sim.await(large.sim.cluster(order.get(19)).tag("padding", "x".repeat(400)), ofSeconds(10));
         large.sim
                 .cutLink(order.get(19), order.get(0))
                 .cutLink(order.get(19), order.get(1))

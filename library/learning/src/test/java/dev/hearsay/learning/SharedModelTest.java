@@ -200,7 +200,7 @@ class SharedModelTest {
 
     @Test
     void aPeerThatOnlyThisMemberCannotReachDelaysFewCalls() {
-        sim.cutLink(0, 1);
+        Samples.cutWithoutRelay(sim, 0, 1);
         int delayed = 0;
         for (int call = 0; call < 32; call++) {
             post(1, vector(call), 1);

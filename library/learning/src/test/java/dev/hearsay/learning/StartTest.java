@@ -107,7 +107,7 @@ class StartTest {
     void aPeerThatDoesNotDeliverIsPassedOver() {
         train(0, 1, 10);
         train(1, 2, 1000);
-        sim.cutLink(1, 2);
+        Samples.cutWithoutRelay(sim, 1, 2);
         assertEquals(vector(1), await(start(2, 1)).tensors());
     }
 
