@@ -52,7 +52,7 @@ final class ConfirmedWrites {
      * writer has listed as live from the write's start to its end. Those replicas must also have saved the key.
      */
     CompletableFuture<Void> writeAndReadEverywhere() {
-        boolean together = script.isFaultless();
+        boolean together = script.allowsNoDisruption();
         List<Application> peers = livePeers();
         Map<String, String> values = writer.newValues(1, writer.nextSize());
         return byAll.putAll(values).thenRun(() -> {

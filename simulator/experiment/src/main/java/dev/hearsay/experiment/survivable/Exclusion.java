@@ -73,7 +73,7 @@ enum Exclusion {
     /** A plain {@code close()} looks like a crash, so it may clear the caches in a run without a fault. */
     PLAIN_CLOSE_WITH_CACHE(
             new Limit("library/node/design/lifecycle.md#a-plain-close"),
-            script -> script.isFaultless()
+            script -> script.allowsNoDisruption()
                     && script.has(Trait.CACHE)
                     && script.has(Trait.JOBS_ONLY_CLOSE)
                     && !script.machines(Action.RUN_JOB).isEmpty());
@@ -174,9 +174,14 @@ enum Exclusion {
     }
 
     private static boolean cutHasNoRelay(Script script) {
-        return script.hasFault(Kind.CUT_LINK)
-                && List.of(script.fault().victim(), script.fault().peer())
-                        .containsAll(script.replicasThroughoutFault());
+        List<Integer> ends = List.of(script.fault().victim(), script.fault().peer());
+        if (script.hasLastingCut()) {
+            // The relay itself may be replaced.
+            return IntStream.rangeClosed(1, script.steps().size())
+                    .mapToObj(step -> Script.replicasAfter(script.steps().subList(0, step)))
+                    .anyMatch(ends::containsAll);
+        }
+        return script.hasFault(Kind.CUT_LINK) && ends.containsAll(script.replicasThroughoutFault());
     }
 
     private static boolean outageOutlastsShutdown(Script script) {
@@ -189,6 +194,7 @@ enum Exclusion {
 
     private static boolean loadsOutlastRequests(Script script) {
         int loads = Math.min(script.partitions(), CUSTOMERS_AT_ONCE);
-        return script.isFaultless() && loads * script.pace().onAcquire() / script.concurrency() > REQUEST_TIMEOUT;
+        return script.allowsNoDisruption()
+                && loads * script.pace().onAcquire() / script.concurrency() > REQUEST_TIMEOUT;
     }
 }

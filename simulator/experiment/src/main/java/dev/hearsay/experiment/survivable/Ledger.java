@@ -49,6 +49,7 @@ final class Ledger {
     private int rounds;
     private int lostStates;
     private int incrementedTo;
+    private boolean cutSettled;
     private boolean finalRound;
     private @Nullable InvariantViolation violation;
 
@@ -277,7 +278,7 @@ final class Ledger {
 
     /** Reports a failed call, a gap or a cleared cache, which only a fault may cause. */
     void onDisruption(int process, String what) {
-        if (script.isFaultless() || finalRound) {
+        if (script.isFaultless() || cutSettled || finalRound) {
             fail(process, what);
         }
     }
@@ -287,6 +288,11 @@ final class Ledger {
         if (script.mishaps().equals(Mishaps.NONE) || finalRound) {
             onDisruption(process, what);
         }
+    }
+
+    /** From here on, the broken link excuses nothing, and neither does its repair. */
+    void onCutSettled() {
+        cutSettled = true;
     }
 
     /** From here on, the fault is long over, and nothing may fail. */

@@ -35,7 +35,10 @@ final class LockedIncrements {
             } else if (lastingReplicas(script).size() >= (script.hasFault(Kind.KILL, Kind.POWER_OFF) ? 3 : 2)) {
                 return LEASE;
             }
-            return script.hasFault(Kind.NONE, Kind.KILL, Kind.POWER_OFF, Kind.DROP_CONNECTIONS) ? CLAIM : NONE;
+            return script.hasFault(Kind.NONE, Kind.KILL, Kind.POWER_OFF, Kind.DROP_CONNECTIONS)
+                            || script.hasLastingCut()
+                    ? CLAIM
+                    : NONE;
         }
     }
 
@@ -59,8 +62,9 @@ final class LockedIncrements {
         this.ledger = ledger;
         this.running = running;
         this.lock = Lock.of(script);
-        this.confirms = (!script.isFaultless() && script.fault().victim() == writer.machine())
-                || (script.hasFault(Kind.CUT_LINK) && script.fault().peer() == writer.machine());
+        this.confirms = !script.allowsNoDisruption()
+                && (script.fault().victim() == writer.machine()
+                        || (script.hasFault(Kind.CUT_LINK) && script.fault().peer() == writer.machine()));
         this.map = (confirms ? cluster.state().confirmedByAll() : cluster.state()).map(NAME, Codec.TEXT);
     }
 

@@ -60,7 +60,7 @@ final class RandomScript {
         }
     }
 
-    /** Adds mishaps, jobs, entities, late joins and long outages. Has random numbers of its own, so the rest of a script does not depend on them. */
+    /** Adds mishaps, jobs, entities, late joins, long outages and lasting cuts. Has random numbers of its own, so the rest of a script does not depend on them. */
     private static Script harden(Script script, SwitchedOff off) {
         Dice dice = new Dice(Prng.mix(script.seed() + 1));
         Mishaps mishaps = Mishaps.draw(dice, script);
@@ -106,6 +106,12 @@ final class RandomScript {
                 return harder;
             }
         }
+        if (script.hasFault(Fault.Kind.CUT_LINK) && !script.setup().plainClose() && dice.chance(70)) {
+            Script harder = withLastingCut(script.with(traits, script.fault(), mishaps), dice);
+            if (off.matching(harder, Effect.NOT_DRAWN).isEmpty()) {
+                return harder;
+            }
+        }
         return script.with(traits, script.fault(), mishaps);
     }
 
@@ -120,6 +126,30 @@ final class RandomScript {
             }
         }
         return script.fault();
+    }
+
+    /** Cuts the link between two of the first replicas, early enough to settle before the first operation. */
+    private static Script withLastingCut(Script script, Dice dice) {
+        List<Step> steps = new ArrayList<>(script.steps());
+        Step first = steps.get(1);
+        int pause = first.pause() + Script.CUT_SETTLES;
+        steps.set(1, new Step(pause, first.action(), first.machines()));
+        List<Integer> replicas = new ArrayList<>(steps.get(0).machines());
+        int victim = replicas.remove(dice.between(0, replicas.size() - 1));
+        int lasts = dice.between(2 * Script.SHORT_CUT, LONGEST_OUTAGE);
+        return new Script(
+                script.seed(),
+                script.seeding(),
+                script.traits(),
+                script.partitions(),
+                script.concurrency(),
+                script.burst(),
+                script.pace(),
+                List.copyOf(steps),
+                new Fault(Fault.Kind.CUT_LINK, victim, dice.pick(replicas), 1, -pause, lasts),
+                script.setup(),
+                script.mishaps(),
+                script.waivers());
     }
 
     private Script script() {
@@ -258,7 +288,7 @@ final class RandomScript {
         List<Integer> replicas = Script.replicasAfter(steps.subList(0, step));
         int lasts = switch (kind) {
             case PAUSE, ISOLATE -> dice.chance(50) ? Exclusion.OUTAGE : dice.between(100, Exclusion.OUTAGE);
-            case CUT_LINK, PACKET_LOSS -> dice.between(1_000, 40_000);
+            case CUT_LINK, PACKET_LOSS -> dice.between(1_000, Script.SHORT_CUT);
             default -> 0;
         };
         return beside(step, offset, dice.pick(replicas), dice.pick(replicas), lasts);

@@ -41,6 +41,12 @@ record Script(
 
     static final int FLAP_CYCLE = 11_000;
 
+    /** A longer cut begins before the operations, and outlasts most of them. */
+    static final int SHORT_CUT = 40_000;
+
+    /** By then, the calls that a cut has surprised have failed, and every link has found its relay. */
+    static final int CUT_SETTLES = 25_000;
+
     /** Which members are the seeds. */
     enum Seeding {
         /** Machine 0 runs a member without the application, which no step or fault touches. */
@@ -215,6 +221,21 @@ record Script(
     /** Returns whether the victim is away for so long that others may take its partitions. */
     boolean hasLongOutage() {
         return hasFault(Fault.Kind.PAUSE, Fault.Kind.ISOLATE) && fault.lasts > Exclusion.OUTAGE;
+    }
+
+    /** Returns whether a link is broken for minutes. Once that cut has settled, it may fail nothing. */
+    boolean hasLastingCut() {
+        return hasFault(Fault.Kind.CUT_LINK) && fault.lasts > SHORT_CUT;
+    }
+
+    /** Returns whether the cut stops only what the victim sends. */
+    boolean cutsOneWay() {
+        return hasLastingCut() && seed % 3 == 0;
+    }
+
+    /** Returns whether no call may fail during the operations, unless the application does. */
+    boolean allowsNoDisruption() {
+        return isFaultless() || hasLastingCut();
     }
 
     /** Returns whether nothing fails, except perhaps the application. */

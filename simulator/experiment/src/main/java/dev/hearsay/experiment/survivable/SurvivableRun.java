@@ -9,6 +9,7 @@ import dev.hearsay.experiment.survivable.Script.Seeding;
 import dev.hearsay.experiment.survivable.Script.Step;
 import dev.hearsay.experiment.survivable.Script.Trait;
 import dev.hearsay.sim.InvariantViolation;
+import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -343,7 +344,7 @@ public final class SurvivableRun {
             }
             case PAUSE -> pause(victim, fault.lasts());
             case ISOLATE -> clusters.isolate(victim);
-            case CUT_LINK -> clusters.cutLink(victim, fault.peer());
+            case CUT_LINK -> cutLink(victim, fault.peer());
             case DROP_CONNECTIONS -> clusters.dropConnections(victim);
             case PACKET_LOSS -> clusters.loss(PACKET_LOSS);
             case FLAPPING -> {
@@ -361,6 +362,18 @@ public final class SurvivableRun {
             platform.setFault(Fault.Kind.NONE);
             faultPending = false;
         });
+    }
+
+    private void cutLink(int victim, int peer) {
+        Simulation network = clusters.simulation();
+        if (script.cutsOneWay()) {
+            network.cut(List.of(network.node(victim)), List.of(network.node(peer)));
+        } else {
+            clusters.cutLink(victim, peer);
+        }
+        if (script.hasLastingCut()) {
+            after(Script.CUT_SETTLES, ledger::onCutSettled);
+        }
     }
 
     private void pause(int machine, int millis) {
