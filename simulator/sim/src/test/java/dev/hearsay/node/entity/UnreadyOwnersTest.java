@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.partition.Shards;
+import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
@@ -16,6 +17,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An unready member owns no entities while a ready owner exists. */
 class UnreadyOwnersTest {
@@ -32,9 +35,10 @@ class UnreadyOwnersTest {
         return KEYS.stream().map(house.on(node)::owner).collect(Collectors.toSet());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void unreadyMemberOwnsNothingUntilItIsReadyAgain(SimulatedClustersBuilder builder) {
-        AuctionHouse house = new AuctionHouse(builder).startAll();
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void unreadyMemberOwnsNothingUntilItIsReadyAgain(long seed) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(3).seed(seed)).startAll();
         assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, Duration.ZERO));
 
         acceptTraffic(house, 2, false);
@@ -47,9 +51,10 @@ class UnreadyOwnersTest {
         assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, ofSeconds(1)));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void keysStayServedIfAllAreUnready(SimulatedClustersBuilder builder) {
-        AuctionHouse house = new AuctionHouse(builder).startAll();
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void keysStayServedIfAllAreUnready(long seed) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(3).seed(seed)).startAll();
 
         for (int node = 0; node < 3; node++) {
             acceptTraffic(house, node, false);

@@ -25,6 +25,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member does for its cluster while a framework is still building its application. */
 class ServingTest {
@@ -96,28 +97,30 @@ class ServingTest {
         return SimulatedClusters.of(nodes).seed(1).together().start();
     }
 
-    @SimulatedTest(nodes = 6, seeds = 3)
-    void startingMemberLeavesAllKeysToTheFinishedOne(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.start();
-        for (Keyed kind : Keyed.values()) {
-            int first = 2 * kind.ordinal();
-            Cluster finished = clusters.cluster(first);
-            Cluster starting = clusters.cluster(first + 1);
-            Keys keys = host(finished, kind, "lot");
-            Cluster.Subscription start = beginStart(starting);
-            Keys own = host(starting, kind, "lot");
-            clusters.run(ofSeconds(1));
-            clusters.await(finished.join(clusters.name(first + 1)), ofSeconds(5))
-                    .orThrow();
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void startingMemberLeavesAllKeysToTheFinishedOne(long seed) {
+        try (SimulatedClusters clusters = SimulatedClusters.of(6).seed(seed).start()) {
+            for (Keyed kind : Keyed.values()) {
+                int first = 2 * kind.ordinal();
+                Cluster finished = clusters.cluster(first);
+                Cluster starting = clusters.cluster(first + 1);
+                Keys keys = host(finished, kind, "lot");
+                Cluster.Subscription start = beginStart(starting);
+                Keys own = host(starting, kind, "lot");
+                clusters.run(ofSeconds(1));
+                clusters.await(finished.join(clusters.name(first + 1)), ofSeconds(5))
+                        .orThrow();
 
-            assertEquals(Set.of(clusters.name(first)), servers(clusters, keys, SLOW_BEAN), kind.name());
-            assertEquals(Set.of(clusters.name(first)), servers(clusters, own, ofSeconds(1)), kind.name());
-            assertFalse(ran.contains(clusters.name(first + 1)), kind + " have run in a half-built application");
+                assertEquals(Set.of(clusters.name(first)), servers(clusters, keys, SLOW_BEAN), kind.name());
+                assertEquals(Set.of(clusters.name(first)), servers(clusters, own, ofSeconds(1)), kind.name());
+                assertFalse(ran.contains(clusters.name(first + 1)), kind + " have run in a half-built application");
 
-            start.close();
-            servers(clusters, keys, ofSeconds(3));
-            assertEquals(2, servers(clusters, keys, ofSeconds(1)).size(), kind.name());
-            assertEquals(finished.self().tags(), starting.self().tags());
+                start.close();
+                servers(clusters, keys, ofSeconds(3));
+                assertEquals(2, servers(clusters, keys, ofSeconds(1)).size(), kind.name());
+                assertEquals(finished.self().tags(), starting.self().tags());
+            }
         }
     }
 
