@@ -235,9 +235,14 @@ final class HandoverDriver implements HandoverOutbox {
         input(() -> machine.stop(Discard.LEAVE_TIMEOUT));
     }
 
+    /** Ends all work at once, instead of serving each partition until its next owner takes it. */
+    void releaseAll() {
+        input(machine::releaseAll);
+    }
+
     /** Like {@link #leave}, but the work ends at once. */
     CompletableFuture<Void> close() {
-        input(machine::releaseAll);
+        releaseAll();
         return leave(Long.MAX_VALUE);
     }
 

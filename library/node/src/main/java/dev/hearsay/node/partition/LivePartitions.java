@@ -219,10 +219,15 @@ final class LivePartitions implements Partitions {
             logLastingWarnings();
         }
         if (handover != null && !handover.hasEnded()) {
-            if (!leaving && participation.decide(after)) {
+            boolean changed = !leaving && participation.decide(after);
+            handover.follow(after, stage());
+            if (changed) {
                 node.onParticipationChanged();
             }
-            handover.follow(after, stage());
+            if (changed && participation.standsBack()) {
+                // Its handlers are likely to fail slowly, and each one would delay the move further.
+                handover.releaseAll();
+            }
         }
     }
 

@@ -4,6 +4,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.partition.Shards;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -109,6 +111,31 @@ class UnreadyOwnersTest {
         replies.forEach(reply -> house.clusters.await(reply, ofSeconds(10)));
         assertEquals(
                 400, house.prices.values().stream().mapToLong(price -> price).sum());
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 3)
+    void unreadyMemberStopsServingAtOnceWhileSlowHandlersDelayTheMove(SimulatedClustersBuilder builder) {
+        AuctionHouse house = new AuctionHouse(builder).startAll();
+        PartitionMap map = PartitionMap.of(List.of(), PartitionSettings.DEFAULT.withCount(1024));
+        Map<Boolean, List<String>> isIdle = AuctionHouse.keys(2000)
+                .filter(key -> house.on(0).owner(key).equals("n3"))
+                .collect(Collectors.partitioningBy(key -> map.partition(key) % 8 == 0));
+        isIdle.get(true).forEach(key -> house.read(0, key));
+        isIdle.get(false).forEach(key -> {
+            var unused = house.on(0).request(key, AuctionHouse.LATER, "");
+        });
+        house.clusters.run(ofMillis(100));
+
+        acceptTraffic(house, 3, false);
+        house.clusters.run(ofSeconds(1));
+
+        assertEquals(
+                isIdle.get(true).size(),
+                house.events.stream()
+                        .filter(event -> event.startsWith("n3 drop"))
+                        .count());
+        house.futures.forEach(reply -> reply.complete(0L));
+        assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, ofSeconds(2)));
     }
 
     @SimulatedTest(nodes = 2, seeds = 1)
