@@ -1,6 +1,7 @@
 package dev.hearsay.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
@@ -141,7 +142,8 @@ class NotYetTest {
                     "it refuses",
                     BOUND,
                     () -> send("GET 7474 /v1/services").join().body().contains(WAY_OUT));
-            assertEquals(200, send("PUT 8500 /v1/agent/force-leave/peer").join().statusCode());
+            String said = type(agent, "force-leave", "peer");
+            assertFalse(said.contains("knows no member"), said);
             assertEquals(NXDOMAIN, dnsCode());
             Await.until("it is healthy", BOUND, () -> type(agent, "doctor").contains("Problems found: 0"));
             agent.signal("TERM");

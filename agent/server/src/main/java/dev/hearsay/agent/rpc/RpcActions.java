@@ -71,7 +71,6 @@ final class RpcActions {
                                 body.map("Tags").asTexts()),
                         body.flag("Brief")));
             case JOIN -> done(join(body.texts("Existing"), body.flag("Replay")));
-            case FORCE_LEAVE -> done(forceLeave(body.text("Node"), body.flag("Prune")));
             case TAGS -> done(changeTags(body.map("Tags").asTexts(), body.texts("DeleteTags")));
             case EVENT -> done(event(body));
             case STATS -> done(stats());
@@ -156,11 +155,13 @@ final class RpcActions {
         }
     }
 
-    private Map<String, @Nullable Object> forceLeave(String name, boolean prune) throws RpcException {
-        if (!await(MemberCommands.forceLeave(cluster, name, prune))) {
+    /** Returns whether the agent knew the member, which it may without listing it. */
+    boolean forceLeave(String name, boolean prune) throws RpcException {
+        boolean known = await(MemberCommands.forceLeave(cluster, name, prune));
+        if (!known) {
             LOG.warn("no member named '{}' is known; the intent is spread all the same", name);
         }
-        return map();
+        return known;
     }
 
     private Map<String, @Nullable Object> changeTags(Map<String, String> changed, List<String> deleted)

@@ -46,6 +46,7 @@ public final class RpcClient implements AutoCloseable {
     private String joining = "";
     private long seq = 1;
     private @Nullable PrintStream warnings;
+    private boolean hasWarned;
 
     private RpcClient(Socket socket) throws IOException {
         this.socket = socket;
@@ -137,9 +138,11 @@ public final class RpcClient implements AutoCloseable {
         call(RpcCommand.LEAVE, map());
     }
 
-    /** Marks a failed member as left. With {@code prune}, it is forgotten at once. */
-    public void forceLeave(String name, boolean prune) throws IOException, RpcException {
-        call(RpcCommand.FORCE_LEAVE, map("Node", name, "Prune", prune));
+    /** Marks a failed member as left, or forgets it with {@code prune}. Returns whether the agent says that it knew the member. */
+    public boolean forceLeave(String name, boolean prune) throws IOException, RpcException {
+        RpcMap header = answer(send(RpcCommand.FORCE_LEAVE, map("Node", name, "Prune", prune)));
+        refuseError(header);
+        return header.flag("Known");
     }
 
     /** Prints the agent's first warning there, such as that it is cut off. */
@@ -349,7 +352,7 @@ public final class RpcClient implements AutoCloseable {
     synchronized long send(RpcCommand command, Map<String, @Nullable Object> body) throws IOException {
         long number = seq++;
         Map<String, @Nullable Object> header = map("Command", command.wireName(), "Seq", number);
-        if (warnings != null && command.readsCluster()) {
+        if (warnings != null && (command.readsCluster() || command == RpcCommand.FORCE_LEAVE)) {
             header.put("Warnings", true);
         }
         RpcEncoder.write(socket.getOutputStream(), header, command.hasRequestBody() ? body : null);
@@ -374,9 +377,9 @@ public final class RpcClient implements AutoCloseable {
     }
 
     private void showWarning(RpcMap header) {
-        if (warnings != null && header.has("Warning")) {
+        if (warnings != null && !hasWarned && header.has("Warning")) {
             warnings.println("Warning: " + PlainText.line(header.text("Warning")));
-            warnings = null;
+            hasWarned = true;
         }
     }
 

@@ -179,6 +179,13 @@ final class RpcSession {
                     context.host().exit();
                 }
             }
+            case FORCE_LEAVE -> {
+                boolean known = actions.forceLeave(body.text("Node"), body.flag("Prune"));
+                // Serf's reply has no body, so the header tells the client whether to warn of a wrong name.
+                write(
+                        takesWarnings ? map("Error", "", "Seq", seq, "Known", known) : map("Error", "", "Seq", seq),
+                        null);
+            }
             case QUERY -> subscriptions.query(seq, RpcActions.question(body));
             case RESPOND -> {
                 RpcActions.respond(subscriptions.pending(body.number("ID")), body.bytes("Payload"));
@@ -255,6 +262,11 @@ final class RpcSession {
         if (takesWarnings && context.host().isCutOff()) {
             header.put("Warning", "the agent is cut off from its cluster, so its answer may be incomplete or stale");
         }
+        write(header, body);
+    }
+
+    private void write(Map<String, @Nullable Object> header, @Nullable Map<String, @Nullable Object> body)
+            throws IOException {
         OutputStream out = socket.getOutputStream();
         synchronized (out) {
             RpcEncoder.write(out, header, body);

@@ -53,7 +53,7 @@ public final class ForceLeaveCommand extends ClientCommand {
     protected int run(RpcClient agent) throws IOException, RpcException {
         String name = words.get(0);
         boolean known = !agent.members(literal(name), "", Map.of()).isEmpty();
-        agent.forceLeave(name, pruneFlag);
+        known |= agent.forceLeave(name, pruneFlag);
         if (!known) {
             // Serf says nothing, so a misspelt name would go unnoticed. The exit code stays Serf's, as others may know
             // the name.
