@@ -17,8 +17,8 @@ import java.util.function.Consumer;
  * cannot wait for the end of this start, because the two may be waiting for each other.
  */
 public final class Serving {
-    /** Asks a caller whether its application is starting. Releases up to 0.8 have no handler, which counts as no. */
-    public static final RequestType<byte[], byte[]> IS_STARTING = RequestType.of("hearsay.starting");
+    /** The request that asks a caller whether its application is starting. Releases up to 0.8 have no handler, which counts as no. */
+    public static final String IS_STARTING = "hearsay.starting";
 
     private static final byte[] YES = {1};
 
@@ -60,7 +60,7 @@ public final class Serving {
     /** Tells the action in a later turn of the loop whether this starting application must serve that member's call. */
     public void decideEarlyCall(String caller, Consumer<Boolean> action) {
         context.whenDone(
-                context.request(caller, IS_STARTING, new byte[0]),
+                context.request(caller, RequestType.of(IS_STARTING), new byte[0]),
                 (answer, failure) -> action.accept(Arrays.equals(answer, YES)));
     }
 

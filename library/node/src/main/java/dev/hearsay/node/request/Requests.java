@@ -44,7 +44,7 @@ public final class Requests implements HandsOver, Links.Receiver {
                 new IncomingCalls(links, newInFlight(context), context.callbacks(), failures, context.lifecycle());
         Serving serving = context.lifecycle().serving();
         serving.observe(incoming::onServingChanged);
-        register(Serving.IS_STARTING, request -> CompletableFuture.completedFuture(serving.answer()));
+        register(RequestType.of(Serving.IS_STARTING), request -> CompletableFuture.completedFuture(serving.answer()));
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
     }
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class SerfLayer {
     private final FeatureContext context;
     private final AtomicLong dropped;
-    private final ClusterKeys keys;
     private final NameVotes votes;
+    private @Nullable ClusterKeys keys;
     private final Map<Long, PendingQuery> pending = new HashMap<>();
     private final AtomicLong lastNumber = new AtomicLong();
 
@@ -38,12 +38,19 @@ public final class SerfLayer {
     public SerfLayer(FeatureContext context, AtomicLong dropped) {
         this.context = context;
         this.dropped = dropped;
-        this.keys = new ClusterKeys(context, this, dropped);
         this.votes = new NameVotes(context);
     }
 
     /** Returns the operations on the keys of all members; any thread. */
     public Keys keys() {
+        return clusterKeys();
+    }
+
+    /** Most members never change a key, so their start need not load this. */
+    private synchronized ClusterKeys clusterKeys() {
+        if (keys == null) {
+            keys = new ClusterKeys(context, this, dropped);
+        }
         return keys;
     }
 
@@ -138,7 +145,7 @@ public final class SerfLayer {
                 return query;
             }
             if (!votes.answer(query)) {
-                keys.offer(query);
+                clusterKeys().offer(query);
             }
         }
         return null;
