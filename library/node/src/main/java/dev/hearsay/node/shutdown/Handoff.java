@@ -170,6 +170,10 @@ final class Handoff {
                 .filter(entry -> !ReservedMaps.contains(entry.id()));
     }
 
+    /**
+     * Asks who could keep the data, which differs from who runs in two cases. A restart stays announced after its member
+     * has failed or ended, and a damped member counts as silent, because it keeps failing.
+     */
     private Set<Presence> statesOfOthers() {
         Set<Presence> states = EnumSet.noneOf(Presence.class);
         if (!presence.unlistedAbsentees().isEmpty()) {

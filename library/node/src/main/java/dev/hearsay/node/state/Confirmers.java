@@ -9,7 +9,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The members that can be asked to confirm entries, derived from one version of the member list. Immutable. */
+/**
+ * The members that can be asked to confirm entries, derived from one version of the member list. Immutable.
+ *
+ * <p>This is not the question of {@code Presence}, which adds this member's own dials. Members compare their
+ * {@link #digest}s, so each must derive the same names from the same list.
+ */
 final class Confirmers {
     private final List<ClusterMember> source;
 
