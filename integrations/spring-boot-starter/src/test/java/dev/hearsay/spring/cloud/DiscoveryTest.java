@@ -15,12 +15,14 @@ import dev.hearsay.spring.Contexts;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -79,6 +81,42 @@ class DiscoveryTest {
                 .stream()
                 .map(ServiceInstance::getPort)
                 .toList();
+    }
+
+    /** A plain close sends no leave message, so the caller sees those members fail. The first one has the only instance. */
+    @ParameterizedTest
+    @CsvSource({"2, 1, false", "3, 1, false", "3, 2, true", "4, 2, true", "5, 4, true"})
+    void the_loss_of_half_the_cluster_and_two_members_keeps_the_last_known_instances(int size, int lost, boolean kept) {
+        runner.run(context -> {
+            Cluster caller = context.getBean(Cluster.class);
+            List<Cluster> others = new ArrayList<>();
+            try {
+                for (int i = 1; i < size; i++) {
+                    others.add(Hearsay.builder()
+                            .name("other-" + i)
+                            .bind("127.0.0.1", 0)
+                            .start());
+                    others.get(i - 1)
+                            .join("127.0.0.1:" + caller.self().address().getPort())
+                            .join();
+                }
+                others.get(0).services().register(Service.of("stock", 1)).join();
+                await().until(() ->
+                        caller.liveMembers().size() == size && ports(context).equals(List.of(1)));
+
+                others.subList(0, lost).parallelStream().forEach(Cluster::close);
+
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> caller.liveMembers().size() == size - lost);
+                DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
+                await().during(Duration.ofMillis(500)).untilAsserted(() -> {
+                    assertEquals(kept ? List.of(1) : List.of(), ports(context));
+                    assertEquals(kept ? 1 : 0, discovery.getInstances("stock").size());
+                });
+            } finally {
+                others.parallelStream().forEach(Cluster::close);
+            }
+        });
     }
 
     @Test
