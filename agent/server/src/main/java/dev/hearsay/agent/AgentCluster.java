@@ -24,6 +24,7 @@ import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.net.NetCluster;
+import dev.hearsay.net.PacketWatcher;
 import dev.hearsay.net.SnapshotKeeper;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionList;
@@ -288,6 +289,11 @@ final class AgentCluster implements Cluster {
     /** Returns the values that {@link #stats} prints, each a {@code Long}, a {@code Boolean} or a word. */
     Map<String, Object> figures() {
         return node.figures();
+    }
+
+    /** See {@link NetCluster#watchPackets}. */
+    void watchPackets(@Nullable PacketWatcher watcher) {
+        node.watchPackets(watcher);
     }
 
     /** See {@link NodeCluster#readEachSecond}. */

@@ -5,11 +5,13 @@ import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.net.PacketWatcher;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.Reading;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The agent as its HTTP server sees it.
@@ -57,6 +59,11 @@ record HttpHost(
     @Override
     public Cluster.Subscription readEachSecond(Consumer<Reading> reader) {
         return cluster.readEachSecond(reader);
+    }
+
+    @Override
+    public void watchPackets(@Nullable PacketWatcher watcher) {
+        cluster.watchPackets(watcher);
     }
 
     @Override

@@ -202,6 +202,11 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         return credentials != null && credentials.expiry().isBefore(Instant.now());
     }
 
+    /** Shows this node's packets to the watcher instead of the one before; null for none. Any thread. */
+    public final void watchPackets(@Nullable PacketWatcher watcher) {
+        driver.watchPackets(watcher);
+    }
+
     final @Nullable TcpTransport tcp() {
         return driver.tcp();
     }

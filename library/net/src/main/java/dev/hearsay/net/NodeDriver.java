@@ -440,6 +440,11 @@ final class NodeDriver implements NodeLoop, Outbox {
         return Interfaces.hasOnlyLoopback();
     }
 
+    /** Sets who sees the node's packets; any thread. */
+    void watchPackets(@Nullable PacketWatcher watcher) {
+        packets.watcher = watcher;
+    }
+
     /** Returns the TCP transport; null if the node has none. */
     @Nullable TcpTransport tcp() {
         return tcp;

@@ -37,6 +37,9 @@ final class PacketChannel implements PacketSocket.Listener {
     /** Null without UDP. */
     private @Nullable PacketSocket socket;
 
+    /** Null while nobody watches. */
+    volatile @Nullable PacketWatcher watcher;
+
     private final PacketCodec codec;
     private final Traffic traffic;
     private final Mismatch mismatch;
@@ -90,6 +93,14 @@ final class PacketChannel implements PacketSocket.Listener {
             requireNonNull(socket).write(bytes, to);
         }
         unflushed = true;
+        show(true, to, message);
+    }
+
+    private void show(boolean sent, Address peer, Message message) {
+        PacketWatcher watching = watcher;
+        if (watching != null) {
+            watching.onPacket(sent, peer, message);
+        }
     }
 
     /** Encodes a message, only once if it goes to many members in a row. */
@@ -160,6 +171,7 @@ final class PacketChannel implements PacketSocket.Listener {
             return;
         }
         Address from = Endpoints.toAddress(sender);
+        show(false, from, message);
         int answerBytes = codec.authenticated() ? Node.ANY_LENGTH : length;
         driver.input((node, now, out) -> node.onMessage(from, message, answerBytes, now, out));
     }

@@ -108,6 +108,18 @@ class DashboardTest {
     }
 
     @Test
+    void aPageThatIsOpenedLateHasTheRecentEventsAndItsMapShowsPackets() throws Exception {
+        send(1, "POST", "/v1/events", "{\"name\":\"before-the-page\"}");
+        live(1, "#/events");
+        browser.says("#events", "before-the-page").says("#events", "orders-2 joined");
+        browser.run("location.hash = '#/members'");
+        browser.until("packets fly", "return document.querySelector('#picture').dataset.packets > 3");
+        browser.until("they are drawn", """
+                const above = document.querySelector("#picture canvas:last-child");
+                return above.getContext("2d").getImageData(0, 0, above.width, above.height).data.some((value) => value > 0)""");
+    }
+
+    @Test
     void goingToSharedStateAndBackLosesNothing() throws Exception {
         live(1, "#/state");
         browser.find("#collections section");

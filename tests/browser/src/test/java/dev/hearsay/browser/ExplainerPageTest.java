@@ -101,7 +101,7 @@ class ExplainerPageTest {
     @Test
     void gossipBeatsTheServerAndOutlivesItsFirstSender() {
         open("center");
-        browser.says("#center-status", "it reached all 1,000 in 1.88 s, and the server took 10.04 s");
+        browser.says("#center-status", "it reached all 1,000 in 1.88\u00a0s, and the server took 10.04\u00a0s");
         browser.click("#center [data-control=crash]").says("#center-status", "Gossip has reached 999 of the 999");
         assertEquals("never", read("center", "longer"));
         assertTrue(Integer.parseInt(read("center", "served")) < 100);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "hearsay demo [options]",
         description = {
             "",
-            "Starts several agent processes on loopback addresses and opens the dashboard in a browser. They offer a service, share a value, and send an event and a query. The holder of a lease is killed: its instance is unlisted, and the lease moves. It restarts and gets the value back, and another agent shuts down gracefully. The agents then keep running until Ctrl-C, so that you can try commands. Nothing is left behind.",
+            "Starts several agent processes on loopback addresses and opens the dashboard in a browser. They offer a service, share a value, and send an event and a query. The holder of a lease is killed: its instance is unlisted, and the lease moves. It restarts and gets the value back, and another agent shuts down gracefully. The agents then keep gossiping until Ctrl-C, so that you can watch them and try commands. Nothing is left behind.",
             ""
         },
         footer = {"", "Examples:", "  hearsay demo", "  hearsay demo --once | tee story.txt"})

@@ -77,7 +77,9 @@ public final class Demo {
         String at = " -rpc-addr=";
         String call = "  " + CommandName.text();
         screen.line("Dashboard: http://" + seed.http() + "/ui/");
-        screen.line("The agents stay up. In another terminal, try:");
+        DemoActivity activity = new DemoActivity(agents);
+        screen.line(activity.description());
+        screen.line("In another terminal, try:");
         screen.line(call + " members" + at + seed.rpcAddress());
         screen.line(call + " services" + at + seed.rpcAddress() + " " + DemoApplication.SERVICE);
         screen.line(call + " map" + at + seed.rpcAddress() + " " + DemoApplication.MAP);
@@ -89,7 +91,7 @@ public final class Demo {
         screen.line(call + " agent -node=you -bind=127.0.0.1:" + settings.basePort() + " -rpc-addr=127.0.0.1:"
                 + (settings.basePort() + 1) + " -http-addr=off -join=" + seed.bind());
         screen.line("Ctrl-C ends the demo and everything it started.");
-        told.await();
+        activity.runUntil(told);
     }
 
     private void onSignal(String name) {
@@ -103,7 +105,10 @@ public final class Demo {
 
     /** Ends all agents and removes their logs. */
     private void end(Path logs) {
+        told.countDown();
         agents.forEach(DemoAgent::destroy);
+        // The shell of a freeze.
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
         try {
             for (DemoAgent agent : agents) {
                 agent.awaitEnd();
@@ -119,6 +124,5 @@ public final class Demo {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        told.countDown();
     }
 }

@@ -178,6 +178,26 @@ final class DemoAgent {
         hangUp();
     }
 
+    /**
+     * Stops the process for that long, and returns at once. A shell wakes it, so that it can notice the demo's end even if the
+     * demo is killed meanwhile.
+     *
+     * @throws IOException where there is no shell, as on Windows
+     */
+    void freeze(int seconds) throws IOException {
+        if (process != null && process.isAlive()) {
+            new ProcessBuilder(
+                            "sh",
+                            "-c",
+                            "kill -STOP $0; sleep $1; kill -CONT $0",
+                            Long.toString(process.pid()),
+                            Integer.toString(seconds))
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        }
+    }
+
     /** Makes the agent leave, and returns when it has. */
     void leave() throws IOException, RpcException {
         try (RpcClient client = connect()) {

@@ -11,8 +11,12 @@ import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,6 +27,12 @@ final class DemoApplication {
     static final String MAP = "flags";
     static final String KEY = "dark-mode";
     static final String LEASE = "billing";
+    static final String COUNTER = "visits";
+
+    private static final List<String> THINGS_TO_TRY = List.of(
+            "Watch the map on the page Members until a member freezes",
+            "Publish an event on the page Events",
+            "Change the flag dark-mode on the page State");
 
     private DemoApplication() {}
 
@@ -48,6 +58,25 @@ final class DemoApplication {
     static void write(DemoAgent agent, String value) throws IOException, RpcException {
         try (RpcClient client = agent.connect()) {
             client.state().put(MAP, KEY, value.getBytes(UTF_8), Duration.ZERO);
+        }
+    }
+
+    static void count(DemoAgent agent) throws IOException, RpcException {
+        try (RpcClient client = agent.connect()) {
+            client.state().count(COUNTER, 1);
+        }
+    }
+
+    /** Puts some things to try on the dashboard's task board. */
+    static void suggest(DemoAgent agent) throws IOException {
+        for (String title : THINGS_TO_TRY) {
+            HttpURLConnection post = (HttpURLConnection)
+                    URI.create("http://" + agent.http() + "/v1/tasks").toURL().openConnection(Proxy.NO_PROXY);
+            post.setReadTimeout(60_000);
+            post.setDoOutput(true);
+            post.setRequestProperty("Content-Type", "application/json");
+            new ObjectMapper().writeValue(post.getOutputStream(), Map.of("title", title));
+            post.getInputStream().close();
         }
     }
 

@@ -68,7 +68,6 @@ final class DemoStory {
         long began = System.nanoTime();
         seed.start("");
         seed.listen(PATIENCE_MILLIS);
-        showDashboard(seed);
         for (DemoAgent agent : agents.subList(1, agents.size())) {
             agent.start(seed.bind().toString());
         }
@@ -78,6 +77,7 @@ final class DemoStory {
         await("all to see all alive", v -> agree(v, agents, agents, "alive"));
         screen.line("");
         screen.line(since(began) + "  All " + agents.size() + " see " + agents.size() + " alive.");
+        showDashboard(seed);
         screen.snapshot();
     }
 
@@ -96,6 +96,7 @@ final class DemoStory {
             DemoApplication.register(agent);
         }
         screen.line(awaitInstances(agents, began) + ".");
+        DemoApplication.suggest(agents.get(0));
     }
 
     private void shareValue(DemoAgent writer) throws IOException, RpcException, InterruptedException, DemoFailure {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.agent.rpc.LeaseClient;
 import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.api.StateType;
 import dev.hearsay.net.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a process, with real agents: what it tells, and that nothing of it stays. */
-@Timeout(180)
+@Timeout(240)
 @Tag("slow")
 class DemoTest {
     @TempDir
@@ -52,8 +54,8 @@ class DemoTest {
         int from = 0;
         for (String part : List.of(
                 "Starting 3 agents",
-                "Watch it at http://127.0.",
                 "All 3 see 3 alive.",
+                "Watch it at http://127.0.",
                 "All 3 list 3 instances of web.",
                 "n2 shares a value.",
                 "All 3 read dark-mode=on.",
@@ -135,6 +137,19 @@ class DemoTest {
                 assertFalse(leases(n2).contains("starting"), "n3 has left before n2 could vote");
                 // This needs the vote of n2, so it shows a lease that is kept beyond the story's end.
                 Await.until("n1 holds the lease", BOUND, () -> leases(n2).contains("\"member\":\"n1\""));
+                Await.until(
+                        "the agents go on counting",
+                        BOUND,
+                        () -> assertDoesNotThrow(() -> n2.state().get(StateType.COUNTER, "visits"))
+                                        .number()
+                                >= 2);
+                for (String status : List.of("alive", "failed", "alive")) {
+                    Await.until(
+                            "n3 is " + status,
+                            Duration.ofMinutes(1),
+                            () -> !assertDoesNotThrow(() -> n2.members("n3", status, Map.of()))
+                                    .isEmpty());
+                }
             }
         } finally {
             demo.destroy();

@@ -8,6 +8,8 @@ import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.agent.tasks.Texts;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.net.NetCluster;
+import dev.hearsay.net.PacketWatcher;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.runtime.Reading;
 import dev.hearsay.node.text.HostPort;
@@ -77,6 +79,13 @@ public final class ProjectDashboard implements RunningAgent, AutoCloseable {
     @Override
     public boolean hasCatalog() {
         return true;
+    }
+
+    @Override
+    public void watchPackets(@Nullable PacketWatcher watcher) {
+        if (node instanceof NetCluster net) {
+            net.watchPackets(watcher);
+        }
     }
 
     @Override

@@ -7,6 +7,8 @@ import dev.hearsay.agent.config.ConfigSource;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.net.NetCluster;
+import dev.hearsay.net.PacketWatcher;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.runtime.Reading;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** An agent around a cluster that is what the test says. */
 public final class FakeHost implements RunningAgent {
@@ -66,6 +69,13 @@ public final class FakeHost implements RunningAgent {
     public Cluster.Subscription readEachSecond(Consumer<Reading> reader) {
         this.reader = reader;
         return cluster instanceof NodeCluster<?> node ? node.readEachSecond(reader) : () -> {};
+    }
+
+    @Override
+    public void watchPackets(@Nullable PacketWatcher watcher) {
+        if (cluster instanceof NetCluster net) {
+            net.watchPackets(watcher);
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.hearsay.agent.http.figures.FigureSampler;
 import dev.hearsay.agent.http.figures.MemberHistory;
 import dev.hearsay.agent.http.stream.Feed;
 import dev.hearsay.agent.http.stream.FeedKind;
+import dev.hearsay.agent.http.stream.PacketFeed;
 import dev.hearsay.agent.http.stream.ServiceFeed;
 import dev.hearsay.agent.http.stream.StateFeed;
 import dev.hearsay.api.Cluster;
@@ -14,6 +15,7 @@ import dev.hearsay.api.Cluster;
  * @param feed what {@code /v1/stream} tells of members, user events and queries
  * @param stateFeed what it tells of shared state
  * @param serviceFeed what it tells of services
+ * @param packetFeed what it tells of packets
  * @param figureFeed what it tells of the agent's metrics
  * @param sampler the agent's metrics over the last minutes
  * @param history what the agent heard of each member
@@ -22,6 +24,7 @@ public record Recording(
         Feed feed,
         StateFeed stateFeed,
         ServiceFeed serviceFeed,
+        PacketFeed packetFeed,
         Feed figureFeed,
         FigureSampler sampler,
         MemberHistory history)
@@ -38,6 +41,7 @@ public record Recording(
                 new Feed(epoch),
                 new StateFeed(epoch + ".state"),
                 new ServiceFeed(epoch + ".service"),
+                new PacketFeed(epoch + ".packet"),
                 figures,
                 new FigureSampler(cluster, sample -> figures.publishLazily(kind, sample)),
                 new MemberHistory());
@@ -49,6 +53,7 @@ public record Recording(
         feed.end();
         stateFeed.close();
         serviceFeed.close();
+        packetFeed.feed().end();
         figureFeed.end();
     }
 }

@@ -4,9 +4,11 @@ import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.net.PacketWatcher;
 import dev.hearsay.node.runtime.Reading;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The agent's process as its HTTP interface sees it. Thread-safe. */
 public interface RunningAgent {
@@ -30,6 +32,9 @@ public interface RunningAgent {
 
     /** Hands out a reading of the node at once and then each second. The reader must not block. */
     Cluster.Subscription readEachSecond(Consumer<Reading> reader);
+
+    /** Shows the node's packets to the watcher instead of the one before; null for none. A node without sockets has none. */
+    default void watchPackets(@Nullable PacketWatcher watcher) {}
 
     /** Returns the agent's settings. */
     AgentSettings settings();

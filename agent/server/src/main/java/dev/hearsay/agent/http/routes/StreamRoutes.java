@@ -7,8 +7,12 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.http.stream.Feed;
 import dev.hearsay.agent.http.stream.FeedKind;
+import dev.hearsay.agent.http.stream.PacketFeed;
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.StateType;
+import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -34,10 +38,13 @@ final class StreamRoutes {
                 .repeated("type", "of kind state: only fact, map, set, counter or register; any of those given")
                 .repeated("collection", "of kind state: only those of that name; of facts, of that member")
                 .repeated("service", "of kind service: only services of that name; any of those given")
+                .parameter(
+                        "past",
+                        "true: sends the member events, user events and queries that the agent still keeps, and ends")
                 .answers(Route.EVENT_STREAM));
     }
 
-    private void stream(Call call) throws Problem, InterruptedException {
+    private void stream(Call call) throws Problem, IOException, InterruptedException {
         Set<FeedKind> wanted = EnumSet.noneOf(FeedKind.class);
         for (String name : call.parameters("kind")) {
             FeedKind kind = FeedKind.find(name);
@@ -51,6 +58,10 @@ final class StreamRoutes {
                 throw Problem.invalid(
                         "kind", kind.text() + " goes alone: it is a sequence of its own, with ids of its own");
             }
+        }
+        boolean past = call.is("past", "true", "false");
+        if (past && !Collections.disjoint(wanted, FeedKind.ALONE)) {
+            throw Problem.invalid("past", "goes with the kinds member, user and query only");
         }
         if (!wanted.contains(FeedKind.SERVICE) && !call.parameters("service").isEmpty()) {
             throw Problem.invalid("service", "goes with kind=service only");
@@ -73,9 +84,28 @@ final class StreamRoutes {
             run(call, context.recording().figureFeed(), entry -> true);
             return;
         }
+        if (wanted.contains(FeedKind.PACKET)) {
+            streamPackets(call);
+            return;
+        }
         Set<FeedKind> told = wanted.isEmpty() ? EnumSet.complementOf(EnumSet.copyOf(FeedKind.ALONE)) : wanted;
         List<String> names = told.stream().map(FeedKind::text).toList();
-        run(call, context.recording().feed(), entry -> names.contains(entry.kind()));
+        Predicate<Feed.Entry> named = entry -> names.contains(entry.kind());
+        if (past) {
+            context.streams().replay(call, context.recording().feed(), named);
+        } else {
+            run(call, context.recording().feed(), named);
+        }
+    }
+
+    /** Never resumes: nobody has watched the packets of the meantime. */
+    private void streamPackets(Call call) throws Problem, InterruptedException {
+        PacketFeed packets = context.recording().packetFeed();
+        Cluster.Subscription reading = packets.read(context.agent()::watchPackets);
+        try (reading) {
+            context.streams()
+                    .run(call, packets.feed(), entry -> true, packets.feed().newest(), null);
+        }
     }
 
     private void streamState(Call call) throws Problem, InterruptedException {

@@ -79,13 +79,35 @@ public final class EventStreams {
         }
     }
 
-    private void write(Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
-            throws IOException, InterruptedException {
+    /** Writes the selected events that a feed still keeps, and ends the stream. */
+    public void replay(Call call, Feed feed, Predicate<Feed.Entry> wanted) throws IOException, InterruptedException {
+        Response out = begin(call);
+        long newest = feed.newest();
+        long place = 0;
+        while (place < newest) {
+            Feed.Batch batch = feed.next(place, 0);
+            for (Feed.Entry entry : batch.entries()) {
+                if (entry.kind().equals(GAP) || wanted.test(entry)) {
+                    event(out, feed.id(entry.number()), entry.kind(), entry.data());
+                }
+            }
+            place = batch.place();
+        }
+        out.close();
+    }
+
+    private static Response begin(Call call) throws IOException {
         Response out = call.response()
                 .header("Content-Type", Route.EVENT_STREAM + ";charset=utf-8")
                 .header("Cache-Control", "no-store")
                 .header("X-Accel-Buffering", "no");
         say(out, "retry: " + RETRY_MILLIS + "\n\n");
+        return out;
+    }
+
+    private void write(Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
+            throws IOException, InterruptedException {
+        Response out = begin(call);
         long place = start;
         String reason = "slow";
         if (resumed != null) {

@@ -21,10 +21,12 @@ public enum FeedKind {
     /** The agent's figures, once a second: in a feed of its own, see {@link FigureSample}. */
     FIGURES(FigureSample.class),
     /** A change of a service's instance: in a feed of its own, see {@link ServiceFeed}. */
-    SERVICE(ServiceFeed.ServiceNews.class);
+    SERVICE(ServiceFeed.ServiceNews.class),
+    /** A packet that the agent has sent or received: in a feed of its own, see {@link PacketFeed}. */
+    PACKET(PacketFeed.PacketNews.class);
 
     /** The kinds that have a feed and ids of their own. */
-    public static final Set<FeedKind> ALONE = EnumSet.of(STATE, FIGURES, SERVICE);
+    public static final Set<FeedKind> ALONE = EnumSet.of(STATE, FIGURES, SERVICE, PACKET);
 
     private final Class<? extends Record> form;
 

@@ -190,6 +190,15 @@ class OpenApiTest {
             fits(document, "/x-events/figures", told.data());
             assertEquals(2, told.data().at("/members/alive").asInt());
         }
+        try (Sse stream = Sse.open(CLIENT, Site.request(server, "/v1/stream?kind=packet"))) {
+            // Of both directions: the member's own ping, and the answer to it.
+            Set<String> missing = new TreeSet<>(Set.of("true ping", "false ack"));
+            while (!missing.isEmpty()) {
+                JsonNode packet = stream.next().data();
+                fits(document, "/x-events/packet", packet);
+                packet.get("carries").forEach(kind -> missing.remove(packet.get("sent") + " " + kind.asText()));
+            }
+        }
         HttpRequest.Builder ask =
                 Site.with(Site.request(server, "/v1/queries"), "POST", "{\"name\":\"load\",\"ack\":true}");
         try (Sse stream = Sse.open(CLIENT, ask)) {

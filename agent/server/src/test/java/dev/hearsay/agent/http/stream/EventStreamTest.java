@@ -70,6 +70,20 @@ class EventStreamTest {
     }
 
     @Test
+    void thePastIsSentAndTheStreamEnds() throws Exception {
+        fire("first", "");
+        site.cluster.emit(new FakeQuery("load", "real2", 5));
+        fire("second", "");
+        try (Sse past = open("/v1/stream?past=true&kind=user")) {
+            assertEquals("first", past.next().data().get("name").asText());
+            assertEquals("second", past.next().data().get("name").asText());
+            assertNull(past.next());
+        }
+        assertEquals(
+                "invalid_field", site.get("/v1/stream?past=true&kind=packet").error());
+    }
+
+    @Test
     void whatIsInAnEventCannotEndItsLine() throws Exception {
         String evil = "x\n\ndata: {}\n\nevent: gap\r\rid: 1\u2028";
         try (Sse stream = open("/v1/stream")) {

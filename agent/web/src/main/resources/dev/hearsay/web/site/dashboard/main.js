@@ -35,6 +35,7 @@ const app = {
   session,
   shared: new SideStream(api, "state", (event) => event.event !== "progress" && frames.mark(...takeEvent(state, event, Date.now()))),
   services: new SideStream(api, "service", () => {}),
+  packets: new SideStream(api, "packet", () => {}),
   figures: new SideStream(api, "figures", () => {}),
 };
 session.listen((event) => {
@@ -42,8 +43,16 @@ session.listen((event) => {
     app.shared.retryNow();
     app.services.retryNow();
     app.figures.retryNow();
+    app.packets.retryNow();
+    offerModels();
   }
 });
+
+/* That page has nothing to show or to do until a trainer offers a model. */
+async function offerModels() {
+  const { models = [] } = await api.get("/v1/models").catch(() => ({}));
+  byId("nav").querySelector("[data-page=models]").classList.toggle("unused", models.length === 0);
+}
 
 const views = {
   members: membersView(app),

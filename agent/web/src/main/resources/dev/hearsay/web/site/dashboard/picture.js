@@ -5,6 +5,7 @@
 import { cssValue } from "./common/theme.js";
 import { drawCircles, drawHulls, groupLabels } from "./ground.js";
 import { boxOf, isFree, placeLabels } from "./labels.js";
+import { drawPackets } from "./packets.js";
 import { cut, visible } from "./text.js";
 import { Stamps } from "./stamps.js";
 import { LOOKS, lookOf } from "./status.js";
@@ -142,8 +143,8 @@ export class Picture {
   /**
    * Draws.
    *
-   * @param scene {members: by name, suspicions: by suspect, glows: by name (ms since 1970), own: name, marked: name or null,
-   *     matches: (member) => boolean, or null if all do, stale: boolean}
+   * @param scene {members: by name, suspicions: by suspect, glows: by name (ms since 1970), flights: of packets.js, own: name,
+   *     marked: name or null, matches: (member) => boolean, or null if all do, stale: boolean}
    * @param now of performance.now
    * @param still whether nothing but the time has changed since the call before
    * @returns whether it moves, and wants to be drawn again with the next frame
@@ -163,7 +164,9 @@ export class Picture {
     }
     this.#wasMoving = moving;
     above.clearRect(0, 0, this.#width, this.#height);
-    return this.#drawGlows(above, scene, now) || moving;
+    const placeOf = (name) => this.#at(this.#spots.get(name), now);
+    const flying = drawPackets(above, scene.flights, now, { own: placeOf(scene.own), placeOf, colours: this.#colours, calm: CALM.matches });
+    return this.#drawGlows(above, scene, now) || moving || flying;
   }
 
   #fit(places, circles) {

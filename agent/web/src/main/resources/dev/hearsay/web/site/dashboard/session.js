@@ -3,7 +3,8 @@
  * after a gap and from time to time.
  */
 import { Feed } from "./feed.js";
-import { takeAgain, takeCoordinates, takeDelay, takeEvent, takeMembers, takeSuspicions } from "./store.js";
+import { readEvents } from "./sse.js";
+import { takeAgain, takeCoordinates, takeDelay, takeEvent, takeMembers, takePast, takeSuspicions } from "./store.js";
 
 /** How often members are read anew although the stream tells what happens: a page should not depend on never missing anything. */
 export const REFRESH_MILLIS = 60_000;
@@ -19,6 +20,10 @@ const AGAIN_MILLIS = 2000;
 const HEARD_MILLIS = 20_000;
 /** Most events that wait until everything is loaded: then loading begins anew. */
 const MOST_QUEUED = 5000;
+
+function parsed({ id, event, data }) {
+  return { id, event, data: JSON.parse(data) };
+}
 
 /** One agent, as long as the page is there. */
 export class Session {
@@ -85,7 +90,7 @@ export class Session {
       return;
     }
     const arrived = { wall: Date.now(), steady: performance.now() };
-    const read = events.map((each) => ({ id: each.id, event: each.event, data: JSON.parse(each.data) }));
+    const read = events.map(parsed);
     if (this.#queue !== null) {
       this.#queue.push(...read);
       const lost = this.#queue.length > MOST_QUEUED ? this.#queue.length : 0;
@@ -189,6 +194,12 @@ export class Session {
     }));
   }
 
+  async #past() {
+    const events = [];
+    await readEvents(await this.#api.open("/v1/stream?past=true"), "", (some) => events.push(...some.map(parsed)));
+    this.#frames.mark(...takePast(this.#state, events, Date.now()));
+  }
+
   async #confirmations() {
     const suspicions = await this.#suspicions();
     this.#frames.mark(...takeSuspicions(this.#state, suspicions));
@@ -216,6 +227,8 @@ export class Session {
     every(SUSPICIONS_MILLIS, () => this.#state.suspicions.size > 0 && this.#confirmations());
     every(COORDINATES_MILLIS, () => this.#coordinates());
     every(REFRESH_MILLIS, () => this.#load());
+    // Without it, the lists begin when the page was opened.
+    this.#past().catch(() => {});
     this.#whenLive(() => this.#coordinates());
   }
 

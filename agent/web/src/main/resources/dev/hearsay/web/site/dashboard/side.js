@@ -1,6 +1,6 @@
 /**
- * A stream beside the main one: changes of shared state or services, or figures. It is open only while somebody wants it: a browser has six
- * connections for all pages of one agent.
+ * A stream beside the main one: changes of shared state or services, figures, or packets. It is open only while somebody wants it: a
+ * browser has six connections for all pages of one agent.
  */
 import { Feed } from "./feed.js";
 

@@ -34,6 +34,8 @@ export function emptyState() {
     glows: new Map(),
     events: [],
     eventsTotal: 0,
+    /** The ids of the events that `takePast` has listed. */
+    past: new Set(),
     delays: [],
   };
 }
@@ -110,6 +112,20 @@ export function takeEvent(state, event, arrived) {
 }
 
 /**
+ * Lists events from before the page was opened, in front of all others. They change nothing else: members are read as they are now.
+ *
+ * @param events as for takeEvent, the oldest first. The stream may have told some of them too, or may yet
+ */
+export function takePast(state, events, arrived) {
+  const listed = new Set(state.events.map(({ id }) => id));
+  const older = events.filter(({ id }) => !listed.has(id));
+  state.past = new Set(older.map(({ id }) => id));
+  state.events.unshift(...older.map(({ id, event: kind, data }, i) => ({ number: i - older.length, id, kind, data, stream: "", arrived })));
+  trim(state.events, BOUNDS.events);
+  return ["events"];
+}
+
+/**
  * Applies an event once more that was applied already: after members were read anew, by an answer that may be older than the event.
  */
 export function takeAgain(state, event) {
@@ -163,6 +179,9 @@ export function takeDelay(state, fromAgent, fromArrival) {
 
 function remember(state, event, arrived) {
   const { id, event: kind, data, stream = "" } = event;
+  if (state.past.has(id)) {
+    return;
+  }
   state.events.push({ number: state.eventsTotal++, id, kind, data, stream, arrived });
   trim(state.events, BOUNDS.events);
 }

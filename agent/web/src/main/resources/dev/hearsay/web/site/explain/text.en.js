@@ -29,7 +29,7 @@ export default {
   "step.waiting": "Press Start.",
   "step.failed": "This run ended with an error: {problem}",
   "unit.ms": "{value} ms",
-  "unit.s": "{value} s",
+  "unit.s": "{value} s",
 
   "legend.server": "server",
   "legend.heard": "has heard",

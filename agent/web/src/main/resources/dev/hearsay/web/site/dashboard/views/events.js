@@ -107,7 +107,7 @@ function draw(list, note, state, view) {
           "p",
           {},
           view.text === ""
-            ? "No such events since this page was opened. Publish an event to see one."
+            ? "No such events lately. Publish an event to see one."
             : "Nothing matches.",
         ),
       ),

@@ -5,6 +5,7 @@ import { counted, duration } from "../format.js";
 import { hullsOf } from "../ground.js";
 import { groupsOf, inGroups, project, tagsOf } from "../layout.js";
 import { address, tagsText } from "../order.js";
+import { PACKET_LOOKS, takePacket } from "../packets.js";
 import { Picture } from "../picture.js";
 import { memberHash } from "../router.js";
 import { statusIcon } from "../status.js";
@@ -31,6 +32,8 @@ export class MemberMap {
   #summaryTimer = null;
   #sized = false;
   #drawn = false;
+  #flights = [];
+  #packets = 0;
   marked = null;
 
   /** @param matches gives the present filter: a test for members, or null for all */
@@ -81,6 +84,7 @@ export class MemberMap {
       ),
       this.stage,
       legend(),
+      packetLegend(),
       this.note,
       this.detail,
       this.spoken,
@@ -105,6 +109,7 @@ export class MemberMap {
       members: state.members,
       suspicions: state.suspicions,
       glows: state.glows,
+      flights: this.#flights,
       own: ownName(state),
       marked: this.marked,
       matches: this.#matches(),
@@ -116,6 +121,18 @@ export class MemberMap {
       this.#app.frames.mark("moving");
     }
     this.#tell(now, changed);
+  }
+
+  /** Shows the agent's packets until the function is called that it gives back. */
+  watchPackets() {
+    return this.#app.packets.listen(({ kind, data }) => {
+      const peer = kind === "packet" ? memberAt(this.#app.state, data) : undefined;
+      if (peer !== undefined) {
+        takePacket(this.#flights, data, peer.name, performance.now());
+        this.stage.dataset.packets = String(++this.#packets);
+        this.#app.frames.mark("moving");
+      }
+    });
   }
 
   /** Points at a member; null at none. */
@@ -276,6 +293,21 @@ function legend() {
     ["alive", "suspect", "failed", "leaving", "left"].map((status) => el("li", {}, statusIcon(status), ` ${status}`)),
     el("li", {}, el("span", { class: "arc", "aria-hidden": "true" }), " accuses"),
   );
+}
+
+function packetLegend() {
+  return el(
+    "ul",
+    { class: "legend", "aria-label": "Legend of packets" },
+    el("li", {}, "This agent’s packets, slowed down:"),
+    PACKET_LOOKS.map(({ name, sign }) => el("li", {}, el("span", { class: `packet of-${name}`, "aria-hidden": "true" }, sign), ` ${name}`)),
+  );
+}
+
+/* A member that has gone may have had the address before. */
+function memberAt(state, { address: ip, port }) {
+  const there = [...state.members.values()].filter((member) => member.port === port && member.address === ip);
+  return there.find(({ status }) => status !== "failed" && status !== "left") ?? there[0];
 }
 
 function summary(state) {

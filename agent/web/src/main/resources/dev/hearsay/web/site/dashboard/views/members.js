@@ -37,8 +37,8 @@ export function membersView(app) {
     el(
       "div",
       { class: "two" },
-      el("div", { class: "column" }, map.element, card("latest-title", "Latest changes", all, latest)),
-      card("table-title", "List", search, table.element),
+      map.element,
+      el("div", { class: "column" }, card("latest-title", "Latest changes", all, latest), card("table-title", "List", search, table.element)),
     ),
   );
   const draw = (topics) => {
@@ -52,15 +52,15 @@ export function membersView(app) {
     }
     map.draw(topics);
   };
-  let end = null;
+  let ends = [];
   return {
     element,
     title: () => "Members",
     show: () => {
-      end = frames.watch(TOPICS, draw);
+      ends = [frames.watch(TOPICS, draw), map.watchPackets()];
       frames.mark("shown");
     },
-    hide: () => end?.(),
+    hide: () => ends.splice(0).forEach((end) => end()),
   };
 }
 
@@ -104,6 +104,6 @@ function showLatest(list, state) {
   }
   const lines = news.map((event) => eventLine(event, Date.now()));
   list.replaceChildren(
-    ...(lines.length > 0 ? lines : [el("li", { class: "empty" }, el("p", {}, "Nothing has happened since this page was opened."))]),
+    ...(lines.length > 0 ? lines : [el("li", { class: "empty" }, el("p", {}, "No member has changed lately."))]),
   );
 }
