@@ -190,7 +190,10 @@ final class Relay {
     }
 
     private Batch ownBatch() {
-        long bytes = Math.min(batchBytes, Math.max(LEAST_BATCH_BYTES, linkBytes));
+        // Each batch costs a connection, but each member on a route delays it by its whole transfer.
+        long shortRoute = MAX_BATCH_BYTES / Math.max(1, partners.route().size() / 2);
+        long most = sending.isCapped() ? batchBytes : Math.max(batchBytes, shortRoute);
+        long bytes = Math.min(most, Math.max(LEAST_BATCH_BYTES, linkBytes));
         List<Entry> entries = sending.heads().firstChunk(gathered.values(), bytes);
         for (Entry entry : entries) {
             gathered.remove(entry.id());

@@ -53,6 +53,10 @@ public final class Sending {
         return budget;
     }
 
+    boolean isCapped() {
+        return capped;
+    }
+
     /** Returns whether the rate lets a batch of that size go without a debt, which would hold back gossip. */
     boolean affords(long batchBytes, long now) {
         return !capped || budget.covers(batchBytes, now);
