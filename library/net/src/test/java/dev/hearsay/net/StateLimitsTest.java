@@ -115,7 +115,7 @@ class StateLimitsTest {
         String said = Child.run(
                 "true", Filler.class, directory.resolve("state").toString(), "" + valueBytes, "" + secondsToLive);
 
-        assertTrue(said.contains("IllegalStateException: the shared state is full"), said);
+        assertTrue(said.contains("HearsayStateException: the shared state is full"), said);
         assertTrue(said.contains("all are read again"), said);
     }
 
