@@ -246,7 +246,11 @@ class FullDiskTest {
         CompletableFuture<@Nullable IOException> write(Entry entry) {
             CompletableFuture<@Nullable IOException> kept = new CompletableFuture<>();
             writer.changed(entry.id(), entry);
-            writer.whenKept(kept::complete);
+            if (entry.deleted()) {
+                writer.whenDeleted(kept::complete);
+            } else {
+                writer.whenKept(kept::complete);
+            }
             return kept;
         }
 
