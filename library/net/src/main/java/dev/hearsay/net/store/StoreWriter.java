@@ -312,7 +312,13 @@ public final class StoreWriter implements StateStore {
             new Answer(first.batch(), failed, failed).deliver();
             throw e;
         }
-        return (Answer) step;
+        Answer answer = (Answer) step;
+        if (answer.ofAll() != null) {
+            synchronized (queue) {
+                queue.onFailureReported(answer.batch(), System.nanoTime());
+            }
+        }
+        return answer;
     }
 
     /** Returns null or the failure. */

@@ -235,7 +235,6 @@ final class WriteQueue {
     /** Takes the result of a write, which is null for a success. */
     Step onResult(Write write, @Nullable IOException failure, long now) {
         upkeep.onWrite();
-        attemptNanos = now - write.batch.began;
         if (failure != null) {
             return write.isWhole() ? onRefused(write.batch, failure) : new Answer(write.batch, write.refusal, failure);
         }
@@ -264,6 +263,11 @@ final class WriteQueue {
         return deletions.isEmpty() || deletions.size() == unsaved.size()
                 ? new Answer(batch, refusal, refusal)
                 : new Write(batch, deletions, refusal);
+    }
+
+    /** Takes the time at which a round has done its writes and reported their failure. Its cost decides the rest. */
+    void onFailureReported(Batch batch, long now) {
+        attemptNanos = now - batch.began;
     }
 
     /** Ends the queue, after the last round or in place of one. */

@@ -94,7 +94,11 @@ final class VirtualWriter {
             return;
         }
         writing = null;
-        ((Answer) step).deliver();
+        Answer answer = (Answer) step;
+        if (answer.ofAll() != null) {
+            queue.onFailureReported(answer.batch(), now);
+        }
+        answer.deliver();
         if (upkeep.mayTidy(now)) {
             tidyings++;
             upkeep.onTidied(false, now);
