@@ -172,8 +172,7 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable
-        V get(String key);
+        @org.jspecify.annotations.Nullable V get(String key);
 
         /**
          * Returns a copy of all keys and values, ordered by key, without the values that the codec does not understand.
