@@ -107,8 +107,6 @@ public final class Demo {
     private void end(Path logs) {
         told.countDown();
         agents.forEach(DemoAgent::destroy);
-        // The shell of a freeze.
-        ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
         try {
             for (DemoAgent agent : agents) {
                 agent.awaitEnd();

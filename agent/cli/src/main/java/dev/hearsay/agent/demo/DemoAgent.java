@@ -52,6 +52,7 @@ final class DemoAgent {
     private volatile long started;
     private @Nullable Process process;
     private @Nullable RpcClient connection;
+    private volatile @Nullable Process freezer;
 
     /** Something that an agent can be asked. */
     interface Question<T> {
@@ -186,7 +187,7 @@ final class DemoAgent {
      */
     void freeze(int seconds) throws IOException {
         if (process != null && process.isAlive()) {
-            new ProcessBuilder(
+            freezer = new ProcessBuilder(
                             "sh",
                             "-c",
                             "kill -STOP $0; sleep $1; kill -CONT $0",
@@ -229,6 +230,11 @@ final class DemoAgent {
 
     /** Ends the process if it still runs. Does not wait. */
     void destroy() {
+        Process shell = freezer;
+        if (shell != null) {
+            shell.descendants().forEach(ProcessHandle::destroy);
+            shell.destroy();
+        }
         if (process != null) {
             process.destroyForcibly();
         }
