@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public final class ClusterCache<K, V> {
     private final long mark;
 
     private final @Nullable CacheTransaction transaction;
+    private final BooleanSupplier keepsLoad;
 
     ClusterCache(
             Entries<K, V> entries,
@@ -40,7 +42,8 @@ public final class ClusterCache<K, V> {
             Publisher publisher,
             RecentInvalidations recent,
             long mark,
-            @Nullable CacheTransaction transaction) {
+            @Nullable CacheTransaction transaction,
+            BooleanSupplier keepsLoad) {
         this.entries = entries;
         this.digest = digest;
         this.freshness = freshness;
@@ -48,10 +51,15 @@ public final class ClusterCache<K, V> {
         this.recent = recent;
         this.mark = mark;
         this.transaction = transaction;
+        this.keepsLoad = keepsLoad;
     }
 
     ClusterCache<K, V> view(long since, @Nullable CacheTransaction user) {
-        return new ClusterCache<>(entries, digest, freshness, publisher, recent, since, user);
+        return new ClusterCache<>(entries, digest, freshness, publisher, recent, since, user, keepsLoad);
+    }
+
+    ClusterCache<K, V> keepingLoadsIf(BooleanSupplier condition) {
+        return new ClusterCache<>(entries, digest, freshness, publisher, recent, mark, transaction, condition);
     }
 
     /** Returns the cached value, or null if there is none or it is still loading. */
@@ -200,9 +208,9 @@ public final class ClusterCache<K, V> {
     private Entries.Entry<V> newEntry(K key) {
         long identity = digest.of(key);
         Entries.Lease lease = entries.lease(key, identity);
-        boolean outdated = recent.hasSince(mark, entries.nameDigest(), identity);
+        boolean kept = !recent.hasSince(mark, entries.nameDigest(), identity) && keepsLoad.getAsBoolean();
         return new Entries.Entry<>(
-                outdated ? entries.revokedLease(key) : lease, transaction == null ? null : transaction.owner());
+                kept ? lease : entries.revokedLease(key), transaction == null ? null : transaction.owner());
     }
 
     private Entries.Entry<V> load(K key, Function<? super K, ? extends CompletionStage<V>> loader) {

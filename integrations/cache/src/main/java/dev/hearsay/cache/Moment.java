@@ -1,5 +1,7 @@
 package dev.hearsay.cache;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * A point in the order of the invalidations that an instance has seen. What was read from the source at that point is
  * current only if its key has not been invalidated since. Thread-safe.
@@ -18,6 +20,11 @@ public final class Moment {
     /** Returns the present. */
     public static Moment now(ClusterCaches caches) {
         return new Moment(caches, caches.mark());
+    }
+
+    /** Returns a view that neither keeps nor shares a load unless the condition holds at its begin. A hit does not ask. */
+    public static <K, V> ClusterCache<K, V> keepingLoadsIf(BooleanSupplier condition, ClusterCache<K, V> cache) {
+        return cache.keepingLoadsIf(condition);
     }
 
     /** Returns whether this is a moment of those caches. */

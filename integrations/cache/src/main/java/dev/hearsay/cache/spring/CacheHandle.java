@@ -73,7 +73,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         boolean first = !used;
         use(null);
         if (first && stored == null) {
-            miss = new Miss(key, view.beginLoad(key));
+            miss = new Miss(key, forLoads(view).beginLoad(key));
         }
         return stored;
     }
@@ -81,7 +81,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     @Override
     public <T> @Nullable T get(Object key, Callable<T> loader) {
         use(null);
-        Object stored = view().get(key, same -> {
+        Object stored = forLoads(view()).get(key, same -> {
             try {
                 return toStoreValue(loader.call());
             } catch (Exception e) {
@@ -102,7 +102,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
         use(null);
         CompletableFuture<Object> stored =
-                view().getAsync(key, same -> loader.get().thenApply(this::toStoreValue));
+                forLoads(view()).getAsync(key, same -> loader.get().thenApply(this::toStoreValue));
         evictIfUncommitted(key);
         return stored.thenApply(this::unwrap);
     }
@@ -120,15 +120,27 @@ final class CacheHandle extends AbstractValueAdaptingCache {
             }
             return;
         }
-        if (isUncommitted(ended)) {
-            view().invalidate(key);
-        } else if (since != null && ended == Outcome.COMMITTED && Transactions.current(caches) == null) {
-            // The commit has released the row's lock, so the next writer may have overtaken this one.
-            since.put(name, key, toStoreValue(value));
-        } else {
+        if (since == null) {
             view().put(key, toStoreValue(value));
+        } else {
+            putResult(key, toStoreValue(value), since, ended);
         }
         confirm();
+    }
+
+    /** Puts what an annotated method has returned. */
+    private void putResult(Object key, Object stored, Moment call, Outcome ended) {
+        // A session's rows may be as old as the session. A commit releases the row's lock to the next writer.
+        Moment opened = OpenSessions.opened(caches);
+        Moment since =
+                opened != null && HibernateSessions.holdRows() ? opened : ended == Outcome.COMMITTED ? call : null;
+        if (isUncommitted(ended) || !Transactions.canTrustReads(caches)) {
+            view().invalidate(key);
+        } else if (since != null && Transactions.current(caches) == null) {
+            since.put(name, key, stored);
+        } else {
+            view().put(key, stored);
+        }
     }
 
     @Override
@@ -202,6 +214,10 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         }
         Moment opened = OpenSessions.opened(caches);
         return opened == null ? cache : opened.cache(name);
+    }
+
+    private ClusterCache<Object, Object> forLoads(ClusterCache<Object, Object> view) {
+        return Moment.keepingLoadsIf(() -> Transactions.canTrustReads(caches), view);
     }
 
     private void confirm() {

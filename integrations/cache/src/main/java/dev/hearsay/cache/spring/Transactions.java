@@ -39,6 +39,21 @@ final class Transactions {
         return binding == null ? null : binding.transaction;
     }
 
+    /**
+     * Returns false if this thread may read what no commit will store: in the callbacks of a transaction that has ended,
+     * and in a session with changes that no transaction is going to flush.
+     */
+    static boolean canTrustReads(ClusterCaches caches) {
+        if (!PRESENT) {
+            return true;
+        }
+        if (Running.hasEnded()) {
+            return false;
+        }
+        Binding binding = Binding.current(caches);
+        return (binding != null && binding.followsHibernate) || !HibernateSessions.haveUnsavedChanges();
+    }
+
     /** Runs the action once after the commit and its invalidations, or at once without a transaction. */
     static void onceAfterCommit(Runnable action) {
         if (!PRESENT || !AfterCommit.register(action)) {
@@ -63,9 +78,55 @@ final class Transactions {
         @Override
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
             Binding binding = failure == null ? Binding.current(caches) : null;
-            if (binding != null && !binding.readOnly && transaction.isNewTransaction()) {
-                binding.followsHibernate = HibernateCommits.afterFlush(manager, () -> binding.committing = true);
+            if (binding != null && transaction.isNewTransaction()) {
+                Running.add(transaction, binding);
+                binding.followsHibernate =
+                        !binding.readOnly && HibernateCommits.afterFlush(manager, () -> binding.committing = true);
             }
+        }
+
+        @Override
+        public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+            Running.remove(transaction);
+        }
+
+        @Override
+        public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+            Running.remove(transaction);
+        }
+    }
+
+    /**
+     * A transaction of this thread, until its last callback has returned. The callbacks still use its session, and a
+     * {@code @Transactional} method that they call joins it and reports a commit that never happens.
+     */
+    private record Running(
+            TransactionExecution execution,
+            Binding binding,
+            @Nullable Running outer) {
+        private static final ThreadLocal<@Nullable Running> INNERMOST = new ThreadLocal<>();
+
+        static void add(TransactionExecution execution, Binding binding) {
+            INNERMOST.set(new Running(execution, binding, innermost()));
+        }
+
+        static void remove(TransactionExecution execution) {
+            Running running = innermost();
+            INNERMOST.set(running != null && running.execution == execution ? running.outer : running);
+        }
+
+        static boolean hasEnded() {
+            Running running = innermost();
+            return running != null && running.binding.ended;
+        }
+
+        /** Another listener that throws can keep Spring from reporting an end. */
+        private static @Nullable Running innermost() {
+            Running running = INNERMOST.get();
+            while (running != null && running.execution.isCompleted()) {
+                running = running.outer;
+            }
+            return running;
         }
     }
 
@@ -80,6 +141,7 @@ final class Transactions {
 
         private boolean followsHibernate;
         private boolean partlyRolledBack;
+        private boolean ended;
 
         private Binding(ClusterCaches caches) {
             this.caches = caches;
@@ -132,6 +194,7 @@ final class Transactions {
         /** Callbacks after the completion may begin another transaction, which does not suspend this one. */
         @Override
         public void beforeCompletion() {
+            ended = true;
             suspend();
         }
 

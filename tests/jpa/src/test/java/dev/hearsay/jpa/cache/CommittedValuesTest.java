@@ -401,6 +401,148 @@ class CommittedValuesTest {
         patiently().until(() -> inWebRequest(() -> row.read(0)).equals(String.valueOf(NEW)) && row.isCached(0));
     }
 
+    /** A call that stores the price which the thread's session has. */
+    enum Store {
+        LOAD,
+        LOAD_IN_SYNC,
+        LOAD_FUTURE,
+        LOAD_IN_READ_ONLY,
+        LOAD_AROUND_READ_ONLY,
+        PUT;
+
+        int call(Row row) {
+            IntSupplier price = () -> row.item(0).price;
+            Transaction transaction = bean(0, Transaction.class);
+            return switch (this) {
+                case LOAD -> row.read(0);
+                case LOAD_IN_SYNC -> annotated(0).loadInSync(row.cache, row.id, price);
+                case LOAD_FUTURE ->
+                    annotated(0).loadFuture(row.cache, row.id, price).join();
+                case LOAD_IN_READ_ONLY -> transaction.read(() -> row.read(0));
+                case LOAD_AROUND_READ_ONLY -> annotated(0).load(row.cache, row.id, () -> transaction.read(price));
+                case PUT -> annotated(0).put(row.cache, row.id, price);
+            };
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSessionCachesOnlyWithoutUnsavedChanges(Store store) throws IOException {
+        Row changed = new Row();
+        Row saved = new Row();
+
+        inWebRequest(() -> {
+            changed.item(0).price = NEW;
+            return store.call(changed);
+        });
+        inWebRequest(() -> {
+            bean(0, Transaction.class).run(() -> saved.item(0).price = NEW);
+            return store.call(saved);
+        });
+
+        changed.assertBothRead(OLD);
+        assertThat(saved.isCached(0)).isTrue();
+        saved.assertBothRead(NEW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "field", "collection", "insert", "delete"})
+    void aReadOnlyTransactionInAnOpenSessionCachesOnlyWithoutChanges(String change) throws IOException {
+        Row row = new Row();
+        Row other = new Row();
+
+        inWebRequest(() -> bean(0, Transaction.class).read(() -> {
+            Item item = other.item(0);
+            assertThat(item.tags).isEmpty();
+            switch (change) {
+                case "field" -> item.price = NEW;
+                case "collection" -> item.tags.add("sale");
+                case "insert" -> {
+                    Item added = new Item();
+                    added.id = IDS.incrementAndGet();
+                    bean(0, Shop.Rows.class).entities.persist(added);
+                }
+                case "delete" -> bean(0, Shop.Rows.class).entities.remove(item);
+                default -> {}
+            }
+            return row.read(0);
+        }));
+
+        assertThat(row.isCached(0)).isEqualTo(change.equals("nothing"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSessionThatIsOlderThanAWriteDoesNotCacheItsPut(Place place) throws IOException {
+        Row row = new Row();
+        Row refreshed = new Row();
+
+        inWebRequest(() -> {
+            readAndBeOvertaken(row);
+            readAndBeOvertaken(refreshed);
+            // Hibernate sees no change, and sends no update.
+            row.call(0, Annotation.PUT, place, () -> row.item(0).price = OLD);
+            return Store.PUT.call(refreshed);
+        });
+
+        row.assertBothRead(NEW);
+        refreshed.assertBothRead(NEW);
+    }
+
+    @Test
+    void aSessionWithoutRowsCachesEachPut() throws IOException {
+        Row row = new Row();
+        inWebRequest(() ->
+                annotated(0).put(row.cache, row.id, () -> OLD) + annotated(0).put(row.cache, row.id, () -> OLD));
+        assertThat(row.isCached(0)).isTrue();
+    }
+
+    /** The listener's call joins the completed transaction, so nothing commits its write. */
+    @ParameterizedTest
+    @CsvSource({"SAME_METHOD,false", "SAME_METHOD,true", "INSIDE,false", "AROUND,false"})
+    void aListenerAfterTheCommitDoesNotCacheItsPut(Place place, boolean web) throws IOException {
+        Row row = new Row();
+        IntSupplier work = () -> bean(0, Transaction.class)
+                .run(() -> afterCommit(() -> row.call(0, Annotation.PUT, place, () -> row.item(0).price = NEW)));
+
+        if (web) {
+            inWebRequest(work);
+        } else {
+            onAnotherThread(work);
+        }
+
+        row.assertBothRead(OLD);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aListenerAfterTheCommitCachesOnlyInANewTransaction(Store store) {
+        Row row = new Row();
+        Row inNew = new Row();
+        Row later = new Row();
+        Transaction transaction = bean(0, Transaction.class);
+
+        transaction.run(() -> {
+            readAndBeOvertaken(row);
+            return afterCommit(() -> transaction.runInNew(() -> inNew.read(0)) + store.call(row) + store.call(row));
+        });
+        store.call(later);
+
+        row.assertBothRead(NEW);
+        assertThat(List.of(inNew, later)).allMatch(each -> each.isCached(0));
+    }
+
+    private static int afterCommit(IntSupplier listener) {
+        INSTANCES.get(0).publishEvent(new Shop.Committed(listener));
+        return 0;
+    }
+
+    /** The writer is on the same instance, so that no late eviction hides an old value. */
+    private static void readAndBeOvertaken(Row row) {
+        row.item(0);
+        onAnotherThread(() -> row.call(0, Annotation.EVICT, Place.SAME_METHOD, () -> row.item(0).price = NEW));
+    }
+
     private static String inWebRequest(IntSupplier body) throws IOException {
         bean(0, Shop.Web.class).body = body;
         String port = INSTANCES.get(0).getEnvironment().getProperty("local.server.port");

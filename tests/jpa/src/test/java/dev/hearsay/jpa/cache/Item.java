@@ -1,7 +1,10 @@
 package dev.hearsay.jpa.cache;
 
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import java.util.HashSet;
+import java.util.Set;
 
 @Entity
 public class Item {
@@ -15,4 +18,7 @@ public class Item {
 
     /** Makes the commit wait for the test's advisory lock. */
     boolean held;
+
+    @ElementCollection
+    Set<String> tags = new HashSet<>();
 }

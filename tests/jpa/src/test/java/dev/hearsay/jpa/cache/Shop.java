@@ -3,6 +3,7 @@ package dev.hearsay.jpa.cache;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -18,7 +19,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -57,6 +60,11 @@ class Shop {
         @Cacheable(key = "#id", sync = true)
         public int loadInSync(String cache, long id, IntSupplier body) {
             return body.getAsInt();
+        }
+
+        @Cacheable(key = "#id", sync = true)
+        public CompletableFuture<Integer> loadFuture(String cache, long id, IntSupplier body) {
+            return CompletableFuture.completedFuture(body.getAsInt());
         }
 
         @CachePut(key = "#id")
@@ -120,7 +128,24 @@ class Shop {
         }
     }
 
+    record Committed(IntSupplier listener) {}
+
     static class Transaction {
+        @TransactionalEventListener
+        public void on(Committed event) {
+            var unused = event.listener().getAsInt();
+        }
+
+        @Transactional(readOnly = true)
+        public int read(IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public int runInNew(IntSupplier body) {
+            return body.getAsInt();
+        }
+
         @Transactional
         public int run(IntSupplier body) {
             return body.getAsInt();
