@@ -27,6 +27,9 @@ final class ServiceRegistration extends LifecycleStep
         implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
     private static final Logger log = LoggerFactory.getLogger(ServiceRegistration.class);
 
+    /** A probe has timed out long before. */
+    private static final Duration SLOW_CHECK = Duration.ofSeconds(5);
+
     private final Cluster cluster;
     private final ApplicationContext context;
     private final LocalService local;
@@ -87,7 +90,17 @@ final class ServiceRegistration extends LifecycleStep
     /** Holds no lock while the indicators run, so that one that hangs cannot delay the shutdown. */
     private void checkGroup() {
         ReadinessGroup checked = group;
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        var unused = answered.orTimeout(SLOW_CHECK.toNanos(), TimeUnit.NANOSECONDS)
+                .exceptionally(timeout -> {
+                    log.warn(
+                            "The readiness group has not answered for {} s, so this instance leaves its entities to others",
+                            SLOW_CHECK.toSeconds());
+                    acceptTraffic(false);
+                    return null;
+                });
         boolean up = checked == null || checked.isUp();
+        answered.complete(null);
         synchronized (this) {
             groupUp = up;
             try {

@@ -11,6 +11,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.service.Service;
 import java.time.Duration;
 import java.util.List;
@@ -128,6 +129,21 @@ class BeforeJoinTest {
                         findingSeedsBy(way),
                         cluster -> get(cluster.leases().tryClaim("migration")).isPresent())
                 .run(context -> assertThat(context.getBean(Early.class).result).isEqualTo(false));
+    }
+
+    @Test
+    void aConstructorsRequestToAKeyWaitsForTheJoinBeforeItsTimeoutBegins() {
+        RequestType<byte[], byte[]> type = RequestType.of("read");
+        inConstructor(seeded, cluster -> {
+                    var entities = cluster.entities("lot", key -> key)
+                            .onRequest(type, (lot, row) -> row)
+                            .build();
+                    var reply = entities.request("1", type, new byte[0]);
+                    boolean joined = !cluster.lifecycle().phase().arriving();
+                    get(reply);
+                    return joined;
+                })
+                .run(context -> assertThat(context.getBean(Early.class).result).isEqualTo(true));
     }
 
     private static Arguments call(String name, Function<Cluster, CompletableFuture<?>> body) {

@@ -9,13 +9,18 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +94,38 @@ class RegistrationTest {
                         await().atMost(Duration.ofMinutes(1))
                                 .until(() -> services.names().isEmpty() != ready);
                     }
+                });
+    }
+
+    @Test
+    @Tag("slow")
+    void an_instance_whose_indicator_hangs_is_unready_until_that_answers() {
+        Semaphore database = new Semaphore(1);
+        HealthIndicator indicator = () -> {
+            database.acquireUninterruptibly();
+            database.release();
+            return Health.up().build();
+        };
+        web.withConfiguration(AutoConfigurations.of(
+                        ApplicationAvailabilityAutoConfiguration.class,
+                        HealthContributorAutoConfiguration.class,
+                        HealthEndpointAutoConfiguration.class))
+                .withBean("database", HealthIndicator.class, () -> indicator)
+                .withPropertyValues(
+                        "management.endpoint.health.group.readiness.include=database",
+                        "hearsay.registration.readiness-interval=20ms")
+                .run(context -> {
+                    Cluster cluster = context.getBean(Cluster.class);
+                    var unused = cluster.entities("lot", key -> key)
+                            .onRequest(RequestType.of("read"), (lot, row) -> row)
+                            .build();
+                    Callable<String> holds = () -> cluster.self().tags().getOrDefault(Partitions.HOLDS_TAG, "!");
+                    AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
+                    await().until(holds, tag -> !tag.startsWith("!"));
+                    database.acquire();
+                    await().atMost(Duration.ofMinutes(1)).until(holds, tag -> tag.startsWith("!unready"));
+                    database.release();
+                    await().until(holds, tag -> !tag.startsWith("!"));
                 });
     }
 

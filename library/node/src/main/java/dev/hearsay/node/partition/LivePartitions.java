@@ -368,6 +368,8 @@ final class LivePartitions implements Partitions {
         requireNonNull(type, "type is null");
         requireNonNull(payload, "payload is null");
         host.context().lifecycle().beginJoin();
+        // A key has no owner before the join, which may outlast the request's timeout.
+        host.context().lifecycle().beforeRead();
         return closed
                 ? CompletableFuture.failedFuture(
                         new HearsayStateException(Verdict.REFUSED, new Subject(name) + " are closed"))
