@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  *     }
  *
  *     RequestType<String, String> flag = RequestType.of("flag", Codec.TEXT, Codec.TEXT);
- *     cluster.onRequest(flag, request -> flags.get(request.payload()));
+ *     cluster.onRequest(flag, request -> flags.get(request.payload())); // null arrives as ""
  *     System.out.println(cluster.request("orders-0", flag, "checkout").join());
  * }
  * }</pre>

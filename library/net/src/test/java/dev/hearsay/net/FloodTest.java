@@ -6,6 +6,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.Promises;
@@ -37,6 +38,9 @@ class FloodTest {
         PUBLISH,
         EVENT,
         WRITE,
+        BULK_WRITE,
+        CLAIM,
+        CATCH_UP,
         REGISTER_UPDATE,
         QUESTION
     }
@@ -147,8 +151,16 @@ class FloodTest {
                 case WRITE -> member.state().map("rows", Codec.BYTES).put(key, payload);
                 case REGISTER_UPDATE ->
                     member.state().register("row", Codec.BYTES).update(values -> payload);
+                case BULK_WRITE -> member.state().map("batches", Codec.BYTES).putAll(batchOf(payload));
+                case CLAIM -> member.leases().tryClaim(key).thenAccept(claim -> claim.ifPresent(Claim::close));
+                case CATCH_UP -> member.state().caughtUp("b");
                 case QUESTION -> member.coordinates();
             };
+        }
+
+        /** Large payloads make a batch of several slices. */
+        private static Map<String, byte[]> batchOf(byte[] payload) {
+            return Map.of("first", payload, "second", payload, "third", payload);
         }
 
         private void onEnd(Call call, Throwable failure) {

@@ -38,8 +38,8 @@ class EntranceRuleTest {
             # These continue a call that has been admitted, or has ended.
             RegisterUpdates.write Promises.run
             # These have no payload, and wait for an event or for other members. The loop's queue is the least of their wait.
-            NodeLifecycle.ready NodeLeases.ready NodePool.joined LivePartitions.loaded SyncProgress.caughtUp LoopTime.after
-            NodeLeases.request NodeCooldowns.confirm Joins.join NodePool.isGone NodeConditions.examinePool
+            NodeLifecycle.ready NodeLeases.ready NodePool.joined LivePartitions.loaded LoopTime.after
+            NodeCooldowns.confirm Joins.join NodePool.isGone NodeConditions.examinePool
             """;
 
     private final Set<JavaCodeUnit> visited = new HashSet<>();

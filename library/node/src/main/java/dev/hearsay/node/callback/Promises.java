@@ -201,6 +201,12 @@ public final class Promises {
         return posted;
     }
 
+    /** Ends the count of a call that has {@linkplain Entrance#enter entered} when its future completes. Returns that future. */
+    public <T> CompletableFuture<T> leaveWhenDone(CompletableFuture<T> promise, Kind kind, long contentBytes) {
+        var unused = outcome(promise).whenComplete((value, failure) -> entrance.leave(kind, contentBytes));
+        return promise;
+    }
+
     /** Reads from the node on its loop, and completes with the answer. */
     public <T> CompletableFuture<T> ask(BiFunction<Node, Long, T> question) {
         CompletableFuture<T> result = make();

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -245,7 +246,13 @@ public final class NodeLeases implements Leases, HandsOver {
             LongConsumer begin) {
         context.lifecycle().requireJoin();
         long id = driver.newId();
-        CompletableFuture<T> result = context.promises().make(() -> loop.command(() -> driver.release(id)));
+        AtomicBoolean opened = new AtomicBoolean();
+        CompletableFuture<T> result = context.promises().make(() -> {
+            // A refused call must leave nothing in the loop's queue.
+            if (opened.get()) {
+                loop.command(() -> driver.release(id));
+            }
+        });
         Requester requester = new Requester() {
             @Override
             public void onGranted(Handle handle) {
@@ -269,7 +276,8 @@ public final class NodeLeases implements Leases, HandsOver {
                 context.promises().fail(result, failure);
             }
         };
-        loop.command(() -> {
+        context.promises().post(result, names.stream().mapToLong(String::length).sum(), () -> {
+            opened.set(true);
             if (!result.isDone()) {
                 driver.open(id, names, requester);
                 if (waits && timeout == FOREVER) {

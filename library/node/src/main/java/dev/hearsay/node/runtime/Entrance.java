@@ -27,12 +27,16 @@ public final class Entrance {
     /** The kinds of calls, each with the heap that one call takes besides its content. */
     public enum Kind {
         WRITE(400),
+        /** A {@code putAll}. It counts until it ends, because its later slices wait for the network and the disk. */
+        BULK_WRITE(400),
         /** An update of a register. What its function has captured cannot be measured, so this assumes the largest value. */
         UPDATE(64 << 10),
         /** To a member, a key or an entity. */
         REQUEST(600),
         /** The weight of a message includes its overhead. */
         PUBLISH(0),
+        /** A wait for another member, which counts until it ends. */
+        WAIT(1_000),
         /** Any other call, such as an event, a query or a change of tags. */
         COMMAND(1_000);
 
@@ -40,6 +44,10 @@ public final class Entrance {
 
         Kind(int overheadBytes) {
             this.overheadBytes = overheadBytes;
+        }
+
+        private boolean isWrite() {
+            return this == WRITE || this == BULK_WRITE;
         }
     }
 
@@ -65,8 +73,8 @@ public final class Entrance {
     /** Counts a call until {@link #leave}, or returns false if there is no room for it. A write may wait first. */
     public boolean enter(Kind kind, long contentBytes) {
         long counted = counted(kind, contentBytes);
-        if (kind == Kind.WRITE) {
-            awaitRoom(counted);
+        if (kind.isWrite()) {
+            awaitRoom(kind, counted);
         }
         if (!hasRoom(kind, counted)) {
             return false;
@@ -78,7 +86,7 @@ public final class Entrance {
     /** Ends the count of a call, or of several whose kind has no overhead. */
     public void leave(Kind kind, long contentBytes) {
         bytes[kind.ordinal()].addAndGet(-counted(kind, contentBytes));
-        if (kind == Kind.WRITE) {
+        if (kind.isWrite()) {
             writesTaken.incrementAndGet();
         }
     }
@@ -90,7 +98,7 @@ public final class Entrance {
 
     private long counted(Kind kind, long contentBytes) {
         // One huge putAll must not have other writers refused.
-        return kind.overheadBytes + (kind == Kind.WRITE ? Math.min(contentBytes, shareBytes / 2) : contentBytes);
+        return kind.overheadBytes + (kind.isWrite() ? Math.min(contentBytes, shareBytes / 2) : contentBytes);
     }
 
     private boolean hasRoom(Kind kind, long counted) {
@@ -106,8 +114,8 @@ public final class Entrance {
         return total;
     }
 
-    private void awaitRoom(long counted) {
-        for (int idle = 0; bytes[Kind.WRITE.ordinal()].get() > shareBytes || !hasRoom(Kind.WRITE, counted); ) {
+    private void awaitRoom(Kind kind, long counted) {
+        for (int idle = 0; bytes[kind.ordinal()].get() > shareBytes || !hasRoom(kind, counted); ) {
             long before = writesTaken.get();
             if (before == stalledAt || !pause.getAsBoolean()) {
                 return;

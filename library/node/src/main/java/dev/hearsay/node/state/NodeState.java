@@ -15,6 +15,8 @@ import dev.hearsay.api.State.SharedSet;
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateView;
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.Quarantine;
@@ -22,6 +24,7 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.Entrance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -156,12 +159,21 @@ public final class NodeState implements State, Feature {
 
     @Override
     public CompletableFuture<Void> caughtUp() {
-        return state.caughtUp();
+        return admit(state::caughtUp);
     }
 
     @Override
     public CompletableFuture<Void> caughtUp(String member) {
-        return state.caughtUp(member);
+        requireNonNull(member, "member is null");
+        return admit(() -> state.caughtUp(member));
+    }
+
+    /** Only the application's waits can be refused. The node's own fetches must go on during a flood. */
+    private CompletableFuture<Void> admit(Supplier<CompletableFuture<Void>> wait) {
+        Entrance entrance = context.promises().entrance();
+        return entrance.enter(Entrance.Kind.WAIT, 0)
+                ? context.promises().leaveWhenDone(wait.get(), Entrance.Kind.WAIT, 0)
+                : CompletableFuture.failedFuture(new HearsayStateException(Verdict.NOT_NOW, entrance.refusal()));
     }
 
     @Override

@@ -154,7 +154,12 @@ final class StateWriter {
             long bytes = all.stream()
                     .mapToLong(put -> Entry.OVERHEAD_BYTES + put.contentBytes())
                     .sum();
-            return enter(bytes, new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise));
+            Call<Void> call = new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise);
+            if (!context.promises().entrance().enter(Entrance.Kind.BULK_WRITE, bytes)) {
+                return false;
+            }
+            var unused = context.promises().leaveWhenDone(promise, Entrance.Kind.BULK_WRITE, bytes);
+            return enter(0, call);
         });
     }
 
