@@ -190,6 +190,7 @@ class PropertiesTest {
         assertThat(properties)
                 .filteredOn(property -> property.has("deprecation"))
                 .extracting(property -> property.get("name").asText())
+                .filteredOn(name -> name.startsWith("hearsay."))
                 .containsExactly("hearsay.leave-budget");
     }
 

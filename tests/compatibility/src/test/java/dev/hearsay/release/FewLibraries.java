@@ -31,7 +31,9 @@ public final class FewLibraries implements Callable<String> {
         try {
             return "answers: " + cluster.query(request).get().answers().size();
         } catch (ExecutionException e) {
-            return String.valueOf(e.getCause());
+            return e.getCause() instanceof IllegalArgumentException wrong
+                    ? IllegalArgumentException.class.getName() + ": " + wrong.getMessage()
+                    : String.valueOf(e.getCause());
         }
     }
 }
