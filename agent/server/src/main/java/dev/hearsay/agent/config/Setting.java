@@ -346,8 +346,11 @@ public enum Setting {
     PHI_ACCEPTABLE_PAUSE(time("phi_acceptable_pause", "3s")
             .rule(HeartbeatConfig.DEFAULTS::withAcceptablePause)
             .key("With detector=heartbeat: a silence to tolerate, such as a garbage collection.")),
-    STATE(onOff("state", true)
-            .flag("-state", "Takes part in the state that all members share: facts, maps, sets, counters, registers.")),
+    STATE(
+            onOff("state", true)
+                    .flag(
+                            "-state",
+                            "Takes part in the state that all members share: maps, sets, counters, registers, per-member values.")),
     STATE_FILE(file("state_file")
             .flag("-state-file", "FILE", "Saves shared state in this file.")
             .example("/var/lib/hearsay/state")),

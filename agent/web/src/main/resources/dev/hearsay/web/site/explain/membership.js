@@ -42,6 +42,7 @@ export const membership = {
   id: "membership",
   figures: ["trusting", "suspecting", "failing"],
   legend: [["ping", "legend.ping"], ["ack", "legend.ack"], ["indirect", "legend.indirect"], ["news", "legend.rumor"]],
+  note: "membership.note",
   Stage: Closeup,
   begin: () => ({
     runs: [{ settings: { protocol: "swim", n: N, fanout: 3, interval: 1000, latency: 90, loss: 0, seed: 1 }, stage: { layout: "ring" } }],

@@ -138,6 +138,7 @@ export default {
   "membership.trusting": "think it is alive",
   "membership.suspecting": "suspect it",
   "membership.failing": "think it has failed",
+  "membership.note": "A member’s color shows what it thinks of the silent one.",
   "membership.calm": "Every ping gets its answer.",
   "membership.frozen": "Member {member} freezes, as in a long garbage collection. Nobody knows yet.",
   "membership.crashed": "Member {member} crashes. Nobody knows yet.",
@@ -162,7 +163,7 @@ export default {
 
   "split.title": "Split, and merge again",
   "split.text": "Each member has its own copy of a counter. When the network splits, both sides keep counting, and they disagree.",
-  "split.text2": "A member raises only its own share, and reads the sum of all shares. So when the sides meet, anti-entropy merges them, and no addition is lost or counted twice. Such a type is a CRDT.",
+  "split.text2": "A member raises only its own share, and reads the sum of all shares. So when the sides meet, anti-entropy merges them, and no addition is lost or counted twice. This is a conflict-free replicated data type (CRDT).",
   "split.cut": "Split the network",
   "split.heal": "Heal the network",
   "split.addleft": "+1 left",

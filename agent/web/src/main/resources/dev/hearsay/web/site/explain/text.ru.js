@@ -138,6 +138,7 @@ export default {
   "membership.trusting": "считают живым",
   "membership.suspecting": "подозревают",
   "membership.failing": "считают отказавшим",
+  "membership.note": "Цвет участника показывает, что он думает о молчащем.",
   "membership.calm": "На каждый пинг приходит ответ.",
   "membership.frozen": "Участник {member} замер, как при долгой сборке мусора. Пока никто об этом не знает.",
   "membership.crashed": "Участник {member} упал. Пока никто об этом не знает.",
