@@ -3,6 +3,7 @@ package dev.hearsay.cache;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.internal.ProtocolHandler;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestType;
@@ -86,7 +87,9 @@ final class Confirmer {
                     List.copyOf(failures.keySet()),
                     first instanceof NoHandlerException
                             ? "'" + failures.firstKey() + "' runs a release before 0.6, or its caches are not open"
-                            : String.valueOf(first.getMessage()));
+                            : String.valueOf(first.getMessage()),
+                    failures.values().stream()
+                            .allMatch(each -> each instanceof HearsayFailure own && own.retryMayHelp()));
         }
     }
 

@@ -8,10 +8,12 @@ public final class UnconfirmedInvalidationException extends RuntimeException imp
     private static final long serialVersionUID = 1L;
 
     private final String[] members;
+    private final boolean retryMayHelp;
 
-    UnconfirmedInvalidationException(List<String> members, String reason) {
+    UnconfirmedInvalidationException(List<String> members, String reason, boolean retryMayHelp) {
         super("invalidations were applied here, but not confirmed by " + members + ": " + reason);
         this.members = members.toArray(String[]::new);
+        this.retryMayHelp = retryMayHelp;
     }
 
     /** Returns the sorted names of the members that have not confirmed. Immutable. */
@@ -25,9 +27,9 @@ public final class UnconfirmedInvalidationException extends RuntimeException imp
         return true;
     }
 
-    /** Returns true. */
+    /** Returns false if this member is closed, or an instance cannot confirm at all. */
     @Override
     public boolean retryMayHelp() {
-        return true;
+        return retryMayHelp;
     }
 }

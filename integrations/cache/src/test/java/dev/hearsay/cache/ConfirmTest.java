@@ -3,10 +3,12 @@ package dev.hearsay.cache;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +68,29 @@ class ConfirmTest {
         app.legacyBuilder(2).start();
         sim.run(ofSeconds(1));
         assertTrue(failedConfirmation().getMessage().contains("'n2' runs a release before 0.6"));
+    }
+
+    @Test
+    void failedConfirmationHasInvalidatedAndSucceedsLater() {
+        app.read(1, 1);
+        sim.pause(2);
+        HearsayFailure failure = failedConfirmation();
+        assertTrue(failure.mayHaveTakenEffect() && failure.retryMayHelp());
+        assertEquals(1, app.read(1, 1));
+        sim.resume(2).await(app.caches.get(0).confirm(), ofSeconds(1));
+    }
+
+    @Test
+    void confirmationThatACloseCutsShortCannotBeRepeated() {
+        sim.pause(2);
+        app.change(0, 1);
+        var call = app.caches.get(0).confirm(ofSeconds(60));
+        sim.cluster(0).gracefulLeave().timeout(ofSeconds(1));
+        sim.cluster(0).close();
+        HearsayFailure failure = sim.await(call.handle((done, thrown) -> HearsayFailure.of(thrown)), ofSeconds(5))
+                .orElseThrow();
+        assertTrue(failure.mayHaveTakenEffect());
+        assertFalse(failure.retryMayHelp());
     }
 
     private UnconfirmedInvalidationException failedConfirmation() {

@@ -95,7 +95,7 @@ final class Finishing extends WaitingCall<FinalModel> {
             release(enlistment);
             // Making another final model beside one that exists would break the promise.
             if (trainers.finished.contains(leader) && isLate() && downloads > MAX_RETRIES + trainers.finished.size()) {
-                result.completeExceptionally(failure);
+                giveUp(failure);
             } else {
                 after(RETRY, this::look);
             }
@@ -239,7 +239,7 @@ final class Finishing extends WaitingCall<FinalModel> {
         then(cluster.request(made.members().get(index), Standing.ASK, model.name), failure -> next.run(), standing -> {
             if (standing.role() == Role.FINISHED && standing.checksum() != checksum) {
                 // This member was paused just as it confirmed, and the others went on without it.
-                adopt(made.members().get(index), standing, result::completeExceptionally);
+                adopt(made.members().get(index), standing, this::giveUp);
             } else if (standing.role() == Role.FINISHED || standing.role() == Role.ABSENT) {
                 next.run();
             } else {

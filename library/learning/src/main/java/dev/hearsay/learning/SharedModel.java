@@ -136,8 +136,8 @@ public final class SharedModel {
      * this copy counts for those who train on. A member that calls too late gets the same model, without a part in it. Each side of a
      * network split can make its own, unless {@code minMembers} is more than half of the trainers.
      *
-     * <p>After a failure or a cancellation, the member may train on or call again. Others may have fetched its model by then,
-     * even if the failure is that of a download, which has no effect of its own. After success, only the same call may be repeated.
+     * <p>After a failure or a cancellation, the member may train on or call again. Others may have fetched its model by then.
+     * After success, only the same call may be repeated.
      *
      * @param samples as for {@link #average}; 0 if the copy is that method's last result
      * @param limit how long to wait for other trainers, from zero to 30 days. Transfers take their own time

@@ -1,7 +1,9 @@
 package dev.hearsay.learning;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.internal.NodeTime;
+import dev.hearsay.api.internal.Refusals;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -37,6 +39,14 @@ abstract class WaitingCall<R> {
             onEnd.run();
         });
         after(POLL, firstStep);
+    }
+
+    /** Ends the call with a download's failure. The download has had no effect, but this member's offer has. */
+    final void giveUp(Throwable failure) {
+        result.completeExceptionally(
+                failure instanceof HearsayFailure && failure instanceof RuntimeException own
+                        ? Refusals.ofRest(own)
+                        : failure);
     }
 
     final boolean isLate() {

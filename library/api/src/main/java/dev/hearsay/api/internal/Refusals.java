@@ -2,6 +2,8 @@ package dev.hearsay.api.internal;
 
 import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.StoreOverrun;
+import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.RequestException;
 import dev.hearsay.core.NoRoom;
 import dev.hearsay.core.state.StateOverrun;
 import java.util.NoSuchElementException;
@@ -18,13 +20,19 @@ public final class Refusals {
         return refusal instanceof HearsayFailure ? refusal : convert(refusal, Verdict.NOT_NOW, Verdict.REFUSED);
     }
 
-    /** Returns the failure of a bulk write, of which a part has been applied. */
+    /** Returns the failure of a call whose earlier steps have taken effect, such as a bulk write. */
     public static RuntimeException ofRest(RuntimeException refusal) {
         if (refusal instanceof HearsayFailure failure && failure.mayHaveTakenEffect()) {
             return refusal;
         }
+        String message = String.valueOf(refusal.getMessage());
+        if (refusal instanceof RequestException request) {
+            return request instanceof MemberUnreachableException
+                    ? new MemberUnreachableException(request.member(), message, true)
+                    : new RequestException(request.member(), message);
+        }
         return refusal instanceof StoreOverrun
-                ? new StoreOverrun(String.valueOf(refusal.getMessage()), true)
+                ? new StoreOverrun(message, true)
                 : convert(refusal, Verdict.UNCONFIRMED, Verdict.ABANDONED);
     }
 
@@ -39,8 +47,9 @@ public final class Refusals {
             // A service or check may be registered later.
             failure = new HearsayNoSuchElementException(passing, message);
         } else {
-            failure = new HearsayStateException(
-                    refusal instanceof NoRoom ? passing : lasting, message, refusal.getCause());
+            boolean mayPass =
+                    refusal instanceof NoRoom || (refusal instanceof HearsayFailure own && own.retryMayHelp());
+            failure = new HearsayStateException(mayPass ? passing : lasting, message, refusal.getCause());
         }
         failure.setStackTrace(refusal.getStackTrace());
         return failure;

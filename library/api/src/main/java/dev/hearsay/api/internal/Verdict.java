@@ -13,11 +13,19 @@ public enum Verdict {
     /** The call may have taken effect, and a retry fails too: the member has closed in the middle of it. */
     ABANDONED(true, false);
 
-    final boolean mayHaveTakenEffect;
-    final boolean retryMayHelp;
+    public final boolean mayHaveTakenEffect;
+    public final boolean retryMayHelp;
 
     Verdict(boolean mayHaveTakenEffect, boolean retryMayHelp) {
         this.mayHaveTakenEffect = mayHaveTakenEffect;
         this.retryMayHelp = retryMayHelp;
+    }
+
+    /** Returns the verdict that gives these answers. */
+    public static Verdict of(boolean mayHaveTakenEffect, boolean retryMayHelp) {
+        if (mayHaveTakenEffect) {
+            return retryMayHelp ? UNCONFIRMED : ABANDONED;
+        }
+        return retryMayHelp ? NOT_NOW : REFUSED;
     }
 }

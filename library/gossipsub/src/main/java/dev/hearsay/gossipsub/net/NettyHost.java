@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.Multiaddr;
@@ -283,7 +284,8 @@ public final class NettyHost implements Host {
         TimedReply<T> timed = new TimedReply<>(result, reply);
         Call call = session == null ? null : begin.apply(session, timed);
         if (call == null) {
-            execute(() -> reply.failed(session == null ? "not connected" : "too many requests wait for that peer"));
+            execute(() -> reply.failed(
+                    Verdict.NOT_NOW, session == null ? "not connected" : "too many requests wait for that peer"));
         } else {
             timed.timer = loop.schedule(
                     guarded(() -> call.fail("no answer within " + Durations.text(Duration.ofNanos(timeoutNanos)))),

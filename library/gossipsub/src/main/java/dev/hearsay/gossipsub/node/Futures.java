@@ -1,5 +1,6 @@
 package dev.hearsay.gossipsub.node;
 
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.gossipsub.PeerException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -39,7 +40,7 @@ final class Futures {
         CompletableFuture<T> future = host.future();
         synchronized (this) {
             if (closed) {
-                future.completeExceptionally(new PeerException(CLOSED, null, false, false));
+                future.completeExceptionally(failure(Verdict.REFUSED, CLOSED));
             } else {
                 pending.add(future);
             }
@@ -51,12 +52,16 @@ final class Futures {
         settle(future, () -> future.complete(value));
     }
 
-    void fail(CompletableFuture<?> future, String message) {
-        settle(future, () -> future.completeExceptionally(new PeerException(message)));
+    void fail(CompletableFuture<?> future, Verdict verdict, String message) {
+        settle(future, () -> future.completeExceptionally(failure(verdict, message)));
     }
 
-    /** Returns a reply that settles the future. A failure reads "{@code what}: cause". */
-    <V, T> Reply<V> reply(CompletableFuture<T> future, Function<V, T> convert, Supplier<String> what) {
+    private static PeerException failure(Verdict verdict, String message) {
+        return new PeerException(message, null, verdict.mayHaveTakenEffect, verdict.retryMayHelp);
+    }
+
+    /** Returns a reply that settles the future. A failure reads "{@code what}: cause", and has the usual verdict unless it brings one. */
+    <V, T> Reply<V> reply(CompletableFuture<T> future, Function<V, T> convert, Verdict usual, Supplier<String> what) {
         return new Reply<>() {
             @Override
             public void done(@Nullable V value) {
@@ -65,7 +70,12 @@ final class Futures {
 
             @Override
             public void failed(String cause) {
-                fail(future, what.get() + ": " + cause);
+                failed(usual, cause);
+            }
+
+            @Override
+            public void failed(Verdict verdict, String cause) {
+                fail(future, verdict, what.get() + ": " + cause);
             }
         };
     }
@@ -105,8 +115,7 @@ final class Futures {
             rest = new ArrayList<>(pending);
             pending.clear();
         }
-        rest.forEach(future ->
-                completions.add(() -> future.completeExceptionally(new PeerException(CLOSED, null, true, false))));
+        rest.forEach(future -> completions.add(() -> future.completeExceptionally(failure(Verdict.ABANDONED, CLOSED))));
         for (Runnable next = completions.poll(); next != null; next = completions.poll()) {
             next.run();
         }

@@ -208,24 +208,29 @@ final class NodeTopic implements PeerTopic {
         }
 
         void refuse() {
-            context.host.execute(() -> failed("too many messages are waiting; wait for the futures of earlier ones"));
+            context.host.execute(() ->
+                    failed(Verdict.NOT_NOW, "too many messages are waiting; wait for the futures of earlier ones"));
         }
 
         void begin(Rpc.Message wire) {
             MessageId id = idOf(wire, context.self);
             if (closed || id == null) {
-                failed(closed ? "the topic is closed" : "the function for ids failed, or gave too long an id");
+                failed(
+                        Verdict.REFUSED,
+                        closed ? "the topic is closed" : "the function for ids failed, or gave too long an id");
                 return;
             }
             topics.activate(NodeTopic.this);
             NodeMessage message = new NodeMessage(wire, shownId(wire, id), context.self);
             validation.submit(message, reason -> {
                 if (closed) {
-                    failed("the topic is closed");
+                    failed(Verdict.REFUSED, "the topic is closed");
                 } else if (reason == null) {
                     publisher.add(id, message, this);
                 } else {
-                    failed("this peer's validator " + refusal(reason));
+                    failed(
+                            reason == DropReason.REJECTED ? Verdict.REFUSED : Verdict.NOT_NOW,
+                            "this peer's validator " + refusal(reason));
                 }
             });
         }
@@ -239,9 +244,14 @@ final class NodeTopic implements PeerTopic {
 
         @Override
         public void failed(String cause) {
+            failed(Verdict.UNCONFIRMED, cause);
+        }
+
+        @Override
+        public void failed(Verdict verdict, String cause) {
             release();
             context.publishesFailed++;
-            context.futures.fail(future, "cannot publish to '" + name + "': " + cause);
+            context.futures.fail(future, verdict, "cannot publish to '" + name + "': " + cause);
         }
 
         private void release() {

@@ -89,7 +89,8 @@ final class PeerNode implements Peer {
     public CompletableFuture<PeerId> connect(Multiaddr address) {
         requireNonNull(address, "address is null");
         CompletableFuture<PeerId> result = context.futures.make();
-        Reply<PeerId> reply = context.futures.reply(result, id -> id, () -> "cannot connect to " + address);
+        Reply<PeerId> reply =
+                context.futures.reply(result, id -> id, Verdict.NOT_NOW, () -> "cannot connect to " + address);
         Consumer<PeerId> reached = id -> {
             if (context.bans.contains(id)) {
                 reply.failed("it is banned");
@@ -132,7 +133,8 @@ final class PeerNode implements Peer {
     public CompletableFuture<Duration> ping(PeerId neighbor) {
         requireNonNull(neighbor, "neighbor is null");
         CompletableFuture<Duration> result = context.futures.make();
-        Reply<Long> reply = context.futures.reply(result, Duration::ofNanos, () -> "cannot ping " + neighbor);
+        Reply<Long> reply =
+                context.futures.reply(result, Duration::ofNanos, Verdict.NOT_NOW, () -> "cannot ping " + neighbor);
         host.execute(() -> host.ping(neighbor, reply));
         return result;
     }

@@ -1,5 +1,6 @@
 package dev.hearsay.gossipsub.node;
 
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.router.Router;
 import dev.hearsay.node.text.Durations;
@@ -35,10 +36,12 @@ final class Publisher {
         String within = "no neighbor took the message within " + Durations.text(timeout) + ": ";
         open = new Deadlines<>(context.host, timeout.toNanos(), Long.MAX_VALUE, late -> {
             boolean nobody = context.router.subscribers(late.message.topic()).isEmpty();
-            late.fail(within
-                    + (nobody
-                            ? "none subscribes; " + diagnosis.get()
-                            : "the subscribers are stalled or scored too low"));
+            late.fail(
+                    true,
+                    within
+                            + (nobody
+                                    ? "none subscribes; " + diagnosis.get()
+                                    : "the subscribers are stalled or scored too low"));
         });
     }
 
@@ -63,7 +66,7 @@ final class Publisher {
     }
 
     void close() {
-        open.all().forEach(outgoing -> outgoing.fail("the topic is closed"));
+        open.all().forEach(outgoing -> outgoing.fail(false, "the topic is closed"));
     }
 
     private void retrySoon() {
@@ -82,6 +85,7 @@ final class Publisher {
         final NodeMessage message;
         final Reply<MessageId> outcome;
         int queued;
+        boolean left;
         boolean over;
 
         Outgoing(MessageId id, NodeMessage message, Reply<MessageId> outcome) {
@@ -100,8 +104,9 @@ final class Publisher {
             queued = context.router.publish(context.host.now(), id, message.wire);
             routing = null;
             if (queued == Router.DUPLICATE) {
-                fail("a message with this id has been seen already");
+                fail(false, "a message with this id has been seen already");
             } else if (queued > 0) {
+                left = true;
                 deliver.accept(message);
             }
             return queued != 0;
@@ -118,13 +123,13 @@ final class Publisher {
         @Override
         public void failed(String cause) {
             if (--queued == 0) {
-                fail("no connection has written the message: " + cause);
+                fail(true, "no connection has written the message: " + cause);
             }
         }
 
-        void fail(String cause) {
+        void fail(boolean mayPass, String cause) {
             if (end()) {
-                outcome.failed(cause);
+                outcome.failed(Verdict.of(left, mayPass), cause);
             }
         }
 

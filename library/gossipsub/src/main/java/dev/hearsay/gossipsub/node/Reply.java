@@ -2,6 +2,7 @@ package dev.hearsay.gossipsub.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Verdict;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,11 @@ public interface Reply<T> {
 
     /** Reports failure, with a cause for people, such as "connection refused". */
     void failed(String cause);
+
+    /** Reports a failure of which more is known than that the operation may have taken effect, and may succeed later. */
+    default void failed(Verdict verdict, String cause) {
+        failed(cause);
+    }
 
     /** Returns a reply that calls one of two functions. It is not for {@code Void}. */
     static <T> Reply<T> of(Consumer<T> done, Consumer<String> failed) {

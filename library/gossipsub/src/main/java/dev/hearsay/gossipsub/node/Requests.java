@@ -2,6 +2,7 @@ package dev.hearsay.gossipsub.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.Peer;
@@ -54,8 +55,8 @@ final class Requests {
                 .toNanos();
         Bytes copy = Bytes.of(body);
         CompletableFuture<byte[]> response = context.futures.make();
-        Reply<Bytes> reply =
-                context.futures.reply(response, Bytes::toArray, () -> "request " + protocol + " to " + to + " failed");
+        Reply<Bytes> reply = context.futures.reply(
+                response, Bytes::toArray, Verdict.UNCONFIRMED, () -> "request " + protocol + " to " + to + " failed");
         context.host.execute(() -> context.host.request(to, protocol, copy, nanos, reply));
         return response;
     }

@@ -2,6 +2,7 @@ package dev.hearsay.gossipsub.testing;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.MessageId;
@@ -265,7 +266,8 @@ final class VirtualHost implements Host {
         End end = connections.get(peer);
         Call call = end == null ? null : end.session.request(protocol, body, reply);
         if (call == null) {
-            execute(() -> reply.failed(end == null ? "it is not connected" : "too many requests wait for that peer"));
+            execute(() -> reply.failed(
+                    Verdict.NOT_NOW, end == null ? "it is not connected" : "too many requests wait for that peer"));
         } else {
             schedule(timeoutNanos, () -> call.fail("no answer came in time"));
         }
