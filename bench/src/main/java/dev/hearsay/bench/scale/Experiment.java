@@ -11,11 +11,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** A cold start, a rest, events, writes, killed processes and a hung one. It fails if any member misses any of them. */
+/**
+ * A cold start, a rest, events, writes, killed processes, a hung one, and a rolling update. It fails if any member misses
+ * any of them. The schedule is here, so that it is the same on each testbed.
+ */
 final class Experiment {
     private static final int NEWS = 7;
     private static final int KILLS = 3;
     static final int VICTIMS = KILLS + 1;
+
+    /** The original members start at even intervals within this time. */
+    private static final Duration START = Duration.ofSeconds(10);
+
+    /** The time between two replacements. It gives 200 members about the pace of {@code bench/run deploy}. */
+    private static final Duration REPLACEMENT_INTERVAL = Duration.ofMillis(100);
 
     /** Longer than the 30 s between push/pulls, so that the work of the start has ended. */
     private static final Duration SETTLING = Duration.ofSeconds(35);
@@ -61,6 +70,7 @@ final class Experiment {
         fault(size + KILLS, Fault.STOP, Figure.HANG_SECONDS);
         if (testbed.isHearsay()) {
             add(Figure.FALSE_SUSPICIONS, testbed.seen(Sightings.FALSE_SUSPICION).members());
+            rollingUpdate();
         }
         add(Figure.FALSE_FAILURES, testbed.seen(Sightings.FALSE_FAILURE).members());
         add(Figure.PAUSES, perMember(Total.PAUSES));
@@ -68,12 +78,42 @@ final class Experiment {
 
     private void coldStart() throws Exception {
         long began = testbed.now();
-        testbed.start();
-        if (!await(testbed::isComplete)) {
-            throw new IllegalStateException("some members do not list all others");
+        for (int member = 0; member < size; member++) {
+            passUntil(began + START.toNanos() * member / size);
+            testbed.start(member);
         }
+        awaitComplete();
         add(Figure.START_SECONDS, secondsSince(began));
+        add(Figure.START_CPU, perMember(Total.CPU_NANOS) / 1e6);
         add(Figure.START_PAYLOAD, perMember(Total.PAYLOAD_BYTES) / 1000);
+    }
+
+    /** Replaces every member. The replacements are a quarter of the cluster ahead of the shutdowns. */
+    private void rollingUpdate() throws Exception {
+        double payload = perMember(Total.PAYLOAD_BYTES);
+        double cpu = perMember(Total.CPU_NANOS);
+        long began = testbed.now();
+        int surge = size / 4;
+        long[] stopping = new long[size];
+        for (int step = 0; step < size + surge; step++) {
+            passUntil(began + step * REPLACEMENT_INTERVAL.toNanos());
+            if (step < size) {
+                testbed.start(size + VICTIMS + step);
+            }
+            if (step >= surge) {
+                stopping[step - surge] = testbed.now();
+                testbed.shutDown(step - surge);
+            }
+        }
+        long longest = 0;
+        for (int member = 0; member < size; member++) {
+            longest = Math.max(longest, awaitSeen(Sightings.closed(member), 1) - stopping[member]);
+        }
+        awaitComplete();
+        add(Figure.UPDATE_SECONDS, secondsSince(began));
+        add(Figure.UPDATE_SHUTDOWN_SECONDS, longest / 1e9);
+        add(Figure.UPDATE_CPU, (perMember(Total.CPU_NANOS) - cpu) / 1e6);
+        add(Figure.UPDATE_PAYLOAD, (perMember(Total.PAYLOAD_BYTES) - payload) / 1000);
     }
 
     /** Returns the datagrams that a member sends in a second. */
@@ -101,25 +141,35 @@ final class Experiment {
             String name = news.name() + i;
             long sent = testbed.send(news, (7 + 31 * i) % size, name);
             testbed.pass(NEWS_INTERVAL);
-            add(delay, (awaitAll(name) - sent) / 1e6);
+            add(delay, (awaitSeen(name, size) - sent) / 1e6);
         }
         add(cost, (perMember(Total.DATAGRAMS) - before - restingDatagrams * secondsSince(began)) / NEWS);
     }
 
     private void fault(int victim, Fault fault, Figure delay) throws Exception {
-        testbed.startVictim(victim);
-        awaitAll(Sightings.joined(Testbed.name(victim)));
+        testbed.start(victim);
+        awaitSeen(Sightings.joined(Testbed.name(victim)), size);
         testbed.pass(VICTIM_LIFE);
         long began = testbed.now();
         testbed.hit(fault);
-        add(delay, (awaitAll(Sightings.failed(Testbed.name(victim))) - began) / 1e9);
+        add(delay, (awaitSeen(Sightings.failed(Testbed.name(victim)), size) - began) / 1e9);
     }
 
-    /** Returns when the last member saw that. */
-    private long awaitAll(String what) throws Exception {
-        if (!await(() -> testbed.seen(what).members() == size)) {
+    private void passUntil(long time) throws InterruptedException {
+        testbed.pass(Duration.ofNanos(Math.max(0, time - testbed.now())));
+    }
+
+    private void awaitComplete() throws Exception {
+        if (!await(testbed::isComplete)) {
+            throw new IllegalStateException("some members do not list all others");
+        }
+    }
+
+    /** Returns when the last of so many members saw that. */
+    private long awaitSeen(String what, int members) throws Exception {
+        if (!await(() -> testbed.seen(what).members() == members)) {
             throw new IllegalStateException(
-                    "only " + testbed.seen(what).members() + " of " + size + " members have seen " + what);
+                    "only " + testbed.seen(what).members() + " of " + members + " members have seen " + what);
         }
         return testbed.seen(what).last();
     }

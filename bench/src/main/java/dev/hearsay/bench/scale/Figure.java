@@ -7,6 +7,7 @@ package dev.hearsay.bench.scale;
  */
 enum Figure {
     START_SECONDS("cold start: all list all, s"),
+    START_CPU("cold start: CPU, ms"),
     START_PAYLOAD("cold start: payload, kB", 250),
     REST_CPU("at rest: CPU, millicores"),
     REST_PAYLOAD("at rest: payload, B/s", 150),
@@ -19,6 +20,10 @@ enum Figure {
     KILL_SECONDS("all know of kill -9, s"),
     HANG_SECONDS("all know of a hang, s"),
     FALSE_SUSPICIONS("members that suspected a healthy one", 0),
+    UPDATE_SECONDS("update: duration, s"),
+    UPDATE_SHUTDOWN_SECONDS("update: longest shutdown, s"),
+    UPDATE_CPU("update: CPU, ms"),
+    UPDATE_PAYLOAD("update: payload, kB"),
     FALSE_FAILURES("members that declared a healthy one failed", 0),
     PAUSES("pauses of 250 ms or more");
 

@@ -3,25 +3,31 @@ package dev.hearsay.bench.scale;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.bench.LoopbackAgent;
+import dev.hearsay.bench.scale.Testbed.Role;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
- * A process of {@link RealMembers}. It answers each line of its standard input with one line, and starts each
- * member when the previous one is ready. All processes of a Linux machine share {@link System#nanoTime}.
+ * A process of {@link RealMembers}. It takes a command or a question from each line of its standard input, and
+ * answers a question with one line. All processes of a Linux machine share {@link System#nanoTime}.
  */
 public final class MemberHost {
-    private static final int READY_MINUTES = 3;
-
     private final int size;
     private final Map<Integer, Cluster> members = new HashMap<>();
+
+    /** The last figures of each member that was shut down. */
+    private final List<CompletableFuture<Map<String, String>>> stopped = new ArrayList<>();
+
     private final Sightings sightings;
 
     private MemberHost(int size) {
@@ -38,22 +44,27 @@ public final class MemberHost {
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             List<String> words = List.of(line.split(" "));
-            answers.println(host.answer(words.get(0), words.subList(1, words.size())));
+            switch (words.get(0)) {
+                case "start" -> host.start(Integer.parseInt(words.get(1)));
+                case "shut-down" -> host.shutDown(Integer.parseInt(words.get(1)));
+                default -> answers.println(host.answer(words.get(0), words.subList(1, words.size())));
+            }
         }
         // Without the graceful shutdown of hundreds of members.
         Runtime.getRuntime().halt(0);
     }
 
-    private Object answer(String command, List<String> arguments) throws Exception {
+    private Object answer(String command, List<String> arguments) {
         return switch (command) {
-            case "start" -> start(arguments);
             case "complete" ->
                 members.values().stream()
-                        .filter(member -> member.liveMembers().size() == size)
+                        .filter(member -> Testbed.listsAll(member, size))
                         .count();
             case "sum" ->
-                members.values().stream()
-                        .mapToLong(member -> sum(member.stats(), arguments))
+                Stream.concat(
+                                members.values().stream().map(Cluster::stats),
+                                stopped.stream().map(CompletableFuture::join))
+                        .mapToLong(stats -> sum(stats, arguments))
                         .sum();
             case "send" -> {
                 long now = System.nanoTime();
@@ -69,23 +80,27 @@ public final class MemberHost {
         };
     }
 
-    private int start(List<String> numbers) throws Exception {
-        long began = System.nanoTime();
-        for (String word : numbers) {
-            int number = Integer.parseInt(word);
-            if (number < size) {
-                TimeUnit.NANOSECONDS.sleep(began + Testbed.startsAfter(number, size) - System.nanoTime());
-            }
-            Cluster member = Hearsay.builder()
-                    .name(Testbed.name(number))
-                    .bind(Testbed.address(number), LoopbackAgent.PORT)
-                    .seeds(Testbed.seeds(Testbed::address))
-                    .start();
-            sightings.watch(number, member);
-            members.put(number, member);
-            member.ready().get(READY_MINUTES, TimeUnit.MINUTES);
+    private void start(int number) throws IOException {
+        Role role = Role.of(number, size);
+        Hearsay.Builder builder =
+                Hearsay.builder().name(Testbed.name(number)).bind(Testbed.address(number), LoopbackAgent.PORT);
+        if (role == Role.REPLACEMENT) {
+            builder.seedSource(new RunningMembers(number));
+        } else {
+            builder.seeds(Testbed.seeds(Testbed::address));
         }
-        return members.size();
+        Cluster member = builder.start();
+        sightings.watch(number, member);
+        if (role != Role.VICTIM) {
+            RunningMembers.add(member);
+        }
+        members.put(number, member);
+    }
+
+    private void shutDown(int number) {
+        Cluster member = Objects.requireNonNull(members.remove(number));
+        var unused = member.shutdown();
+        stopped.add(member.closed().thenApply(closed -> member.stats()));
     }
 
     private static long sum(Map<String, String> stats, List<String> counters) {

@@ -21,17 +21,13 @@ final class RealMembers extends ProcessTestbed {
             process.outputWriter(StandardCharsets.UTF_8).append(command + "\n").flush();
         }
 
-        String answer() throws IOException {
+        String ask(String question) throws IOException {
+            tell(question);
             String answer = process.inputReader(StandardCharsets.UTF_8).readLine();
             if (answer == null) {
                 throw new IOException("a process has ended, see " + LOG);
             }
             return answer;
-        }
-
-        String ask(String command) throws IOException {
-            tell(command);
-            return answer();
         }
     }
 
@@ -40,19 +36,17 @@ final class RealMembers extends ProcessTestbed {
     }
 
     @Override
-    public void start() throws IOException {
-        for (int first = 0; first < JVMS; first++) {
-            StringBuilder command = new StringBuilder("start");
-            for (int member = first; member < size; member += JVMS) {
-                command.append(' ').append(member);
-            }
-            Host host = startHost(size / JVMS);
-            hosts.add(host);
-            host.tell(command.toString());
+    public void start(int member) throws IOException {
+        if (member < JVMS) {
+            hosts.add(startHost(size / JVMS));
         }
-        for (Host host : hosts) {
-            host.answer();
-        }
+        Host host = Role.of(member, size) == Role.VICTIM ? startHost(1) : hosts.get(member % JVMS);
+        host.tell("start " + member);
+    }
+
+    @Override
+    public void shutDown(int member) throws IOException {
+        hosts.get(member % JVMS).tell("shut-down " + member);
     }
 
     private Host startHost(int members) throws IOException {
@@ -87,11 +81,6 @@ final class RealMembers extends ProcessTestbed {
     @Override
     public long send(News news, int member, String name) throws IOException {
         return Long.parseLong(hosts.get(member % JVMS).ask("send " + news + " " + member + " " + name));
-    }
-
-    @Override
-    public void startVictim(int victim) throws IOException {
-        startHost(1).ask("start " + victim);
     }
 
     @Override

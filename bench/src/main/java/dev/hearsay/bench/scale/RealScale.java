@@ -56,6 +56,7 @@ public final class RealScale {
 
     private static Map<Figure, List<Double>> measure(String name, int size) throws Exception {
         System.out.println(name + ", " + size + " members");
+        RunningMembers.clear();
         try (Testbed testbed = switch (name) {
             case "real" -> new RealMembers(size);
             case "simulated" -> new SimulatedMembers(size);

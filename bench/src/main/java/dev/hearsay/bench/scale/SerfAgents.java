@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,12 +27,18 @@ final class SerfAgents extends ProcessTestbed {
     }
 
     @Override
-    public void start() throws Exception {
-        long began = System.nanoTime();
-        for (int member = 0; member < size; member++) {
-            TimeUnit.NANOSECONDS.sleep(began + Testbed.startsAfter(member, size) - System.nanoTime());
-            watch(member, startAgent(member));
+    public void start(int member) throws Exception {
+        RpcClient agent = startAgent(member);
+        if (Role.of(member, size) == Role.VICTIM) {
+            agent.close();
+        } else {
+            watch(member, agent);
         }
+    }
+
+    @Override
+    public void shutDown(int member) {
+        throw new UnsupportedOperationException("Serf's agents take no part in the rolling update");
     }
 
     /** Returns a connection to the new agent, once it has joined. */
@@ -94,11 +99,6 @@ final class SerfAgents extends ProcessTestbed {
             agent.event(name, Sightings.PAYLOAD.getBytes(StandardCharsets.UTF_8), false);
             return now;
         }
-    }
-
-    @Override
-    public void startVictim(int victim) throws Exception {
-        startAgent(victim).close();
     }
 
     @Override

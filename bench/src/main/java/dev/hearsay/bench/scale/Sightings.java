@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** When each member first saw a piece of news, a victim's arrival or failure, or a false alarm. Thread-safe. */
+/** When each member first saw a piece of news, a victim's arrival or failure, or a false alarm, and when it closed. Thread-safe. */
 final class Sightings {
     static final String FALSE_SUSPICION = "false-suspicion";
     static final String FALSE_FAILURE = "false-failure";
@@ -44,6 +44,10 @@ final class Sightings {
         return "failed-" + victim;
     }
 
+    static String closed(int member) {
+        return "closed-" + member;
+    }
+
     /** Sends news that the members under {@link #watch} record by its name. */
     @SuppressWarnings("FutureReturnValueIgnored") // News that fails shows as not seen.
     static void send(Cluster from, Testbed.News news, String name) {
@@ -59,10 +63,11 @@ final class Sightings {
                 event -> onMemberEvent(member, event.kind(), event.member().name()));
         cluster.onUserEvent(event -> add(member, event.name()));
         cluster.state().map(MAP, Codec.TEXT).watch((key, value) -> add(member, key));
+        var unused = cluster.closed().thenRun(() -> add(member, closed(member)));
     }
 
     void onMemberEvent(int member, MemberEvent.Kind kind, String subject) {
-        boolean victim = Integer.parseInt(subject.substring(1)) >= members;
+        boolean victim = Testbed.Role.of(subject, members) == Testbed.Role.VICTIM;
         if (kind == MemberEvent.Kind.FAILED) {
             add(member, victim ? failed(subject) : FALSE_FAILURE);
         } else if (kind == MemberEvent.Kind.SUSPECTED && !victim) {

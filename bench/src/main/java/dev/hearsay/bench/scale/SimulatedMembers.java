@@ -3,47 +3,59 @@ package dev.hearsay.bench.scale;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The simulator's prediction: a LAN in which each member has a machine of its own, and computing takes no time. */
 final class SimulatedMembers implements Testbed {
     private final int size;
     private final SimulatedClusters sim;
     private final Sightings sightings;
+    private final List<Cluster> members = new ArrayList<>();
     private int lastVictim;
 
     SimulatedMembers(int size) {
         this.size = size;
-        this.sim = SimulatedClusters.of(size + Experiment.VICTIMS)
+        this.sim = SimulatedClusters.of(2 * size + Experiment.VICTIMS)
                 .seed(1)
                 .countStreams()
                 .blockingLimit(Duration.ZERO)
                 .start();
         this.sightings = new Sightings(size, () -> sim.now().toNanos());
-    }
-
-    @Override
-    public void start() {
         for (int node = 0; node < sim.size(); node++) {
             sim.crash(node);
         }
-        for (int node = 0; node < size; node++) {
-            int member = node;
-            sim.after(Duration.ofNanos(Testbed.startsAfter(member, size)), () -> sightings.watch(member, join(member)));
-        }
-        sim.run(START);
     }
 
-    private Cluster join(int number) {
+    @Override
+    public void start(int number) throws IOException {
         Cluster member = sim.restart(number);
-        member.seeds(Seeds.of(Testbed.seeds(Testbed::name)));
-        return member;
+        Role role = Role.of(number, size);
+        if (role == Role.VICTIM) {
+            lastVictim = number;
+        } else {
+            members.add(member);
+            sightings.watch(number, member);
+            RunningMembers.add(member);
+        }
+        if (role == Role.REPLACEMENT) {
+            member.pool().seeds(Seeds.of(), List.of(new RunningMembers(number)));
+        } else {
+            member.seeds(Seeds.of(Testbed.seeds(sim::address)));
+        }
+    }
+
+    @Override
+    public void shutDown(int member) {
+        members.remove(sim.cluster(member));
+        var unused = sim.cluster(member).shutdown();
     }
 
     @Override
     public boolean isComplete() {
-        return sim.simulation().nodes(0, size).stream()
-                .allMatch(node -> node.members().live() == size);
+        return members.stream().allMatch(member -> Testbed.listsAll(member, size));
     }
 
     @Override
@@ -60,12 +72,6 @@ final class SimulatedMembers implements Testbed {
     public long send(News news, int member, String name) {
         Sightings.send(sim.cluster(member), news, name);
         return now();
-    }
-
-    @Override
-    public void startVictim(int victim) {
-        lastVictim = victim;
-        join(victim);
     }
 
     @Override

@@ -1,16 +1,32 @@
 package dev.hearsay.bench.scale;
 
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * A cluster with default settings, on which the {@link Experiment} runs. Members are numbered from 0. Victims get the
- * numbers after them, and do not count as members. Times are nanoseconds on the clock of {@link #now}.
+ * A cluster with default settings, on which the {@link Experiment} runs. Members have the numbers of their {@link Role}.
+ * Times are nanoseconds on the clock of {@link #now}.
  */
 interface Testbed extends AutoCloseable {
-    /** The members start one after another, spread over at least this time. */
-    Duration START = Duration.ofSeconds(10);
+    /** Why a member is started. Numbers begin at 0, and are given in this order. */
+    enum Role {
+        ORIGINAL,
+        /** Has a process of its own, and counts in no figure. */
+        VICTIM,
+        REPLACEMENT;
+
+        static Role of(int member, int size) {
+            return member < size ? ORIGINAL : member < size + Experiment.VICTIMS ? VICTIM : REPLACEMENT;
+        }
+
+        static Role of(String name, int size) {
+            return of(Integer.parseInt(name.substring(1)), size);
+        }
+    }
 
     /** What all members have used or counted since their start. */
     enum Total {
@@ -48,13 +64,20 @@ interface Testbed extends AutoCloseable {
         return new String[] {naming.apply(0), naming.apply(1), naming.apply(2)};
     }
 
-    /** Returns how many nanoseconds after the first member that member may start. */
-    static long startsAfter(int member, int members) {
-        return START.toNanos() * member / members;
+    /** Returns whether that member is ready, and lists a whole cluster of members in its own role. */
+    static boolean listsAll(Cluster member, int size) {
+        Role own = Role.of(member.self().name(), size);
+        List<ClusterMember> live = member.liveMembers();
+        return live.size() == size
+                && live.stream().allMatch(other -> Role.of(other.name(), size) == own)
+                && member.ready().isDone();
     }
 
-    /** Starts all members. */
-    void start() throws Exception;
+    /** Starts a member, without waiting until it is ready. */
+    void start(int member) throws Exception;
+
+    /** Begins a member's graceful shutdown. */
+    void shutDown(int member) throws Exception;
 
     /** Returns whether every member lists all others. */
     boolean isComplete() throws Exception;
@@ -62,16 +85,13 @@ interface Testbed extends AutoCloseable {
     /** Returns the total, or NaN if it cannot be measured here. */
     double total(Total total) throws Exception;
 
-    /** Returns whether the members have shared state, and report their suspicions. */
+    /** Returns whether the members have shared state and readiness, and report their suspicions. */
     default boolean isHearsay() {
         return true;
     }
 
     /** Has a member send news with that name, and returns when it did. */
     long send(News news, int member, String name) throws Exception;
-
-    /** Starts a victim in a process of its own. */
-    void startVictim(int victim) throws Exception;
 
     /** Hits the victim that started last. */
     void hit(Fault fault) throws Exception;
