@@ -165,8 +165,7 @@ public final class LocalHealth {
     }
 
     /**
-     * Returns whether this node was away so recently that silence proves nothing. The lateness of the calling timer
-     * counts as a measurement.
+     * Takes the lateness of the calling timer as a measurement, and returns whether this node {@link #hasJustResumed}.
      *
      * @param due when that timer was due
      */
@@ -175,6 +174,11 @@ public final class LocalHealth {
         if (late >= config.probeTimeoutNanos() / AWAY) {
             report(new Load(late, 0, 0), now, out);
         }
+        return hasJustResumed(now);
+    }
+
+    /** Returns whether this node was away so recently that silence proves nothing. */
+    public boolean hasJustResumed(long now) {
         long awake = now - awakeSince;
         long period = config.protocolPeriodNanos();
         return lastPause > 0 && awake < period && awakeBetween + awake < MAX_QUIET_PERIODS * period;

@@ -133,7 +133,7 @@ public final class Node {
         responder = new PingResponder(context, membership, gossip, answers, payloads, new Prng(~seed).nextInt());
         heartbeats = new Heartbeats(context.with(new Prng(~seed + 3)), membership, gossip);
         detector = new FailureDetector(context, membership, gossip, responder, coordinates, heartbeats);
-        suspicions.lookWith(detector);
+        suspicions.probeWith(detector);
         membership.onForgotten(detector::forget);
         guards = new Guards(context.with(new Prng(Prng.mix(seed))), membership);
         userEvents = new UserEvents(delegate.serfConfig(), sizes, context::longestPart, dissemination, counters);

@@ -178,13 +178,13 @@ final class Router implements Message.Receiver, Timer.Handler {
     @Override
     public void onSuspicionTimeout(Timer.SuspicionTimeout timer, long now, Outbox out) {
         node.suspicions.onTimeout(timer, now, out);
-        // A late timer shows a further pause, which postpones the catch-up.
+        // Timers pile up during a pause. The first one that finds the catch-up due runs or postpones it.
         onCatchUp(now, out);
     }
 
     @Override
     public void onCatchUp(long now, Outbox out) {
-        if (node.suspicions.catchUp().isDue(now, out)) {
+        if (node.suspicions.catchUp().takeDuePushPull(now, out)) {
             node.antiEntropy.catchUp(out);
         }
     }

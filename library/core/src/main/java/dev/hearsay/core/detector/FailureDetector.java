@@ -17,6 +17,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
+import dev.hearsay.core.membership.Prober;
 import dev.hearsay.core.membership.Suspicions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link ProbeTargets} decides whose turn it is. Members that are in doubt are also probed out of turn, with ping
  * and stream at once ({@link #probe}). Many suspects at a time start a {@link RollCall}.
  */
-public final class FailureDetector implements Suspicions.Prober {
+public final class FailureDetector implements Prober {
     /** Marks the numbers of the detector's streams. */
     private static final long STREAMS = 1L << 32;
 

@@ -269,7 +269,7 @@ public final class Guards {
             return;
         }
         looks++;
-        membership.suspicions().check(member, now, out);
+        membership.suspicions().probe(member, now, out);
     }
 
     private void pause(long now) {

@@ -143,7 +143,7 @@ public final class Heartbeats {
     /** Handles a packet of counters, which may include this node's own. */
     public void onHeartbeats(Message.Heartbeats message, long now, Outbox out) {
         // Heartbeats that waited during a pause of this node say nothing about the members.
-        boolean counts = !health.away(now, now, out);
+        boolean counts = !health.hasJustResumed(now);
         lastHeard = now;
         rate.packet(message.beats().size() - 1);
         long self = HeartbeatState.key(membership.self());

@@ -7,21 +7,30 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What this node holds against other members: one record for each, until the member refutes or is given up. */
+/**
+ * What this node holds against other members, in one record for each. The record goes when the member refutes, is listed as
+ * dead or left, or is forgotten. Its three parts are independent:
+ *
+ * <pre>
+ *   part           begins with                                  also ends
+ *   suspicion      an accusation
+ *   held verdict   a verdict on a member that may be alive      when a probe fails, or after 10 s
+ *   challenge      a sign that the member has failed            when the member answers
+ * </pre>
+ */
 final class Doubts {
-    /** How long a verdict waits for this node's own probe. Repeats within that time cause no further probe. */
-    private static final long VERDICT_WAIT_NANOS = 10_000_000_000L;
+    private static final long HOLD_NANOS = 10_000_000_000L;
 
     private static final class Doubt {
         @Nullable Suspicion suspicion;
 
-        /** Another member's verdict, which waits for this node's own probe. */
         Message.@Nullable Dead verdict;
-
         long verdictAt;
-
-        /** Whether the member has been {@linkplain Suspicions#challenge challenged}, and has not answered since. */
         boolean challenged;
+
+        boolean holdsVerdict(long incarnation, long now) {
+            return verdict != null && verdict.incarnation() == incarnation && now - verdictAt < HOLD_NANOS;
+        }
     }
 
     /** By name, with the suspects in the order of their suspicions. The member table bounds it. */
@@ -29,7 +38,8 @@ final class Doubts {
 
     private int suspects;
 
-    /** Returns the number of suspicions. */
+    // ---- suspicions
+
     int suspects() {
         return suspects;
     }
@@ -50,40 +60,51 @@ final class Doubts {
         return doubt == null ? null : doubt.suspicion;
     }
 
+    /** Returns whether the member is a suspect that {@link Suspicion#wasRefused}. */
+    boolean wasRefused(String member) {
+        Suspicion suspicion = suspicion(member);
+        return suspicion != null && suspicion.wasRefused();
+    }
+
     /** Adds a suspicion, or replaces that of an earlier incarnation. */
     void suspect(Suspicion suspicion) {
         Doubt doubt = open(suspicion.member());
         if (doubt.suspicion == null) {
             suspects++;
+            // Moves the record to the end.
             doubts.remove(suspicion.member());
             doubts.put(suspicion.member(), doubt);
         }
         doubt.suspicion = suspicion;
     }
 
-    /** Returns the verdict on that incarnation that waits for this node's probe; null if there is none. */
-    Message.@Nullable Dead waitingVerdict(String member, long incarnation, long now) {
-        Doubt doubt = doubts.get(member);
-        return doubt != null
-                        && doubt.verdict != null
-                        && doubt.verdict.incarnation() == incarnation
-                        && now - doubt.verdictAt < VERDICT_WAIT_NANOS
-                ? doubt.verdict
-                : null;
+    // ---- held verdicts
+
+    /** Returns the held verdict on the member's listed incarnation; null if there is none. */
+    Message.@Nullable Dead heldVerdict(Member member, long now) {
+        Doubt doubt = doubts.get(member.name());
+        return doubt != null && doubt.holdsVerdict(member.incarnation(), now) ? doubt.verdict : null;
     }
 
-    void holdVerdict(Message.Dead verdict, long now) {
+    /** Holds a verdict. Returns false, and changes nothing, if one on the same incarnation is held already. */
+    boolean holdVerdict(Message.Dead verdict, long now) {
         Doubt doubt = open(verdict.node());
+        if (doubt.holdsVerdict(verdict.incarnation(), now)) {
+            return false;
+        }
         doubt.verdict = verdict;
         doubt.verdictAt = now;
+        return true;
     }
 
-    void dropVerdict(String member) {
+    void dropHeldVerdict(String member) {
         Doubt doubt = doubts.get(member);
         if (doubt != null) {
             doubt.verdict = null;
         }
     }
+
+    // ---- challenges
 
     boolean isChallenged(String member) {
         Doubt doubt = doubts.get(member);
@@ -100,6 +121,8 @@ final class Doubts {
             doubt.challenged = false;
         }
     }
+
+    // ---- the whole record
 
     void forget(String member) {
         Doubt doubt = doubts.remove(member);

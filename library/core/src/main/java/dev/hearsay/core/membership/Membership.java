@@ -66,7 +66,7 @@ public final class Membership {
         this.damping = new FlapDamping(node.config());
         this.restarts = new Restarts(node.peers());
         this.boundary = new ClusterBoundary(node);
-        this.suspicions = new Suspicions(node, this, damping, restarts, rumors);
+        this.suspicions = new Suspicions(node, this, rumors);
         this.rumors = rumors;
         this.intents = intents;
         this.self = alive(identity.toAlive(), false, 0);
@@ -246,7 +246,12 @@ public final class Membership {
         boolean restarted = known.claimed() == MemberState.LEFT || process.restartedSince(before);
         arrivals += restarted ? 1 : 0;
         intents.renewed(known.name(), before, process);
-        suspicions.refuted(known, restarted, now);
+        suspicions.forget(known.name());
+        if (back) {
+            damping.returned(known.name(), restarted, now);
+        } else if (known.claimed() == MemberState.SUSPECT) {
+            damping.refuted(known.name(), restarted, now);
+        }
         boolean damped = damping.judge(known, restarted, table.live(), now);
         counters.add(Counter.MEMBERS_DAMPED, damped && !known.damped() ? 1 : 0);
         boolean leaving = intents.leaving(news.node(), news.incarnation());
@@ -348,7 +353,7 @@ public final class Membership {
             if (damping.release(member, now)) {
                 replace(member, member.withDamped(false, now), self.name(), out);
             } else if (damping.onProbation(member, now) && node.random().below(Math.max(1, table.live() - 1)) == 0) {
-                suspicions.check(member, now, out);
+                suspicions.probe(member, now, out);
             }
         }
     }
@@ -396,7 +401,7 @@ public final class Membership {
                             out);
                 case LEFT ->
                     suspicions.onDead(new Message.Dead(claim.node(), claim.incarnation(), claim.node()), now, out);
-                case SUSPECT, DEAD -> suspicions.onRemoteSuspicion(claim, now, out);
+                case SUSPECT, DEAD -> suspicions.onListed(claim, now, out);
             }
         }
     }
@@ -458,6 +463,25 @@ public final class Membership {
         return incarnation == known.incarnation() ? known.leaving() : intents.leaving(known.name(), incarnation);
     }
 
+    /**
+     * Returns whether an accuser's accusations and verdicts count. They do not if it has a bad {@link Reputation}, or has
+     * failed or left: a member that receives nothing takes everybody for dead.
+     *
+     * @param challenged whether this node has {@linkplain Suspicions#challenge challenged} the accused, and so trusts itself
+     */
+    boolean trusts(String accuser, boolean challenged, long now) {
+        if (accuser.equals(self.name())) {
+            return challenged || damping.credible(accuser, now);
+        }
+        Member known = table.find(accuser);
+        return (known == null || known.state().live()) && damping.credible(accuser, now);
+    }
+
+    /** Lists a member as suspect, dead or left. The incarnation may be that of a later process, which is not leaving. */
+    void declare(Member known, MemberState next, long incarnation, String accuser, long now, Outbox out) {
+        replace(known, known.become(next, incarnation, now).withLeaving(leaves(known, incarnation)), accuser, out);
+    }
+
     /** Marks a live member as about to leave, or takes the mark back. */
     void markLeaving(Member member, boolean mark, Outbox out) {
         Member marked = member.withLeaving(mark);
@@ -473,7 +497,7 @@ public final class Membership {
     /** Forgets a member. */
     void forget(Member member, Outbox out) {
         table.remove(member.name());
-        suspicions.forgotten(member.name());
+        suspicions.forget(member.name());
         intents.forgotten(member.name());
         conflicts.forgotten(member.name());
         damping.forgotten(member.name());
@@ -503,7 +527,7 @@ public final class Membership {
     }
 
     /** Stores a changed member, and tells the application. {@code by} names the accuser, if there is one. */
-    void replace(Member before, Member after, String by, Outbox out) {
+    private void replace(Member before, Member after, String by, Outbox out) {
         become(after);
         boolean wasLive = before.state().live();
         MemberState next = after.state();

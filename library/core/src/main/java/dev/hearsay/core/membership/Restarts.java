@@ -63,6 +63,11 @@ public final class Restarts {
         return deadline != null && now - deadline < 0;
     }
 
+    /** Returns whether an accusation or verdict is to be ignored. The announcement does not cover a later incarnation. */
+    boolean excuses(Member member, long accusedIncarnation, long now) {
+        return awaited(member, now) && !Incarnation.newer(accusedIncarnation, member.incarnation());
+    }
+
     /** Stops waiting for a member. */
     void over(String member) {
         if (!deadlines.isEmpty()) {

@@ -1,15 +1,14 @@
 package dev.hearsay.core.membership;
 
-import dev.hearsay.core.Outbox;
-import dev.hearsay.core.Timer;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One suspicion: who raised it, who confirmed it, and until when the member may refute (Lifeguard, section IV-B).
+ * One suspicion: who accuses the member, and until when it may refute (Lifeguard, section IV-B). Times are nanoseconds on
+ * the node's clock.
  *
- * <p>It starts with a long timeout. Each independent confirmation shortens it towards the minimum, on a logarithmic
- * scale, so that the first confirmations count most:
+ * <p>A silent member starts with a long timeout. Each independent confirmation shortens it towards the minimum, on a
+ * logarithmic scale, so that the first confirmations count most:
  *
  * <pre>
  *   min     = suspicionMult × max(1, log10 n) × period
@@ -18,9 +17,10 @@ import java.util.List;
  *   timeout = max - (max - min) × ln(c + 1) / ln(k + 1)   after c confirmations, at least min;   min if k = 0
  * </pre>
  *
- * <p>That applies to a silent member. A process counts as gone if its machine refuses this node's connections for
- * {@code goneTimeout}: at the start, halfway and at the end. It is given up then, or as soon as somebody else accuses
- * it, too ({@link #refused}).
+ * <p>After an answer, the member has at least {@code min} again.
+ *
+ * <p>A process is <em>gone</em> if its machine refuses this node's connections for {@code goneTimeout}: at the start,
+ * halfway and at the end. Its time is then over as soon as another member accuses it too, or none has to.
  */
 final class Suspicion {
     private static final long MILLI = 1_000_000;
@@ -31,42 +31,41 @@ final class Suspicion {
     private final long since;
     private final long min;
     private final long max;
-    private int wanted;
-    private boolean waived;
 
-    /** The first is the accuser, who cannot confirm itself. */
+    /** The first has raised the suspicion, and the others have confirmed it. */
     private final List<String> accusers = new ArrayList<>(1);
 
-    /** The member keeps at least this much time, whatever the confirmations say. */
-    private long least;
+    /** The formula's k. */
+    private int wanted;
+
+    private boolean waived;
+
+    /** The deadline is not earlier, whatever the confirmations say. */
+    private long postponedTo;
 
     /**
-     * When evidence last came. The deadline never moves before it, or the timer would look late, as if this node had
-     * paused.
+     * When the last confirmation, waiver or refusal came. Such evidence brings the deadline forward to that moment at most.
+     * A deadline in the past would make its timer look late, as if this node had paused.
      */
     private long evidenceAt;
 
     private long firstRefusal = NEVER;
     private long lastRefusal = NEVER;
 
-    /** Whether the member has answered this node since the last {@link #lastLook}. */
-    private boolean answered;
-
-    private boolean lookedAgain;
-
-    /** Whether a planned probe was left out, because this node was away. */
+    private long probeAt = NEVER;
     private boolean probeSkipped;
-
-    /** Whether this node has told the member once more that it is accused. */
     private boolean reminded;
 
-    /** When this node will probe the member itself. */
-    private long probeAt = NEVER;
+    /** Whether the member has answered this node since the last call of {@link #lastLook}. */
+    private boolean answered;
+
+    private boolean lastLookUsed;
 
     Suspicion(String member, long incarnation, String accuser, long since, long min, long max, int wanted) {
         this.member = member;
         this.incarnation = incarnation;
         this.since = since;
+        this.postponedTo = since;
         this.evidenceAt = since;
         this.min = min;
         this.max = max;
@@ -74,25 +73,34 @@ final class Suspicion {
         accusers.add(accuser);
     }
 
-    /**
-     * Returns the shortest timeout among n members, in nanoseconds. The scale is cut to thousandths, as in memberlist.
-     */
+    String member() {
+        return member;
+    }
+
+    long incarnation() {
+        return incarnation;
+    }
+
+    /** Returns when the suspicion was raised. */
+    long since() {
+        return since;
+    }
+
+    // ---- the deadline
+
+    /** Returns the formula's min among n members. The scale is cut to thousandths, as in memberlist. */
     static long minTimeout(int suspicionMult, int n, long periodNanos) {
         double scale = Math.max(1.0, StrictMath.log10(Math.max(1, n)));
         long thousandths = (long) StrictMath.floor(scale * 1000);
         return suspicionMult * thousandths * (periodNanos / 1000);
     }
 
-    /**
-     * Returns how many confirmations a suspicion waits for: the configured number, or as many as n members can give.
-     */
+    /** Returns the formula's k: the configured number, or as many as n members can give. */
     static int confirmationsWanted(int confirmations, int n) {
         return Math.max(0, Math.min(confirmations, n - 2));
     }
 
-    /**
-     * Returns the timeout after that many confirmations, in nanoseconds. It is cut to milliseconds, as in memberlist.
-     */
+    /** Returns the formula's timeout. It is cut to milliseconds, as in memberlist. */
     static long timeout(int confirmations, int wanted, long min, long max) {
         if (wanted < 1) {
             return min;
@@ -102,57 +110,50 @@ final class Suspicion {
         return Math.max(min, millis * MILLI);
     }
 
-    String member() {
-        return member;
-    }
-
-    /** Returns the timer for the deadline, for a planned probe and for the reminder alike. */
-    Timer timer() {
-        return new Timer.SuspicionTimeout(member, incarnation);
-    }
-
-    long incarnation() {
-        return incarnation;
-    }
-
-    /** Returns when it was raised, on the node's clock. */
-    long since() {
-        return since;
-    }
-
-    /** Returns the accusers. The first one raised the suspicion. */
-    List<String> accusers() {
-        return accusers;
-    }
-
-    /** Returns when the member is given up if it only stays silent, on the node's clock. */
+    /** Returns the deadline of a member that is only silent. Refusals do not count here. */
     long deadline() {
-        return Math.max(evidenceAt, since + Math.max(least, timeout(accusers.size() - 1, wanted, min, max)));
+        long byFormula = since + timeout(confirmations(), wanted, min, max);
+        return Math.max(evidenceAt, Math.max(postponedTo, byFormula));
     }
 
     /**
-     * Returns when the member is given up, on the node's clock.
+     * Returns the deadline that applies: the moment of the last evidence if the process is gone, otherwise {@link #deadline()}.
      *
-     * @param goneTimeout how long a process may be gone, in nanoseconds; 0: refusals count as silence
      * @param self the name of this node
      * @param alone whether there is no other member that could confirm
      */
     long deadline(long goneTimeout, String self, boolean alone) {
-        return gone(goneTimeout) && (alone || waived || accusedByAnother(self)) ? evidenceAt : deadline();
+        return gone(goneTimeout) && (accusedByAnother(self) || alone || waived) ? evidenceAt : deadline();
     }
 
-    /** Returns whether the member's machine has refused a connection, and no answer has come since. */
-    boolean wasRefused() {
-        return firstRefusal != NEVER;
+    /** Postpones the deadline to at least that time, and discards the refusals, which would cut it short again. */
+    void notBefore(long time) {
+        firstRefusal = NEVER;
+        lastRefusal = NEVER;
+        postponedTo = Math.max(postponedTo, time);
     }
 
-    /** Returns whether the member's machine has refused connections for that long. */
-    boolean gone(long goneTimeout) {
-        return goneTimeout > 0 && wasRefused() && lastRefusal - firstRefusal >= goneTimeout;
+    /** A deadline that has already passed stays where it is. */
+    private void noteEvidence(long now) {
+        evidenceAt = Math.min(now, deadline());
+    }
+
+    // ---- accusers
+
+    List<String> accusers() {
+        return accusers;
+    }
+
+    private int confirmations() {
+        return accusers.size() - 1;
     }
 
     boolean accusedBy(String accuser) {
         return accusers.contains(accuser);
+    }
+
+    private boolean accusedByAnother(String self) {
+        return accusers.size() > 1 || !accusers.get(0).equals(self);
     }
 
     /** Returns whether only this node accuses the member, and still waits for confirmations. */
@@ -160,14 +161,10 @@ final class Suspicion {
         return wanted > 0 && !accusedByAnother(self);
     }
 
-    private boolean accusedByAnother(String self) {
-        return accusers.size() > 1 || !accusers.get(0).equals(self);
-    }
-
     /** Adds an accuser. Returns false if it is known already, or enough have confirmed. */
     boolean confirm(String accuser, long now) {
-        // Always keep one confirmation: a refusal counts only if another member accuses too.
-        if (accusers.size() - 1 >= Math.max(1, wanted) || accusers.contains(accuser)) {
+        // One confirmation is kept even if none is wanted, because refusals need a second accuser.
+        if (confirmations() >= Math.max(1, wanted) || accusers.contains(accuser)) {
             return false;
         }
         noteEvidence(now);
@@ -177,62 +174,32 @@ final class Suspicion {
 
     /** Stops waiting for further confirmations. Returns whether any were missing. */
     boolean waiveConfirmations(long now) {
-        if (accusers.size() - 1 >= wanted) {
+        if (confirmations() >= wanted) {
             return false;
         }
         noteEvidence(now);
-        wanted = accusers.size() - 1;
+        wanted = confirmations();
         waived = true;
         return true;
     }
 
-    /** Records the time of new evidence, but leaves a deadline that has passed where it is. */
-    private void noteEvidence(long now) {
-        evidenceAt = Math.min(now, deadline());
-    }
+    // ---- refusals
 
-    boolean hasAnswered() {
-        return answered;
-    }
-
-    /** Restarts the shortest timeout, because the member has shown that it is alive. */
-    void answered(long now) {
-        answered = true;
-        lookedAgain = false;
-        notBefore(now + min);
-    }
-
-    /**
-     * Returns, once, whether to probe the member again before giving it up. That is so if confirmations are missing, or
-     * if the member has answered, because this node has then probably missed the refutation. Without that probe, one
-     * pause of 2 s in a hundred ends with a live member given up. A single accusation is also not enough if this node
-     * has skipped its probe.
-     */
-    boolean lastLook() {
-        int needed = probeSkipped ? Math.max(1, wanted) : wanted;
-        boolean look = !lookedAgain && (answered || accusers.size() - 1 < needed);
-        lookedAgain = true;
-        answered = false;
-        return look;
-    }
-
-    /** Allows another {@link #lastLook}, because this node has been away since. */
-    void repeatLastLook() {
-        lookedAgain = false;
-    }
-
-    /** Returns true on the first call only, so that the member gets one reminder. */
-    boolean reminderDue() {
-        boolean due = !reminded;
-        reminded = true;
-        return due;
-    }
-
-    /** Records that the member's machine refused a connection at that time, and that no answer has come since. */
+    /** Records that the member's machine refused a connection at that time. */
     void refused(long at, long now) {
         noteEvidence(now);
         firstRefusal = firstRefusal == NEVER ? at : firstRefusal;
         lastRefusal = Math.max(lastRefusal, at);
+    }
+
+    /** Returns whether there has been a refusal, and no answer or other {@linkplain #notBefore postponement} since. */
+    boolean wasRefused() {
+        return firstRefusal != NEVER;
+    }
+
+    /** Returns whether the refusals span that time. A timeout of 0 switches this rule off. */
+    boolean gone(long goneTimeout) {
+        return goneTimeout > 0 && wasRefused() && lastRefusal - firstRefusal >= goneTimeout;
     }
 
     /** Returns when to connect again after a refusal: halfway through the timeout, then at its end. */
@@ -240,19 +207,20 @@ final class Suspicion {
         return firstRefusal + (lastRefusal == firstRefusal ? goneTimeout / 2 : goneTimeout);
     }
 
-    /** Returns whether two probes were refused and unanswered, and the timeout is over. */
+    /** Returns whether there have been two refusals, and the time for the third has come. */
     boolean awaitsLastRefusal(long goneTimeout, long now) {
         return lastRefusal != firstRefusal && now - firstRefusal >= goneTimeout;
     }
 
-    /** Plans a probe after that delay, unless an earlier one is planned. */
-    void probeIn(long delay, long now, Outbox out) {
-        probeAt = probeAt == NEVER ? now + delay : Math.min(probeAt, now + delay);
-        out.schedule(delay, timer());
+    // ---- this node's own contacts with the suspect
+
+    /** Plans a probe for that time. Of two plans, only the earlier one is kept. */
+    void planProbe(long at) {
+        probeAt = probeAt == NEVER ? at : Math.min(probeAt, at);
     }
 
-    /** Returns, once, whether the planned probe is due. */
-    boolean probeDue(long now) {
+    /** Returns whether the planned probe is due, and drops the plan if so. */
+    boolean takePlannedProbe(long now) {
         boolean due = probeAt != NEVER && now >= probeAt;
         if (due) {
             probeAt = NEVER;
@@ -260,16 +228,44 @@ final class Suspicion {
         return due;
     }
 
+    /** Records that this node has left out a planned probe. */
     void skipProbe() {
         probeSkipped = true;
     }
 
-    /** Postpones the deadline to at least that time, and discards earlier refusals. */
-    void notBefore(long time) {
-        firstRefusal = NEVER;
-        lastRefusal = NEVER;
-        if (time - since > least) {
-            least = time - since;
-        }
+    /** Returns true on the first call only, so that the member gets one reminder. */
+    boolean takeReminder() {
+        boolean due = !reminded;
+        reminded = true;
+        return due;
+    }
+
+    /** Gives the member the shortest timeout again, because the ping that it has answered has told it of the accusation. */
+    void answered(long now) {
+        answered = true;
+        lastLookUsed = false;
+        notBefore(now + min);
+    }
+
+    boolean hasAnswered() {
+        return answered;
+    }
+
+    /**
+     * Returns whether to probe the member once more at the deadline, and uses that chance up until the member answers or
+     * this node pauses. Without that probe, one pause of 2 s in a hundred ends with a live member declared dead.
+     */
+    boolean lastLook() {
+        boolean mayHaveMissedRefutation = answered;
+        boolean lacksConfirmations = confirmations() < wanted || (probeSkipped && confirmations() == 0);
+        boolean look = !lastLookUsed && (mayHaveMissedRefutation || lacksConfirmations);
+        lastLookUsed = true;
+        answered = false;
+        return look;
+    }
+
+    /** Allows another {@link #lastLook}, because this node has paused and may have missed the answer. */
+    void repeatLastLook() {
+        lastLookUsed = false;
     }
 }
