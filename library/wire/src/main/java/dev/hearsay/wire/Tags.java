@@ -6,7 +6,6 @@ import dev.hearsay.wire.msgpack.RawWriter;
 import dev.hearsay.wire.msgpack.ValueSizes;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -18,8 +17,8 @@ public final class Tags {
     /** The one tag of old Serf members, whose whole metadata is its value. */
     private static final String ROLE = "role";
 
-    /** The capabilities from {@link Capability#TICKETS} on take another byte, which longer tags of earlier releases may need. */
-    private static final int MAX_BYTES_BESIDE_TICKETS = 384;
+    /** Behind longer tags, release 0.8 spends only one byte on capabilities. What fitted then has to fit still. */
+    private static final int SHORT_TAGS_BYTES = 384;
 
     private Tags() {}
 
@@ -35,11 +34,7 @@ public final class Tags {
      */
     public static Bytes encode(Map<String, String> tags, Set<Capability> capabilities) {
         SortedMap<String, String> sorted = new TreeMap<>(tags);
-        Set<Capability> announced = EnumSet.noneOf(Capability.class);
-        announced.addAll(capabilities);
-        if (size(sorted) > MAX_BYTES_BESIDE_TICKETS) {
-            announced.removeIf(capability -> capability.compareTo(Capability.TICKETS) >= 0);
-        }
+        Set<Capability> announced = size(sorted) > SHORT_TAGS_BYTES ? Trailer.abbreviate(capabilities) : capabilities;
         int trailer = Trailer.size(announced);
         long size = 1L + size(sorted) + trailer;
         if (size > Limits.META_BYTES) {

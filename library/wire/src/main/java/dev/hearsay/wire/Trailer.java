@@ -64,6 +64,14 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int PROCESS_BYTES = 4;
     private static final int TCP_VERSION = 7;
     private static final int SHUTDOWN_VERSION = 10;
+
+    /**
+     * What a set with {@link Capability#LEASES} but without the first of these stands for. That bit is free, because every
+     * release sets it and none depends on it.
+     */
+    private static final Set<Capability> IMPLIED =
+            EnumSet.of(Capability.EXTENSION_FRAMES, Capability.TICKETS, Capability.TUNNELS, Capability.LONG_ROUTES);
+
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
@@ -302,6 +310,19 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
                 found.add(capability);
             }
         }
+        if (found.contains(Capability.LEASES) && !found.contains(Capability.EXTENSION_FRAMES)) {
+            found.addAll(IMPLIED);
+        }
+    }
+
+    /** Returns the bits that stand for these capabilities in the fewest bytes. Earlier releases see fewer capabilities in them. */
+    static Set<Capability> abbreviate(Set<Capability> capabilities) {
+        if (!capabilities.contains(Capability.LEASES) || !capabilities.containsAll(IMPLIED)) {
+            return capabilities;
+        }
+        Set<Capability> bits = EnumSet.copyOf(capabilities);
+        bits.removeAll(IMPLIED);
+        return bits;
     }
 
     /** Bytes that {@link #write} adds: none for no capabilities. */

@@ -49,9 +49,23 @@ class TrailerTest {
     }
 
     @Test
-    void long_tags_keep_the_byte_that_tickets_would_take() {
+    void tags_of_any_length_leave_all_capabilities() {
+        for (Set<Capability> all : List.of(Capability.ours(), EnumSet.allOf(Capability.class))) {
+            for (int length = 0; length < 500; length++) {
+                Bytes meta = Tags.encode(Map.of("k", "x".repeat(length)), all);
+                assertEquals(all, Trailer.decode(meta).capabilities(), length + " bytes");
+            }
+        }
+    }
+
+    @Test
+    void long_tags_leave_one_byte_for_all_capabilities() {
         Map<String, String> longest = Map.of("k", "x".repeat(500));
         Bytes meta = Tags.encode(longest, Capability.ours());
+        assertTrue(meta.hex().endsWith("48530101ee"));
+        assertEquals(Capability.ours(), Trailer.decode(meta).capabilities());
+        // That of release 0.8.
+        assertEquals(7, decode(WEB + "48530101ef").capabilities().size());
         assertEquals(Limits.META_BYTES, meta.length());
         assertEquals(longest, Tags.decode(meta));
         assertEquals(
