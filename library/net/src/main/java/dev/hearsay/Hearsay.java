@@ -32,7 +32,6 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
-import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.Tags;
@@ -47,7 +46,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -669,9 +667,7 @@ public final class Hearsay {
                         + ": must not be set for a member that takes no part in shared state");
             }
             NodeSettings node = settings(Versions.SERF);
-            Set<Capability> announced = NodeSetup.capabilities(node.config, node.state, node.interceptor);
-            announced.removeAll(node.withheld());
-            Bytes encoded = Tags.encode(tags, announced);
+            Bytes encoded = Tags.encode(tags, NodeSetup.capabilities(node.config, node.state, node.interceptor));
             node.meta = NodeSetup.meta(
                     node.name, encoded, node.voters, node.transport != TransportMode.UDP, node.datacenter);
             node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());

@@ -96,7 +96,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.voters,
                 settings.datacenter,
                 settings.transport != TransportMode.UDP,
-                settings.withheld(),
+                NodeSetup.capabilities(settings.config, settings.state, settings.interceptor),
+                settings.credentials != null && settings.credentials.bindsNames(),
                 settings.delegate != null,
                 settings.keyringStore,
                 given == null

@@ -14,10 +14,8 @@ import dev.hearsay.core.membership.AdmissionRules;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.net.tls.Credentials;
 import dev.hearsay.node.feature.Voters;
-import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -89,10 +87,5 @@ public final class NodeSettings implements Cloneable {
         } catch (CloneNotSupportedException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    /** Returns the capabilities that the member must not announce. A relay could open a tunnel under any name. */
-    public Set<Capability> withheld() {
-        return credentials != null && credentials.bindsNames() ? Set.of(Capability.TUNNELS) : Set.of();
     }
 }

@@ -1,7 +1,6 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,7 +11,6 @@ import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Config;
-import dev.hearsay.wire.Capability;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -128,10 +126,6 @@ class MutualTlsTest {
         assertEquals(4 << 20, b.request("a", "echo", new byte[4 << 20]).join().length);
         assertTrue(failedRequest(c, "a").contains("does not name 'c'"));
         assertTrue(failedRequest(a, "c").contains("does not name 'c'"));
-        assertTrue(c.self().capabilities().contains(Capability.TUNNELS));
-        assertFalse(a.self().capabilities().contains(Capability.TUNNELS));
-        a.tag("role", "web").join();
-        assertFalse(a.self().capabilities().contains(Capability.TUNNELS));
     }
 
     @Test

@@ -34,6 +34,7 @@ final class PortMapping implements AutoCloseable {
     private final Queue<Integer> diversions = new ConcurrentLinkedQueue<>();
     private volatile int target;
     private volatile int lostStreams;
+    private volatile String ignored = "";
 
     /** Packets pass on the loop of the nodes. A thread of their own could be held up alone, which would look like loss. */
     PortMapping(EventLoop loop) throws IOException {
@@ -65,6 +66,11 @@ final class PortMapping implements AutoCloseable {
     /** Makes the streams so far lose their data without telling either end. New streams work. */
     void stallStreams() {
         lostStreams = streams.get();
+    }
+
+    /** Leaves the next streams from that IP address unanswered; empty for none. */
+    void ignore(String source) {
+        ignored = source;
     }
 
     /** Streams that came through. */
@@ -106,6 +112,10 @@ final class PortMapping implements AutoCloseable {
     private void passStreams() throws IOException {
         while (!tcp.isClosed()) {
             Socket outside = tcp.accept();
+            if (outside.getInetAddress().getHostAddress().equals(ignored)) {
+                open.add(outside);
+                continue;
+            }
             Socket inside =
                     new Socket(InetAddress.getLoopbackAddress(), Objects.requireNonNullElse(diversions.poll(), target));
             open.addAll(List.of(outside, inside));

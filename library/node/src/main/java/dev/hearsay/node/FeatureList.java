@@ -127,6 +127,7 @@ record FeatureList(
                 setup.name(),
                 HeapBudget.forLinks(setup.messages(), context.loop().maxHeapBytes()),
                 setup.config().streamTimeoutNanos(),
+                setup.bindsNames(),
                 dialer,
                 this::receiver);
     }

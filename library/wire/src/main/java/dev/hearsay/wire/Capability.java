@@ -44,7 +44,7 @@ public enum Capability {
     /** It keeps tickets for counters and sets, and its clears say which counts they have seen. */
     TICKETS("tickets"),
 
-    /** It accepts and relays links through a third member. A member whose certificates bind names does not announce it. */
+    /** It relays links between other members, and accepts relayed links unless its certificates bind names. */
     TUNNELS("tunnels"),
 
     /** See {@link Peers.Ability#LONG_ROUTES}. */

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param voters who votes on leases
  * @param datacenter the name that the node announces; empty for none
  * @param tcp whether the node announces the TCP transport
- * @param withheld the capabilities that the node has but does not announce
+ * @param capabilities those that the node announces
+ * @param bindsNames whether a peer may act only under the name in its certificate
  * @param bare whether the node runs on bare memberlist, without Serf
  * @param keyringStore saves changed keys; null for none
  * @param callbacks where the application is called
@@ -51,7 +52,8 @@ public record NodeSetup(
         Voters voters,
         String datacenter,
         boolean tcp,
-        Set<Capability> withheld,
+        Set<Capability> capabilities,
+        boolean bindsNames,
         boolean bare,
         @Nullable KeyringStore keyringStore,
         Callbacks callbacks,
@@ -63,9 +65,7 @@ public record NodeSetup(
      * @throws IllegalArgumentException if they do not fit
      */
     public Bytes meta(Map<String, String> tags) {
-        Set<Capability> announced = capabilities(config, state, interceptor);
-        announced.removeAll(withheld);
-        return meta(name, Tags.encode(tags, announced), voters, tcp, datacenter);
+        return meta(name, Tags.encode(tags, capabilities), voters, tcp, datacenter);
     }
 
     /**

@@ -17,7 +17,7 @@ final class DialedPath extends Path {
     static final long PATIENCE_NANOS = 1_000_000_000;
 
     /** TCP's retries get ever rarer, so a new dial finds a healed link sooner. */
-    private static final long REDIAL_NANOS = 4 * PATIENCE_NANOS;
+    static final long REDIAL_NANOS = 4 * PATIENCE_NANOS;
 
     private final Address address;
 
@@ -100,6 +100,10 @@ final class DialedPath extends Path {
     void onWritable(Leg leg) {
         if (leg != direct && leg != relayed) {
             super.onWritable(leg);
+            return;
+        }
+        if (leg.connection instanceof Tunnel tunnel && tunnel.barred) {
+            tunnel.fail("its certificates bind names");
             return;
         }
         drop(leg == direct ? relayed : null, true);

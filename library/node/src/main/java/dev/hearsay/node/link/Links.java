@@ -50,6 +50,7 @@ public final class Links {
     public final NodeLoop loop;
     public final MessageConfig config;
     final long handshakeNanos;
+    final boolean bindsNames;
     final Introductions introductions;
     final Paths paths = new Paths(this);
     public final Counters<LinkCount> counters = new Counters<>("hearsay.", LinkCount.class);
@@ -78,12 +79,14 @@ public final class Links {
             String self,
             MessageConfig config,
             long handshakeNanos,
+            boolean bindsNames,
             Connection.Dialer dialer,
             Function<Frame.Kind, Receiver> factory) {
         this.loop = loop;
         this.self = self;
         this.config = config;
         this.handshakeNanos = handshakeNanos;
+        this.bindsNames = bindsNames;
         this.introductions = new Introductions(loop);
         this.dialer = dialer;
         this.factory = factory;
@@ -161,7 +164,7 @@ public final class Links {
     /** Dials an address once, and runs the action if the machine refuses. Capabilities ask presence, which shares the result. */
     public void probe(String member, Address address, Runnable onRefused) {
         if (!loop.stopped()) {
-            new RefusalProbe(onRefused).start(this, member, address);
+            new DialProbe(() -> {}, onRefused).start(this, member, address);
         }
     }
 
@@ -178,8 +181,17 @@ public final class Links {
         return tunnels != null && tunnels.areMoving();
     }
 
-    /** Returns whether the member announces that it accepts and relays tunnels. */
-    public boolean hasTunnels(String member) {
+    /** Returns whether the link to a member may lead through that relay. If not, only a capability's own detour can use the relay. */
+    public boolean mayRelay(String member, String relay) {
+        return canTunnel(member) && canTunnel(relay) && !bindsNames && !paths.distrustsRelays(member);
+    }
+
+    /** Returns whether both this member and that one have tunnels. */
+    boolean canTunnel(String member) {
+        return hasTunnels(self) && hasTunnels(member);
+    }
+
+    private boolean hasTunnels(String member) {
         Member known = loop.member(member);
         return known != null && Trailer.decode(known.meta()).capabilities().contains(Capability.TUNNELS);
     }

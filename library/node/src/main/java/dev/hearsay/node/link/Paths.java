@@ -25,7 +25,11 @@ final class Paths {
     /** The paths that lead through a relay, by id. */
     private final Map<String, Path> relayed = new LinkedHashMap<>();
 
-    private final Set<Path> reported = new LinkedHashSet<>();
+    /** The open tunnels that begin or end at this member. */
+    private final Set<Tunnel> ends = new LinkedHashSet<>();
+
+    /** The members to which a tunnel has lasted long enough. Each has one in {@link #ends}. */
+    private final Set<String> broken = new LinkedHashSet<>();
 
     Paths(Links links) {
         this.links = links;
@@ -34,6 +38,12 @@ final class Paths {
     @Nullable String relayTo(String member) {
         RelaySearch search = searches.get(member);
         return search == null ? null : search.relay();
+    }
+
+    /** Returns whether a search has found that the member's certificates bind names. */
+    boolean distrustsRelays(String member) {
+        RelaySearch search = searches.get(member);
+        return search != null && search.isBarred();
     }
 
     List<String> relays() {
@@ -47,7 +57,7 @@ final class Paths {
     /** Looks for a relay to the link's member. A mere carrier starts no search, or searches would spread through the cluster. */
     void search(Link link) {
         String member = link.member();
-        if (link.isWanted() && links.hasTunnels(member) && links.hasTunnels(links.self())) {
+        if (link.isWanted() && links.canTunnel(member)) {
             searches.computeIfAbsent(member, any -> new RelaySearch(links, member))
                     .step();
         }
@@ -109,38 +119,52 @@ final class Paths {
     /** The path has begun in a tunnel. */
     void onRelayed(Path path) {
         relayed.put(path.id, path);
+    }
+
+    /** A path that has begun in a tunnel has another leg, or has ended. */
+    void onMoved(Path path) {
+        if (path.relay() == null) {
+            relayed.remove(path.id, path);
+        }
+    }
+
+    /** A tunnel has reached its other end. */
+    void onOpened(Tunnel tunnel) {
+        ends.add(tunnel);
         links.loop.schedule(
                 () -> {
-                    if (path.relay() != null) {
-                        reported.add(path);
+                    if (ends.contains(tunnel) && links.loop.member(tunnel.peer) != null) {
+                        broken.add(tunnel.peer);
                         report();
                     }
                 },
                 REPORT_AFTER_NANOS);
     }
 
-    /** A path that has begun in a tunnel has another leg, or has ended. */
-    void onMoved(Path path) {
-        boolean changes = reported.contains(path);
-        if (path.relay() == null) {
-            relayed.remove(path.id, path);
-            reported.remove(path);
-        }
-        if (changes) {
+    void onClosed(Tunnel tunnel) {
+        if (ends.remove(tunnel) && broken.contains(tunnel.peer)) {
+            if (ends.stream().noneMatch(other -> other.peer.equals(tunnel.peer))) {
+                broken.remove(tunnel.peer);
+            }
             report();
         }
     }
 
     private void report() {
-        if (reported.isEmpty()) {
+        if (broken.isEmpty()) {
             links.loop.conditions().clear(ConditionKind.LINK_BROKEN);
             return;
         }
-        String ways = reported.stream()
-                .map(path -> "'" + path.link.member() + "' only through '" + path.relay() + "'")
+        List<Tunnel> tunnels =
+                ends.stream().filter(each -> broken.contains(each.peer)).toList();
+        String ways = tunnels.stream()
+                .map(each -> "'" + each.peer + "' only through '" + each.relay() + "'")
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", ", "it reaches ", ", because a direct connection fails"));
+        if (tunnels.stream().anyMatch(each -> each.barred)) {
+            ways += ". Requests and claims cannot take that way where certificates bind names";
+        }
         links.loop
                 .conditions()
                 .raise(

@@ -1,5 +1,7 @@
 package dev.hearsay.node.link;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Most silent members have hung or crashed, so the search begins with a few relays, and asks no others while the member is suspected.
  * All members ask the same relays first, and each relay needs only one link for them.
+ *
+ * <p>Where certificates bind names, the link cannot use the relay. The tunnel then stays open as a <i>witness</i>, so that both
+ * ends report the broken link, until a direct dial works or no link has asked for the idle timeout.
  */
 final class RelaySearch {
     /** Relays that one step adds. As many as help with an indirect probe. */
@@ -35,6 +40,9 @@ final class RelaySearch {
     private final String member;
     private final Map<String, Probe> probes = new LinkedHashMap<>();
     private @Nullable String relay;
+    private @Nullable Probe witness;
+    private boolean barred;
+    private long neededAt;
     private long nextStepAt;
     private long silentSince;
     private int asked;
@@ -52,12 +60,21 @@ final class RelaySearch {
 
     void forget(String failed) {
         relay = failed.equals(relay) ? null : relay;
+        if (witness != null && failed.equals(witness.candidate)) {
+            witness.end();
+        }
+    }
+
+    /** Returns whether the last tunnel that reached the member was {@linkplain Tunnel#barred barred}. */
+    boolean isBarred() {
+        return barred;
     }
 
     void step() {
         Member target = links.loop.member(member);
         long now = links.loop.nanoTime();
-        if (target == null || Link.absence(target) != null || now - nextStepAt < 0) {
+        neededAt = now;
+        if (witness != null || target == null || Link.absence(target) != null || now - nextStepAt < 0) {
             return;
         }
         nextStepAt = now + STEP_NANOS;
@@ -83,7 +100,7 @@ final class RelaySearch {
         return links.loop.snapshot().members().stream()
                 .filter(each -> Link.absence(each) == null && Trailer.shutdown(each.meta()) == 0)
                 .map(Member::name)
-                .filter(name -> !name.equals(member) && !name.equals(links.self()) && links.hasTunnels(name))
+                .filter(name -> !name.equals(member) && !name.equals(links.self()) && links.canTunnel(name))
                 .sorted(Comparator.comparing((String name) -> !proven.contains(name))
                         .thenComparingLong(name -> Prng.mix(Fnv.text(seed, name))))
                 .toList();
@@ -112,11 +129,36 @@ final class RelaySearch {
 
         @Override
         public void onWritable() {
-            cancel();
-            relay = candidate;
+            barred = requireNonNull(tunnel).barred;
             asked = 0;
             nextStepAt = links.loop.nanoTime();
-            links.paths.onFound(member);
+            if (barred) {
+                probes.values().stream().filter(each -> each != this).toList().forEach(Probe::end);
+                relay = null;
+                witness = this;
+                scheduleRedial();
+            } else {
+                cancel();
+                relay = candidate;
+                links.paths.onFound(member);
+            }
+        }
+
+        private void scheduleRedial() {
+            cancelTimer.run();
+            cancelTimer = links.loop.schedule(this::redial, DialedPath.REDIAL_NANOS);
+        }
+
+        private void redial() {
+            Member target = links.loop.member(member);
+            if (target == null
+                    || links.loop.nanoTime() - neededAt
+                            >= links.config.idleTimeout().toNanos()) {
+                end();
+            } else {
+                scheduleRedial();
+                new DialProbe(() -> links.paths.forget(member), () -> {}).start(links, member, target.address());
+            }
         }
 
         @Override
@@ -132,6 +174,7 @@ final class RelaySearch {
         void end() {
             cancelTimer.run();
             probes.remove(candidate);
+            witness = witness == this ? null : witness;
             if (tunnel != null) {
                 tunnel.close();
             }

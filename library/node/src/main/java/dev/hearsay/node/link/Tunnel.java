@@ -17,6 +17,8 @@ final class Tunnel implements Connection {
         CLOSE,
         /** The relay is about to stop, so the dialer has to find another. */
         MOVE,
+        /** In place of {@link #OPENED}: the acceptor's certificates bind names, so it takes no chunks. */
+        REACHED,
         UNKNOWN
     }
 
@@ -39,6 +41,9 @@ final class Tunnel implements Connection {
     /** Null at a relay, and at the acceptor until the first chunk, because a search closes its tunnels unused. */
     private @Nullable Listener listener;
 
+    /** Whether the certificates of an end bind names, so that the tunnel must carry nothing. */
+    boolean barred;
+
     private boolean mustMove;
     private boolean overflowed;
     private boolean closed;
@@ -49,6 +54,7 @@ final class Tunnel implements Connection {
         this.id = id;
         this.peer = peer;
         this.listener = listener;
+        this.barred = links.bindsNames;
     }
 
     static Frame frame(Signal signal, long id, byte[] body) {
@@ -72,12 +78,16 @@ final class Tunnel implements Connection {
         } else if (onward != null) {
             links.counters.add(LinkCount.LINK_BYTES_RELAYED, body.length);
             onward.send(signal, body);
+        } else if (signal == Signal.CHUNK && barred) {
+            fail("the relay '" + carrier.member() + "' has sent data, although certificates bind names");
         } else if (signal == Signal.CHUNK) {
             if (listener == null) {
                 listener = links.accept(this);
             }
             listener.onChunk(ByteBuffer.wrap(body));
-        } else if (signal == Signal.OPENED && listener != null) {
+        } else if ((signal == Signal.OPENED || signal == Signal.REACHED) && listener != null) {
+            barred |= signal == Signal.REACHED;
+            links.paths.onOpened(this);
             listener.onWritable();
         } else if (signal == Signal.MOVE) {
             mustMove = true;
@@ -117,7 +127,7 @@ final class Tunnel implements Connection {
 
     @Override
     public boolean mayBe(String member) {
-        return member.equals(peer);
+        return !barred && member.equals(peer);
     }
 
     /** The link keeps to {@link #WINDOW_BYTES} by itself. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The {@link Tunnel}s that this member has opened, accepted, or joined as a relay. On the loop.
  *
  * <p>A carrier is always a direct link, so tunnels form no cycle. The relay tells the acceptor who has dialed, and could lie.
- * So a member whose certificates bind names does not {@linkplain Links#hasTunnels announce} tunnels, and accepts none.
+ * So at an end whose certificates bind names, a tunnel carries nothing. It only shows that the direct way is broken.
  */
 final class Tunnels implements Links.Receiver {
     private static final Signal[] SIGNALS = Signal.values();
@@ -78,11 +78,13 @@ final class Tunnels implements Links.Receiver {
         String to = in.text();
         String address = in.text();
         Member target = links.loop.member(to);
-        if (id >= 0 || link.relay() != null || isFull() || !links.hasTunnels(links.self())) {
+        if (id >= 0 || link.relay() != null || isFull() || !links.canTunnel(links.self())) {
             return false;
         }
         if (to.equals(links.self())) {
-            add(new Tunnel(links, link, id, from, null)).send(Signal.OPENED, Frame.EMPTY);
+            Tunnel accepted = add(new Tunnel(links, link, id, from, null));
+            accepted.send(links.bindsNames ? Signal.REACHED : Signal.OPENED, Frame.EMPTY);
+            links.paths.onOpened(accepted);
             return true;
         }
         // At another address, the name may belong to another process than the dialer means.
@@ -110,6 +112,7 @@ final class Tunnels implements Links.Receiver {
     void remove(Tunnel tunnel) {
         open.remove(new Key(tunnel.carrier, tunnel.id));
         tunnel.carrier.carry(-1);
+        links.paths.onClosed(tunnel);
     }
 
     @Override

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 
 /**
  * Brings a handover's requests around a broken link that has no tunnel: one of the three members is of a release up to 0.8, or
- * its certificates bind names. A relay forwards them as requests of its own, and forwards nothing else.
+ * the certificates of an end bind names. A relay forwards them as requests of its own, and forwards nothing else.
  *
  * <p>A relay may be slow, so the direct link is probed as long as a detour exists, and its first answer ends the detour. Runs
  * on the loop, and completes there.
@@ -122,13 +122,12 @@ final class EarlierRelays {
             return List.of();
         }
         Links links = host.context().links();
-        boolean tunnels = links.hasTunnels(member) && links.hasTunnels(host.name());
         List<String> others = host.members().all().stream()
                 .filter(each -> each.status() == ClusterMember.Status.ALIVE
                         && each.capabilities().contains(Capability.LINKS))
                 .map(ClusterMember::name)
                 .filter(each -> !each.equals(member) && !each.equals(host.name()))
-                .filter(each -> !tunnels || !links.hasTunnels(each))
+                .filter(each -> !links.mayRelay(member, each))
                 .toList();
         int count = Math.min(MAX_RELAYS, others.size());
         int start = nextRelay++;

@@ -9,6 +9,7 @@ import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.WireConfig;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /**
  * What all processes of a fixture have in common.
@@ -26,4 +27,5 @@ record FixtureSettings(
         WireConfig wire,
         MessageConfig messages,
         IntFunction<Voters> voters,
-        IntFunction<Set<Capability>> withheld) {}
+        IntFunction<Set<Capability>> capabilities,
+        IntPredicate bindsNames) {}

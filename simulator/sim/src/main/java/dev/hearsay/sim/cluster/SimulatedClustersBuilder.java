@@ -42,6 +42,8 @@ public final class SimulatedClustersBuilder {
     /** Lets the node's tests play an earlier release. It is asked at each start. */
     IntFunction<Set<Capability>> withheld = node -> Collections.emptySet();
 
+    IntPredicate bindsNames = node -> false;
+
     WireConfig wire = WireConfig.PLAIN;
     private MessageConfig messages = MessageConfig.DEFAULTS;
     boolean together;
@@ -265,13 +267,18 @@ public final class SimulatedClustersBuilder {
     }
 
     FixtureSettings common() {
-        return new FixtureSettings(seed, config, serf, state, wire, messages, this::votersOf, withheld);
+        return new FixtureSettings(
+                seed, config, serf, state, wire, messages, this::votersOf, this::capabilitiesOf, bindsNames);
+    }
+
+    private Set<Capability> capabilitiesOf(int node) {
+        Set<Capability> capabilities = EnumSet.copyOf(Capability.ours(config, state.apply(node)));
+        capabilities.removeAll(withheld.apply(node));
+        return capabilities;
     }
 
     SimulationBuilder.Announced announced(int node, int start) {
-        Set<Capability> capabilities = EnumSet.copyOf(Capability.ours(config, state.apply(node)));
-        capabilities.removeAll(withheld.apply(node));
-        Bytes meta = votersOf(node).announce("n" + node, Tags.encode(tags.apply(node), capabilities));
+        Bytes meta = votersOf(node).announce("n" + node, Tags.encode(tags.apply(node), capabilitiesOf(node)));
         int process = (int) Prng.mix(Prng.mix(seed * 31 + node) + start + 1);
         return new SimulationBuilder.Announced(Trailer.announceProcess(meta, process), Versions.SERF);
     }

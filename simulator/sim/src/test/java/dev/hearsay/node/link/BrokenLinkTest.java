@@ -13,6 +13,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.LinkAccess;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** n0 and n1 cannot reach each other, but both reach the others. */
@@ -164,6 +166,94 @@ class BrokenLinkTest {
                 .cutLink(0, 1);
         assertThrows(CompletionException.class, () -> pool.await(echo(0, 1, 1), ofSeconds(11)));
         assertEquals(0, figure(2, "link_bytes_relayed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "012, silent",
+        "012, refused",
+        "012, open link",
+        "0, silent",
+        "0, refused",
+        "1, silent",
+        "1, refused",
+        "1, open link"
+    })
+    void endsWithBoundNamesReportTheCutUntilItHealsAndSendNothingThroughTheRelay(String bound, String cut) {
+        startWithBoundNames(bound);
+        var network = pool.simulation();
+        if (cut.equals("open link")) {
+            pool.await(echo(0, 1, 1), ofSeconds(1));
+        }
+        var unused = cut.equals("refused")
+                ? network.cuts().routes(network.nodes(0, 1), network.nodes(1, 2))
+                : pool.cutLink(0, 1);
+        failure(echo(0, 1, 1), ofSeconds(11));
+        pool.run(ofSeconds(6));
+        assertTrue(condition(0).orElseThrow().matches(".*'n1' only through 'n2'.*bind names"));
+        assertTrue(condition(1).orElseThrow().contains("'n0' only through 'n2'"));
+        assertEquals(Optional.empty(), condition(2));
+        failure(echo(0, 1, 1), ofSeconds(11));
+        assertEquals(0, figure(2, "link_bytes_relayed"));
+
+        pool.heal().run(ofSeconds(5));
+        assertEquals(Optional.empty(), condition(0).or(() -> condition(1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "pause", "short cut", "unused cut"})
+    void boundNamesLeaveNoReportOfAnotherFault(String fault) {
+        startWithBoundNames("012");
+        var unused = fault.equals("crash") ? pool.crash(1) : fault.equals("pause") ? pool.pause(1) : pool.cutLink(0, 1);
+        echo(0, 1, 1).isDone();
+        pool.run(ofSeconds(2));
+        if (fault.equals("short cut")) {
+            pool.heal();
+        } else if (fault.equals("unused cut")) {
+            pool.run(MessageConfig.DEFAULTS.idleTimeout().plusSeconds(15));
+        }
+        for (int second = 0; second < 20; second++, pool.run(ofSeconds(1))) {
+            assertEquals(Optional.empty(), condition(0));
+        }
+    }
+
+    @Test
+    void memberWithBoundNamesClosesATunnelThatSendsData() {
+        startWithBoundNames("1");
+        // The relay conceals that the acceptor's certificates bind names.
+        LinkAccess.tap(pool, (from, to, chunk) -> {
+            int head = chunk.limit() - Long.BYTES - 1;
+            if (chunk.get(0) == Chunks.FIRST
+                    && chunk.get(1) == Frame.Kind.TUNNEL.ordinal()
+                    && chunk.get(head) == Tunnel.Signal.REACHED.ordinal()) {
+                chunk.put(head, (byte) Tunnel.Signal.OPENED.ordinal());
+            }
+        });
+        pool.cutLink(0, 1);
+        failure(echo(0, 1, 1), ofSeconds(11));
+        assertTrue(figure(2, "link_bytes_relayed") > 0);
+    }
+
+    @Test
+    void relayWithBoundNamesServesOthers() {
+        startWithBoundNames("2");
+        pool.cutLink(0, 1).await(echo(0, 1, 1), ofSeconds(3));
+    }
+
+    @Test
+    void membersWhoseTagsFillTheMetadataUseARelay() {
+        start(3, 1);
+        for (Cluster each : pool.clusters()) {
+            pool.await(each.tag("k", "x".repeat(500)), ofSeconds(5));
+        }
+        pool.run(ofSeconds(5)).cutLink(0, 1).await(echo(0, 1, 1), ofSeconds(3));
+    }
+
+    private void startWithBoundNames(String members) {
+        pool = LinkAccess.bindNames(SimulatedClusters.of(3), node -> members.contains("" + node))
+                .together()
+                .start()
+                .run(ofSeconds(5));
     }
 
     /** Cuts the link, opens it through a relay, and returns the relay. */

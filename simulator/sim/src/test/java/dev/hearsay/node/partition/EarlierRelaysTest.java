@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,9 +14,18 @@ class EarlierRelaysTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7})
     void leaveHandsOverAcrossACutWhicheverMembersLackTunnels(long earlier) {
-        Shards shards = new Shards(LinkAccess.playRelease08(
-                        SimulatedClusters.of(3).seed(earlier), node -> (earlier >> node & 1) == 1))
-                .begin(3);
+        assertHandsOver(
+                LinkAccess.playRelease08(SimulatedClusters.of(3).seed(earlier), node -> (earlier >> node & 1) == 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7})
+    void leaveHandsOverAcrossACutWhicheverMembersBindNames(long bound) {
+        assertHandsOver(LinkAccess.bindNames(SimulatedClusters.of(3).seed(bound), node -> (bound >> node & 1) == 1));
+    }
+
+    private static void assertHandsOver(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder).begin(3);
         shards.maps.remove(1);
         shards.clusters.await(shards.clusters.cutLink(1, 2).cluster(1).leave(), ofSeconds(14));
         shards.assertSettlesWithoutFaults(ofSeconds(1));

@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
 public final class LinkAccess {
     private LinkAccess() {}
 
-    /** Sees each chunk as it is written, and must leave it unchanged. */
+    /** Sees each chunk as it is written. A change of its bytes reaches the receiver. */
     public interface Tap {
         void written(SimNode from, SimNode to, ByteBuffer chunk);
     }
@@ -25,6 +25,12 @@ public final class LinkAccess {
     /** Makes some members announce only what release 0.8 does. The predicate is asked at each start. */
     public static SimulatedClustersBuilder playRelease08(SimulatedClustersBuilder builder, IntPredicate members) {
         builder.withheld = node -> members.test(node) ? Set.of(Capability.TUNNELS, Capability.LONG_ROUTES) : Set.of();
+        return builder;
+    }
+
+    /** Makes some members distrust relays, as if their certificates bound names. The predicate is asked at each start. */
+    public static SimulatedClustersBuilder bindNames(SimulatedClustersBuilder builder, IntPredicate members) {
+        builder.bindsNames = members;
         return builder;
     }
 

@@ -6,13 +6,15 @@ import dev.hearsay.core.Address;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Dials a member once, only to see whether its machine refuses. On the loop. */
-final class RefusalProbe implements Connection.Listener {
+/** Dials a member once and directly, only to see whether its machine accepts or refuses. On the loop. */
+final class DialProbe implements Connection.Listener {
+    private final Runnable onAccepted;
     private final Runnable onRefused;
     private @Nullable Connection connection;
     private Runnable cancelTimer = () -> {};
 
-    RefusalProbe(Runnable onRefused) {
+    DialProbe(Runnable onAccepted, Runnable onRefused) {
+        this.onAccepted = onAccepted;
         this.onRefused = onRefused;
     }
 
@@ -35,6 +37,7 @@ final class RefusalProbe implements Connection.Listener {
     @Override
     public void onWritable() {
         end();
+        onAccepted.run();
     }
 
     @Override
