@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  *
  * <p>A member is <i>late</i> once it has been silent for {@link #PATIENCE_NANOS}, or has answered without confirming. The
  * next member is then asked as well. If there is no next member, the late one is also asked through a member that has
- * confirmed, because only the link to it may be cut.
+ * confirmed. The link cannot do that: it must not repeat a request, so it waits seconds before it gives a connection up.
  */
 final class Tally {
     /** Also the pause before a request is repeated. It exceeds most round trips between continents. */

@@ -15,6 +15,7 @@ import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
@@ -29,6 +30,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes that wait for other members, in virtual time. */
 class ConfirmedWritesTest {
@@ -167,6 +170,18 @@ class ConfirmedWritesTest {
                     map(at(i % 5).confirmedByAll()).put("k", "v" + i),
                     state -> map(state).get("k"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"this release", "release 0.8", "bound names"})
+    void cutOfAnOpenLinkDelaysNoWriteUntilTheLinkIsFoundDead(String kind) {
+        start(LinkAccess.bindNames(
+                LinkAccess.playRelease08(members(3), node -> kind.equals("release 0.8")),
+                node -> kind.equals("bound names")));
+        await(map(at(0).confirmedByAll()).put("k", "old"));
+        pool.cutLink(0, 1);
+        pool.await(map(at(0).confirmedByAll()).put("k", "new"), ofMillis(500));
+        assertEquals("new", map(at(1)).get("k"));
     }
 
     @Test
