@@ -115,7 +115,8 @@ class ForeignClusterTest {
     @Test
     void mixedPoolSurvivesItsUpgradeWithAWarning() throws Exception {
         Cluster us = nodes.start(builder("a").datacenter("us"));
-        fail(us, joined(atPort("b"), us));
+        // Like a member before 0.4, it announces no id of its process, because its tags leave no room.
+        fail(us, joined(atPort("b").tag("k", "v".repeat(498)), us));
         Cluster eu = joined(atPort("b").datacenter("eu"), us);
         Nodes.awaitAlive(List.of(us, eu, joined(builder("c").datacenter("eu"), us)), 3);
         awaitCondition(us, "datacenters_mixed");

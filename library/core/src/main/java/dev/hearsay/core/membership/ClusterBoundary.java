@@ -1,6 +1,7 @@
 package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,14 +19,16 @@ import org.jspecify.annotations.Nullable;
  * replaced member by member is recognized by its predecessors.
  *
  * <p>Two sides that both name datacenters, and have none in common, never merge. Releases before 0.4 announce no
- * datacenter, so their pools may be mixed. A member that was known before it announced one therefore stays.
+ * datacenter, so their pools may be mixed. A member that is known from such a release therefore stays.
  */
 public final class ClusterBoundary {
+    private final NodeContext node;
     private final MemberTable table;
     private final Peers peers;
     private final Map<String, Address> remembered = new HashMap<>();
 
     ClusterBoundary(NodeContext node) {
+        this.node = node;
         this.table = node.table();
         this.peers = node.peers();
     }
@@ -58,6 +61,20 @@ public final class ClusterBoundary {
 
     /** Returns the refusal if these members belong to another datacenter, otherwise null. */
     public Event.@Nullable MergeRefused checkDatacenter(List<Claim> claims) {
+        // A snapshot does not show a member's release, so it decides only if the other side does not list this node.
+        boolean remembers = claims.stream().anyMatch(claim -> isRemembered(claim) && table.find(claim.node()) == null)
+                && claims.stream()
+                        .map(claim -> table.find(claim.node()))
+                        .noneMatch(each -> each != null && node.isSelf(each));
+        return remembers ? null : compareDatacenters(claims);
+    }
+
+    /** Likewise for news of one member, which does not show whom the other side lists. */
+    Event.@Nullable MergeRefused checkDatacenter(Claim news) {
+        return compareDatacenters(List.of(news));
+    }
+
+    private Event.@Nullable MergeRefused compareDatacenters(List<Claim> claims) {
         Set<String> theirs = new HashSet<>();
         Claim foreign = null;
         for (Claim claim : claims) {
@@ -87,13 +104,17 @@ public final class ClusterBoundary {
                         + "', not of '" + ours + "'");
     }
 
-    /** Returns whether one side knows the member from a time when it announced no datacenter, or may have. */
+    /** Returns whether one side knows the member from a release before 0.4, and the other with a datacenter. */
     private boolean predatesDatacenters(Claim claim) {
         Member known = table.find(claim.node());
-        return known == null
-                ? isRemembered(claim)
-                : peers.datacenter(known.meta()).isEmpty()
-                        != peers.datacenter(claim.meta()).isEmpty();
+        return known != null && (isUpgrade(known.meta(), claim.meta()) || isUpgrade(claim.meta(), known.meta()));
+    }
+
+    /** The id of a process came with the same release as the datacenter. */
+    private boolean isUpgrade(Bytes before, Bytes after) {
+        return peers.process(before) == 0
+                && peers.datacenter(before).isEmpty()
+                && !peers.datacenter(after).isEmpty();
     }
 
     private boolean isRemembered(Claim claim) {

@@ -150,7 +150,7 @@ public final class Membership {
     /** Handles such news in a packet. */
     public void onAlive(Address from, Message.Alive news, long now, Outbox out) {
         Event.MergeRefused foreign =
-                node.peers().datacenter(news.meta()).isEmpty() ? null : boundary.checkDatacenter(List.of(claim(news)));
+                node.peers().datacenter(news.meta()).isEmpty() ? null : boundary.checkDatacenter(claim(news));
         if (foreign != null) {
             counters.count(Counter.ADMISSIONS_REFUSED);
             out.emit(foreign);
