@@ -88,9 +88,13 @@ final class JoinGate {
         return node.awaitsVote() ? "this voter does not vote for 5 s after its start" : reason();
     }
 
-    /** Returns whether an agent that is not ready has found its cluster, or waits only for its vote. */
-    boolean needsOnlyTime() {
-        return isFetching() || (node.awaitsVote() && isOpen());
+    /**
+     * Returns whether a supervisor may go on to the next host. An agent that has waited for other members in vain lets it,
+     * because those may be installed or started only afterwards. An agent that a running cluster shuts out never does.
+     */
+    boolean completesStart(boolean hasWaited) {
+        boolean needsOnlyTime = isFetching() || (node.awaitsVote() && isOpen());
+        return notReady().isEmpty() || (hasWaited && !needsOnlyTime && !isShutOut());
     }
 
     /** Returns whether the agent has found a running cluster, and cannot join it with its own settings. */

@@ -12,10 +12,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells systemd that the start is complete, and why the agent is not ready (see {@code sd_notify(3)}). Java has no Unix
  * datagram sockets, so the program {@code systemd-notify} sends the messages, and the unit needs {@code NotifyAccess=all}.
- *
- * <p>The start is complete when the agent is ready. It also counts as complete when the agent has waited for other members
- * for {@code join_wait}, because those may be installed only after this start has returned. But an agent that
- * a running cluster shuts out never completes its start, so that systemd's timeout stops a wrong rollout at its first host.
+ * {@link JoinGate#completesStart} decides. If it never does, systemd's timeout stops a wrong rollout at its first host.
  */
 final class SystemdNotifier implements AutoCloseable {
     private static final long POLL_MILLIS = 100;
@@ -68,13 +65,9 @@ final class SystemdNotifier implements AutoCloseable {
         long began = System.nanoTime();
         long extendAt = began;
         String told = "";
-        for (String reason = gate.notReady(); !reason.isEmpty(); reason = gate.notReady()) {
-            long now = System.nanoTime();
-            boolean shutOut = gate.isShutOut();
-            if (!shutOut && now - began >= wait.toNanos() && !gate.needsOnlyTime()) {
-                return;
-            }
-            if (!shutOut && now - extendAt >= 0) {
+        for (long now = began; !gate.completesStart(now - began >= wait.toNanos()); now = System.nanoTime()) {
+            String reason = gate.notReady();
+            if (!gate.isShutOut() && now - extendAt >= 0) {
                 extendAt = now + EXTENSION.toNanos();
                 send("EXTEND_TIMEOUT_USEC=" + 3 * TimeUnit.MICROSECONDS.convert(EXTENSION));
             }

@@ -257,6 +257,9 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
             if (heard) {
                 return;
             }
+            if (received == 0 && driver.tcp() == null && TcpTransport.opens(bytes)) {
+                mismatch.onOtherTransport(TcpTransport.peer(channel).host(), "uses TLS or the transport tcp");
+            }
             silence.moved(bytes.readableBytes());
             received += bytes.readableBytes();
             heldBytes += bytes.readableBytes();

@@ -187,6 +187,12 @@ final class TcpTransport {
         return Endpoints.toAddress((InetSocketAddress) channel.remoteAddress());
     }
 
+    /** Returns whether a connection's first bytes are those of this transport, for a member that does not use it. */
+    static boolean opens(ByteBuf first) {
+        return first.readableBytes() >= TcpFrame.PREFIX_BYTES
+                && (TcpFrame.begins(first.nioBuffer()) || first.getByte(first.readerIndex()) == TLS_HANDSHAKE);
+    }
+
     /** Tells by the first bytes what the peer speaks. */
     private final class Opening extends ByteToMessageDecoder {
         private final Frames frames;
@@ -214,16 +220,8 @@ final class TcpTransport {
                 context.close();
                 return;
             } else if (!mixed || framed || secure) {
-                node.driver()
-                        .conditions()
-                        .observe(
-                                ConditionKind.TRANSPORT_MISMATCH,
-                                "refused a connection from "
-                                        + peer(context.channel()).host() + ", which "
-                                        + (secure
-                                                ? "uses TLS"
-                                                : tls != null ? "does not use TLS" : "does not use the transport tcp"),
-                                "give both sides the same transport and TLS settings");
+                String plain = tls != null ? "does not use TLS" : "does not use the transport tcp";
+                node.mismatch().onOtherTransport(peer(context.channel()).host(), secure ? "uses TLS" : plain);
                 in.skipBytes(in.readableBytes());
                 byte[] refusal = node.streams().reply(new StreamMessage.Refusal(""));
                 context.writeAndFlush(Unpooled.wrappedBuffer(refusal, 0, MISMATCH_BYTES));

@@ -158,7 +158,7 @@ final class Search {
         Fetch merged = merge.slowest(survey.members());
         return new Evidence(
                 rule,
-                seeds,
+                RefusedCalls.beside(seeds, loop),
                 asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),
                 fromReady.furthest(),

@@ -63,7 +63,9 @@ final class DepartedSeeds {
                             .anyMatch(each ->
                                     each.tried() && each.result().address().equals(address));
                     boolean absent = !outcomes.isEmpty()
-                            && outcomes.stream().allMatch(each -> each.kind().unanswered());
+                            && outcomes.stream()
+                                    .allMatch(each -> each.kind().unanswered()
+                                            || each.kind().refused());
                     if ((missing && loop.nanoTime() - since < WINDOW_NANOS) || (absent && noSeedRuns.getAsBoolean())) {
                         retry(seed, address, since);
                     } else {

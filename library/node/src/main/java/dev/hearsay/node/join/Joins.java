@@ -274,7 +274,9 @@ public final class Joins {
             orphaned = true;
         }
         for (Event event : events) {
-            if (event instanceof Event.MemberLeft || event instanceof Event.MemberFailed) {
+            if (event instanceof Event.MemberLeft
+                    || event instanceof Event.MemberFailed
+                    || (event instanceof Event.MemberUpdated update && RetryJoin.isRestarting(update.member()))) {
                 search.onDeparted(((Event.MemberEvent) event).member().address());
             }
         }

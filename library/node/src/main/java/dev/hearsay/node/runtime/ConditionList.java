@@ -121,6 +121,14 @@ public final class ConditionList {
         return slot == null || (slot.expires != null && clock.getAsLong() - slot.expires > 0) ? null : slot.condition;
     }
 
+    /** Returns the incident of that kind if it has happened within that many nanoseconds, otherwise null. */
+    public synchronized @Nullable Condition findWithin(ConditionKind kind, long nanos) {
+        Slot slot = slots.get(kind);
+        return slot == null || slot.expires == null || clock.getAsLong() - (slot.expires - INCIDENT_NANOS) > nanos
+                ? null
+                : slot.condition;
+    }
+
     public boolean has(ConditionKind kind) {
         return find(kind) != null;
     }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the operator what to do when two sides differ in keys or labels. memberlist reports that in a few words, or not
- * at all. Its words stay in front, because people search for them. One for each node; belongs to its loop.
+ * Tells the operator what to do when two sides differ in keys, labels or transports. memberlist reports that in a few
+ * words, or not at all. Its words stay in front, because people search for them. One for each node; belongs to its loop.
  */
 public final class Mismatch {
     private static final String KEYS_DIFFER = "the keys differ, so compare the keys of both sides";
@@ -76,6 +76,14 @@ public final class Mismatch {
                 e.reason() == DropReason.WRONG_LABEL ? ConditionKind.LABEL_MISMATCH : ConditionKind.KEY_MISMATCH,
                 "dropped a " + what + " from " + text(from) + ": " + e.getMessage(),
                 hint.equals(KEYS_DIFFER) ? hint + SEPARATE_CLUSTERS : hint);
+    }
+
+    /** Reports a refused connection. The difference continues a sentence about the other side. */
+    public void onOtherTransport(String host, String difference) {
+        conditions.observe(
+                ConditionKind.TRANSPORT_MISMATCH,
+                "refused a connection from " + host + ", which " + difference,
+                "give both sides the same transport and TLS settings");
     }
 
     private static String text(SocketAddress from) {

@@ -1,0 +1,41 @@
+package dev.hearsay.node.arrival;
+
+import dev.hearsay.api.Condition;
+import dev.hearsay.node.join.SeedOutcome;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.SeedAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Counts a call with another key, label, transport or datacenter as a seed's refusal. A sole seed has no other sign of
+ * its cluster, which calls a missing seed twice a second. The caller may be the misconfigured one, so only a member that
+ * is alone heeds it, and only while the calls go on. On the loop.
+ */
+final class RefusedCalls {
+    /** Far longer than a cluster's pauses, and shorter than those of a stranger that reconnects to a reused address. */
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private RefusedCalls() {}
+
+    /** Returns the seeds' outcomes, and those refusals. */
+    static List<SeedOutcome> beside(List<SeedOutcome> seeds, NodeLoop loop) {
+        List<SeedOutcome> all = new ArrayList<>(seeds);
+        for (ConditionKind kind : ConditionKind.values()) {
+            SeedAnswer answer = switch (kind) {
+                case KEY_MISMATCH, LABEL_MISMATCH -> SeedAnswer.REFUSED_KEY;
+                case TRANSPORT_MISMATCH -> SeedAnswer.REFUSED_TRANSPORT;
+                case TLS_REFUSED -> SeedAnswer.REFUSED_CERTIFICATE;
+                case FOREIGN_CLUSTER -> SeedAnswer.REFUSED_POLICY;
+                default -> null;
+            };
+            Condition call = loop.conditions().findWithin(kind, RECENT_NANOS);
+            if (answer != null && call != null && loop.snapshot().live() <= 1) {
+                all.add(SeedOutcome.unresolved(call.name(), call.detail()).withKind(answer));
+            }
+        }
+        return all;
+    }
+}
