@@ -99,6 +99,22 @@ class BrokenLinkTest {
     }
 
     @Test
+    void overloadedMemberWaitsLongerBeforeItAsksRelays() {
+        start(5, 1);
+        pool.cutLink(0, 1);
+        for (int second = 0; second < 15; second++) {
+            pool.after(ofSeconds(second), () -> pool.pause(0));
+            pool.after(ofSeconds(second).plusMillis(600), () -> pool.resume(0));
+        }
+        pool.run(ofMillis(700));
+        long before = figure(0, "links_opened");
+        var call = pool.cluster(0).request("n1", RequestType.ECHO.withTimeout(ofSeconds(10)), new byte[1]);
+        pool.run(ofSeconds(3));
+        assertEquals(before + 1, figure(0, "links_opened"));
+        pool.await(call, ofSeconds(5));
+    }
+
+    @Test
     void soleRelayStopsAllTheSame() {
         relayedLink(3, 1);
         pool.await(pool.cluster(2).leave(), ofSeconds(5));
