@@ -35,6 +35,9 @@ final class Search {
 
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** The least pause for each question. The questions of members that start together grow with the square of their number. */
+    private static final long QUESTION_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
+
     /** Members that all just wait for the rule ask each other less often, until the wait is nearly over. */
     private static final long AGREED_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -100,9 +103,7 @@ final class Search {
         if (over) {
             return;
         }
-        if (fromReady.furthest() != Fetch.RUNNING || isIdleFor(SLOW_NANOS)) {
-            survey.askAgain();
-        }
+        int asked = fromReady.furthest() != Fetch.RUNNING || isIdleFor(SLOW_NANOS) ? survey.askAgain() : 0;
         long age = loop.nanoTime() - began;
         if (age >= logAfterNanos) {
             logAfterNanos = 2 * age;
@@ -112,7 +113,7 @@ final class Search {
                     TimeUnit.NANOSECONDS.toSeconds(age),
                     readiness.reason().replaceAll("\\p{Cc}+", " "));
         }
-        long pause = Math.max(MIN_PAUSE_NANOS, Math.min(age / 32, MAX_PAUSE_NANOS));
+        long pause = Math.max(Math.max(MIN_PAUSE_NANOS, asked * QUESTION_NANOS), Math.min(age / 32, MAX_PAUSE_NANOS));
         if (remainingNanos > 0) {
             joins.askBetweenRounds();
             if (survey.answers().stream().allMatch(answer -> answer.status() == Kind.FOUNDING) && apart) {

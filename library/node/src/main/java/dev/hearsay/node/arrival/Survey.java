@@ -14,6 +14,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +47,10 @@ final class Survey {
     /** How often one more question may be open. Each costs a link, so haste would overload members that start together. */
     private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** A latecomer waits for two starting members, and for twice as many after each such time. A guess. */
+    /** A latecomer first waits for so many starting members. A guess. */
+    private static final int AWAITED = 2;
+
+    /** It waits for twice as many after each such time. A guess. */
     private static final long DOUBLING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final FeatureContext context;
@@ -66,6 +70,9 @@ final class Survey {
 
     /** Since when the sample has had members. */
     private long metAt;
+
+    /** Whom a latecomer asks again next. */
+    private int turn;
 
     /** Whether the sample is full of processes that are older than this one. */
     private boolean latecomer;
@@ -211,9 +218,9 @@ final class Survey {
         }
         List<Evidence.Answer> known = answers();
         long awaited = known.stream()
-                .filter(answer -> answer.isStarting() || pending.contains(answer.name()))
+                .filter(answer -> answer.isStarting() || answer.timedOut() || pending.contains(answer.name()))
                 .count();
-        return awaited >= 2L << doublings() && known.stream().anyMatch(Evidence.Answer::isStarting);
+        return awaited >= (long) AWAITED << doublings() && known.stream().anyMatch(Evidence.Answer::isStarting);
     }
 
     /** Asks all members that have not answered. */
@@ -221,9 +228,20 @@ final class Survey {
         sample.stream().filter(member -> !answers.containsKey(member.name())).forEach(this::ask);
     }
 
-    /** After a pause: asks again those that have answered. */
-    void askAgain() {
-        sample.stream().filter(member -> answers.containsKey(member.name())).forEach(this::ask);
+    /**
+     * After a pause: asks again those that have answered, and returns how many. A waiting latecomer asks a few in turn,
+     * because the oldest become ready together.
+     */
+    int askAgain() {
+        List<Member> due = new ArrayList<>(sample);
+        due.removeIf(member -> !answers.containsKey(member.name()));
+        if (due.size() > AWAITED && awaitsEnough()) {
+            turn += AWAITED;
+            Collections.rotate(due, turn);
+            due = due.subList(0, AWAITED);
+        }
+        due.forEach(this::ask);
+        return due.size();
     }
 
     private void ask(Member member) {

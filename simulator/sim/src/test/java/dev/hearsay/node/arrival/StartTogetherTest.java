@@ -50,6 +50,23 @@ class StartTogetherTest {
     }
 
     @SimulatedTest(nodes = 48, seeds = 1)
+    void waitingMembersAskFewQuestionsAndLatecomersTheFewest(SimulatedClustersBuilder builder) {
+        Deployment pool = new Deployment(builder, Bootstrap.AUTO);
+        for (int node = 0; node < 48; node++) {
+            pool.start(node, "n0,n1,n2").clusters.run(ofMillis(node == 39 ? 1000 : 0));
+            pool.clusters.cluster(node).lifecycle().hold();
+        }
+        Cluster oldest = pool.after(11).clusters.cluster(0);
+        Cluster latecomer = pool.clusters.cluster(47);
+        assertTrue(questions(oldest) <= 1000, "the oldest has asked " + questions(oldest));
+        assertTrue(questions(latecomer) <= 200, "the latecomer has asked " + questions(latecomer));
+    }
+
+    private static int questions(Cluster member) {
+        return Integer.parseInt(member.stats().get("hearsay.requests_out"));
+    }
+
+    @SimulatedTest(nodes = 48, seeds = 1)
     void readyMemberThatCallsLateIsFoundAmongMoreNewcomersThanTheSampleHolds(SimulatedClustersBuilder builder) {
         Deployment pool = new Deployment(builder, Bootstrap.AUTO).form(2, "n0");
         pool.stop(0).clusters.pause(1);
