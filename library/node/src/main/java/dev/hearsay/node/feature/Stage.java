@@ -1,7 +1,7 @@
 package dev.hearsay.node.feature;
 
 /**
- * The stages of a shutdown, in their order. Features take part in {@link #DRAIN} and {@link #FINISH_WORK} unless the
+ * The stages of a shutdown, which begin once each, in this order. Features take part in {@link #DRAIN} and {@link #FINISH_WORK} unless the
  * close is plain, and always in {@link #MOVE_PARTITIONS}, {@link #FINISH_LISTENERS}, {@link #LAST_WRITES} and
  * {@link #CLOSE}.
  */
@@ -12,9 +12,12 @@ public enum Stage {
     /** No further work starts. Handlers, listeners and jobs finish, and may still use partitions. */
     FINISH_WORK,
     MOVE_PARTITIONS,
-    /** No further messages reach the application. A framework's calls can repeat this stage. */
+    /** No further messages reach the application. */
     FINISH_LISTENERS,
-    /** A framework destroys its components, which may still write. */
+    /**
+     * A framework destroys its components, which may still write. Features take part at each of its calls, which may be none or
+     * several: they do for new work what they have done in {@link #FINISH_LISTENERS}.
+     */
     AWAIT_FRAMEWORK,
     LAST_WRITES,
     /** Writes are refused, and a successor gets the shared state. */

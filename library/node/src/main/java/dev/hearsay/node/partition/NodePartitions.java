@@ -285,7 +285,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         Step step = switch (stage) {
             case MOVE_PARTITIONS -> move(time);
             // An abandoned move still calls onRelease.
-            case FINISH_LISTENERS -> Step.until(moved::isDone);
+            case FINISH_LISTENERS, AWAIT_FRAMEWORK -> Step.until(moved::isDone);
             default -> Step.DONE;
         };
         // The application may build its first map even after the move.

@@ -106,7 +106,7 @@ public final class Requests implements HandsOver, Links.Receiver {
     @Override
     public Step begin(Stage stage, TimeLeft time) {
         incoming.refuseHeld();
-        if (stage == Stage.FINISH_LISTENERS) {
+        if (stage == Stage.FINISH_LISTENERS || stage == Stage.AWAIT_FRAMEWORK) {
             incoming.refuseUnstarted();
         }
         return Step.DONE;

@@ -14,9 +14,11 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.feature.Loss;
 import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,8 +28,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Translates each way to stop into an {@link Intent}, and runs the {@link Sequence}. Public methods
- * run on any thread and the others on the loop, unless stated otherwise.
+ * Translates each way to stop into an {@link Intent}, and has the {@link Sequence} run the {@link Stages} that far. Public
+ * methods run on any thread and the others on the loop, unless stated otherwise.
+ *
+ * <pre>
+ *   the call                 completes after
+ *   begin                    DRAIN. Unasked, HAND_OVER goes on through FINISH_LISTENERS, and LEAVE through GONE
+ *   drain                    FINISH_LISTENERS
+ *   handOff                  REPORT
+ *   leave, announceRestart   GONE
+ *   close                    CLOSE. It is plain, unless closeGracefully or leaveOnClose was set
+ * </pre>
  */
 public final class NodeShutdown implements GracefulLeave, Feature {
     private final FeatureContext context;
@@ -37,7 +48,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     private final Intent intent = new Intent();
     private final Servers servers;
     private final Sequence sequence;
-    private final Steps steps;
+    private final Stages stages;
     private final AtomicBoolean closing = new AtomicBoolean();
 
     private volatile boolean closesGracefully;
@@ -51,11 +62,11 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         this.onLeave = onLeave;
         this.servers = new Servers(context);
         this.sequence = new Sequence(loop, intent, this::beginStage);
-        this.steps = new Steps(context, features, intent, sequence, servers);
+        this.stages = new Stages(context, features, intent, sequence, servers);
     }
 
-    private void beginStage(Stage stage) {
-        steps.begin(stage);
+    private List<Step> beginStage(Stage stage) {
+        return stages.begin(stage);
     }
 
     // ---- the ways to stop
@@ -137,7 +148,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         return result;
     }
 
-    /** Any thread. */
+    /** Any thread. Calls after a plain close have no effect. */
     private void command(Runnable action) {
         work.markCaller();
         loop.command(() -> {
@@ -149,13 +160,18 @@ public final class NodeShutdown implements GracefulLeave, Feature {
 
     private void request(Stage last, Runnable then) {
         intent.requested = intent.isRequested(last) ? intent.requested : last;
-        // Listeners have gone on running while a framework had its turn, and a plain close waits for less of them.
-        boolean repeats =
-                intent.plain ? sequence.hasBegun(Stage.FINISH_LISTENERS) : sequence.hasEnded(Stage.FINISH_LISTENERS);
-        if (repeats && !sequence.hasBegun(Stage.LAST_WRITES)) {
-            sequence.enter(Stage.FINISH_LISTENERS);
+        if (mayHaveNewWork()) {
+            sequence.addNewWork(stages.finishNewWork());
         }
         sequence.runThrough(last, then);
+    }
+
+    /** A graceful call joins a wait for work that is under way. A plain close ends that wait, and so needs its own. */
+    private boolean mayHaveNewWork() {
+        if (!sequence.hasBegun(Stage.FINISH_LISTENERS) || sequence.hasBegun(Stage.LAST_WRITES)) {
+            return false;
+        }
+        return intent.plain || (sequence.hasEnded(Stage.FINISH_LISTENERS) && !sequence.awaitsNewWork());
     }
 
     private void leaveAndStop() {

@@ -2,17 +2,36 @@ package dev.hearsay.node.shutdown;
 
 import dev.hearsay.node.feature.HandsOver.TimeLeft;
 import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 
 /**
  * The deadlines of a shutdown, in nanoseconds since it began.
  *
- * <p>The shutdown has one span, from the end of the drain period to the timeout. Its last second is for the goodbye, and
- * the {@link Stages} share the rest in 24ths. With a timeout of 49 s and no drain period, each second of that table is two.
+ * <p>The last second before the timeout is for the goodbye. The other {@link Stages} share the time between the drain period
+ * and that second in 24ths, so each can use what earlier stages have left over, but never what later ones need:
  *
- * @param isDefault whether the application has set no timeout. A step may then overrun its deadline, which postpones
- *     the later ones
+ * <pre>
+ *   deadline = drain + (timeout - 1 s - drain) × the stage's second / 24
+ *
+ *   timeout   drain   work (10)   partitions (20)   shared state (24)   goodbye (25)
+ *   25 s      0       10 s        20 s              24 s                24.9 s
+ *   49 s      0       20 s        40 s              48 s                48.9 s
+ *   30 s      5 s     15 s        25 s              29 s                29.9 s
+ * </pre>
+ *
+ * <p>A timeout that the application has set is strict. The default of 25 s gives way twice: a drain period above 2 s adds
+ * its excess, and a step that {@linkplain Step#lateIf may end late} postpones the later deadlines by its overrun.
+ *
+ * @param span from the end of the drain period to the timeout
+ * @param isDefault whether the application has set no timeout
  */
 record Plan(Span span, boolean isDefault, OlderLimits older) {
+    /** Stands in the table for the drain period, which ends by itself. */
+    static final int NO_DEADLINE = -1;
+
+    /** The table's seconds before the goodbye. */
+    private static final int SHARED_SECONDS = 24;
+
     /** Fits a supervisor that kills after 30 s, as Kubernetes does. */
     static final Span DEFAULT = new Span(0, 25_000_000_000L);
 
@@ -31,19 +50,15 @@ record Plan(Span span, boolean isDefault, OlderLimits older) {
     record Span(long begin, long end) {
         static final Span UNLIMITED = new Span(0, Long.MAX_VALUE);
 
-        /** Scales the stage's place to this span. The last tenth of the goodbye is for closing ports and files. */
+        /** The last tenth of the goodbye's time is for closing ports and files. */
         long deadline(Stage stage) {
-            // The drain period ends by itself, before the span begins.
-            if (end == Long.MAX_VALUE || stage == Stage.DRAIN) {
+            int second = Stages.secondOf(stage);
+            if (end == Long.MAX_VALUE || second == NO_DEADLINE) {
                 return Long.MAX_VALUE;
             }
             long goodbye = Math.min((end - begin) / 4, GOODBYE_NANOS);
-            return stage.isBefore(Stage.GOODBYE)
-                    ? begin
-                            + (end - begin - goodbye)
-                                    / Stages.of(Stage.REPORT).second()
-                                    * Stages.of(stage).second()
-                    : end - goodbye / 10;
+            long shared = end - goodbye - begin;
+            return second <= SHARED_SECONDS ? begin + shared / SHARED_SECONDS * second : end - goodbye / 10;
         }
     }
 
@@ -79,6 +94,7 @@ record Plan(Span span, boolean isDefault, OlderLimits older) {
         return isDefault ? Math.max(0, endedAt - span.deadline(stage)) : 0;
     }
 
+    /** Returns this plan without the default and the older limits. */
     Plan onlyTimeout() {
         return new Plan(isDefault ? Span.UNLIMITED : span, false, OlderLimits.NONE);
     }

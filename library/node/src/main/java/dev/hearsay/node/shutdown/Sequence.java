@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the stages, as far as callers have asked. A stage ends when each of its steps is done or abandoned. On the loop.
+ * Runs the stages forward, as far as callers have asked. A stage ends when each of its steps is done, or is abandoned at its
+ * deadline. On the loop.
  *
  * <p>Steps are polled, because reporting to the loop would cost each of the application's callbacks time. The clock
  * stands still while no caller waits, so a framework's own work between two calls does not count.
@@ -27,34 +28,47 @@ final class Sequence {
 
     private final NodeLoop loop;
     private final Intent intent;
-    private final Consumer<Stage> onBegin;
+    private final Function<Stage, List<Step>> onBegin;
     private final List<Waiter> waiters = new ArrayList<>();
     private final Map<Loss, IntSupplier> losses = new ConcurrentHashMap<>();
-    private final List<Step> open = new ArrayList<>();
     private final AtomicLong polls = new AtomicLong();
     private Executor betweenStages;
+    private Runnable cancelPoll = () -> {};
+
     private @Nullable Stage current;
     private boolean stageEnded;
-    private Runnable cancelPoll = () -> {};
+
+    /** The unfinished steps of the current stage. */
+    private final List<Step> open = new ArrayList<>();
+
+    /** The unfinished steps of {@link Stages#finishNewWork}. The current stage and its callers wait behind them. */
+    private final List<Step> newWork = new ArrayList<>();
+
     private long elapsed;
     private long readAt;
+
+    /** When the drain period ended. */
     private long drained;
+
+    /** How much later than usual the default deadlines are. It is negative after {@link #startEarlier}. */
     private long delay;
 
-    /** {@code onBegin} {@linkplain #add adds} the steps of a stage. */
-    Sequence(NodeLoop loop, Intent intent, Consumer<Stage> onBegin) {
+    /** {@code onBegin} begins a stage, and returns its steps. */
+    Sequence(NodeLoop loop, Intent intent, Function<Stage, List<Step>> onBegin) {
         this.loop = loop;
         this.intent = intent;
         this.onBegin = onBegin;
         this.betweenStages = loop::command;
     }
 
+    // ---- what callers ask for
+
     /** Goes on at least to the end of that stage, and then runs the action. */
     void runThrough(Stage last, Runnable action) {
         elapsed();
         waiters.add(new Waiter(last, action));
         if (current == null) {
-            enter(Stage.DRAIN);
+            beginNextStage();
         }
         betweenStages.execute(this::advance);
     }
@@ -66,16 +80,85 @@ final class Sequence {
         betweenStages = Runnable::run;
     }
 
-    void enter(Stage stage) {
-        current = stage;
-        stageEnded = false;
-        open.clear();
-        onBegin.accept(stage);
+    void addToStage(List<Step> steps) {
+        add(open, steps);
     }
 
-    void add(Step step) {
-        step.losses().forEach(losses::putIfAbsent);
-        open.add(step);
+    void addNewWork(List<Step> steps) {
+        add(newWork, steps);
+    }
+
+    private void add(List<Step> unfinished, List<Step> steps) {
+        steps.forEach(step -> step.losses().forEach(losses::putIfAbsent));
+        unfinished.addAll(steps);
+    }
+
+    /** Looks at the steps without waiting for the next poll. */
+    void wake() {
+        loop.command(this::advance);
+    }
+
+    // ---- progress
+
+    private void advance() {
+        cancelPoll.run();
+        Stage stage = current;
+        if (stage == null || waiters.isEmpty() || loop.stopped()) {
+            return;
+        }
+        polls.incrementAndGet();
+        boolean waitIsOver;
+        if (awaitsNewWork()) {
+            waitIsOver = poll(newWork, Stage.FINISH_LISTENERS);
+        } else {
+            stageEnded = stageEnded || poll(open, stage);
+            waitIsOver = stageEnded;
+        }
+        List<Waiter> due = waiters.stream().filter(this::isDue).toList();
+        waiters.removeAll(due);
+        due.forEach(each -> each.action.run());
+        if (waitIsOver && !waiters.isEmpty() && stage != Stage.CLOSE) {
+            if (stageEnded) {
+                beginNextStage();
+            }
+            betweenStages.execute(this::advance);
+        }
+    }
+
+    private boolean isDue(Waiter waiter) {
+        return hasEnded(waiter.last) && (waiter.last.isBefore(Stage.FINISH_LISTENERS) || !awaitsNewWork());
+    }
+
+    private void beginNextStage() {
+        current = current == null ? Stage.DRAIN : Stage.values()[current.ordinal() + 1];
+        stageEnded = false;
+        open.clear();
+        addToStage(onBegin.apply(current));
+    }
+
+    /** Removes the steps that are done, abandons those that have missed the stage's deadline, and returns whether none is left. */
+    private boolean poll(List<Step> steps, Stage stage) {
+        Plan plan = plan();
+        long pause = POLL_NANOS;
+        for (Step step : List.copyOf(steps)) {
+            long left = plan.deadline(stage, step.mayEndLate().getAsBoolean()) - elapsed();
+            if (step.isDone().getAsBoolean()) {
+                steps.remove(step);
+            } else if (left > 0) {
+                pause = Math.min(pause, left);
+            } else {
+                steps.remove(step);
+                step.abandon().run();
+            }
+        }
+        if (!steps.isEmpty()) {
+            cancelPoll = loop.schedule(this::advance, pause);
+        } else if (stage == Stage.DRAIN) {
+            drained = elapsed();
+        } else {
+            delay += plan.overrun(stage, elapsed());
+        }
+        return steps.isEmpty();
     }
 
     boolean hasBegun(Stage stage) {
@@ -86,6 +169,10 @@ final class Sequence {
         return hasBegun(stage) && (stageEnded || current != stage);
     }
 
+    boolean awaitsNewWork() {
+        return !newWork.isEmpty();
+    }
+
     /** Returns what the steps have lost so far. Any thread may ask for partition states. */
     int lost(Loss kind) {
         return losses.getOrDefault(kind, () -> 0).getAsInt();
@@ -94,6 +181,16 @@ final class Sequence {
     /** Any thread. */
     long polls() {
         return polls.get();
+    }
+
+    // ---- time
+
+    /** Updates the clock, and returns the nanoseconds since the shutdown began. */
+    long elapsed() {
+        long now = loop.nanoTime();
+        elapsed += waiters.isEmpty() ? 0 : now - readAt;
+        readAt = now;
+        return elapsed;
     }
 
     Plan plan() {
@@ -108,59 +205,5 @@ final class Sequence {
     /** Returns whether a step has been allowed to run so long that the default timeout is out of reach. */
     boolean isOverdue() {
         return delay > Plan.GOODBYE_NANOS;
-    }
-
-    /** Updates the clock, and returns the nanoseconds since the shutdown began. */
-    long elapsed() {
-        long now = loop.nanoTime();
-        elapsed += waiters.isEmpty() ? 0 : now - readAt;
-        readAt = now;
-        return elapsed;
-    }
-
-    /** Looks at the steps without waiting for the next poll. */
-    void wake() {
-        loop.command(this::advance);
-    }
-
-    private void advance() {
-        cancelPoll.run();
-        Stage stage = current;
-        if (stage == null || waiters.isEmpty() || loop.stopped()) {
-            return;
-        }
-        polls.incrementAndGet();
-        stageEnded = stageEnded || tryEnd(stage);
-        List<Waiter> due = waiters.stream().filter(each -> hasEnded(each.last)).toList();
-        waiters.removeAll(due);
-        due.forEach(each -> each.action.run());
-        if (stageEnded && !waiters.isEmpty() && stage != Stage.CLOSE) {
-            enter(Stage.values()[stage.ordinal() + 1]);
-            betweenStages.execute(this::advance);
-        }
-    }
-
-    private boolean tryEnd(Stage stage) {
-        Plan plan = plan();
-        long pause = POLL_NANOS;
-        for (Step step : List.copyOf(open)) {
-            long left = plan.deadline(stage, step.mayEndLate().getAsBoolean()) - elapsed();
-            if (step.isDone().getAsBoolean()) {
-                open.remove(step);
-            } else if (left > 0) {
-                pause = Math.min(pause, left);
-            } else {
-                open.remove(step);
-                step.abandon().run();
-            }
-        }
-        if (!open.isEmpty()) {
-            cancelPoll = loop.schedule(this::advance, pause);
-        } else if (stage == Stage.DRAIN) {
-            drained = elapsed();
-        } else {
-            delay += plan.overrun(stage, elapsed());
-        }
-        return open.isEmpty();
     }
 }

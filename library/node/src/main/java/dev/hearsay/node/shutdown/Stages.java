@@ -1,39 +1,318 @@
 package dev.hearsay.node.shutdown;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Config;
+import dev.hearsay.node.callback.RunningWork;
+import dev.hearsay.node.callback.RunningWork.Kind;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Loss;
 import dev.hearsay.node.feature.Stage;
-import java.util.function.Consumer;
+import dev.hearsay.node.feature.Step;
+import dev.hearsay.node.request.Requests;
+import dev.hearsay.wire.Trailer;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The table of a shutdown: what each stage does, and by which second it ends.
+ * The table of a shutdown, and its actions. Each stage begins once, in the table's order. Its action returns the steps that
+ * the stage waits for. On the loop.
  *
- * <p>The seconds are the deadlines of the default 25 s without a drain period, which the {@link Plan} scales to other
- * times. A stage can therefore use what earlier stages have left over, but never what later ones need. Work has the 10 s
- * of a request's default timeout, and partitions the 20 s of their default {@code leaveTimeout}.
+ * <p>A plain close that comes during a graceful shutdown ends the waits that are {@link #unlessClosed}, and the remaining
+ * stages follow the plain column.
+ *
+ * <p>One wait has no row, because a caller sets it off: {@link #finishNewWork}.
  */
 final class Stages {
-    /** @param plain what a plain close does instead of {@code graceful} */
-    record Row(int second, Consumer<Steps> graceful, Consumer<Steps> plain) {}
+    private static final Logger log = LoggerFactory.getLogger(NodeShutdown.class);
 
-    private Stages() {}
+    /** How long a leave without a timeout waits for a job that may hold a lock. Kubernetes and Spring allow as much. */
+    private static final long LOCKED_JOB_NANOS = 30_000_000_000L;
 
-    static Row of(Stage stage) {
+    /** How long a plain close waits for replies to the member's own requests, which may be long polls. */
+    private static final long REPLY_NANOS = 3_000_000_000L;
+
+    /**
+     * @param second the stage's deadline in a shutdown of 25 s without a drain period. The {@link Plan} scales it
+     * @param plain what a plain close does instead of {@code graceful}
+     */
+    private record Row(int second, Function<Stages, List<Step>> graceful, Function<Stages, List<Step>> plain) {}
+
+    /** Work has the 10 s of a request's default timeout, and partitions the 20 s of their default {@code leaveTimeout}. */
+    private static Row row(Stage stage) {
         return switch (stage) {
-            case DRAIN -> new Row(0, Steps::drain, Steps::warnLinks);
-            case STOP_SERVERS -> always(10, Steps::stopServers);
-            case FINISH_WORK -> new Row(10, Steps::finishWork, Steps::refuseWork);
-            case MOVE_PARTITIONS -> always(20, Steps::movePartitions);
-            case FINISH_LISTENERS -> new Row(21, Steps::finishListeners, Steps::finishOwnCalls);
-            case AWAIT_FRAMEWORK -> always(22, Steps::awaitFramework);
-            case LAST_WRITES -> new Row(22, Steps::writeLast, Steps::letFeaturesWrite);
-            case HAND_OFF -> always(24, Steps::handOff);
-            case REPORT -> always(24, Steps::report);
-            case GOODBYE -> new Row(25, Steps::awaitGoodbye, steps -> {});
-            case GONE -> always(25, Steps::depart);
-            case CLOSE -> new Row(25, Steps::closeAfterLeave, Steps::closeInTime);
+            case DRAIN -> new Row(Plan.NO_DEADLINE, Stages::drain, Stages::warnLinks);
+            case STOP_SERVERS -> new Row(10, Stages::stopServers, Stages::stopServers);
+            case FINISH_WORK -> new Row(10, Stages::finishWork, Stages::refuseWork);
+            case MOVE_PARTITIONS -> new Row(20, Stages::movePartitions, Stages::movePartitions);
+            case FINISH_LISTENERS -> new Row(21, Stages::finishListeners, Stages::finishOwnCalls);
+            case AWAIT_FRAMEWORK -> new Row(22, Stages::awaitFramework, Stages::skip);
+            case LAST_WRITES -> new Row(22, Stages::writeLast, Stages::letFeaturesWrite);
+            case HAND_OFF -> new Row(24, Stages::handOff, Stages::handOff);
+            case REPORT -> new Row(24, Stages::report, Stages::report);
+            case GOODBYE -> new Row(25, Stages::awaitGoodbye, Stages::skip);
+            case GONE -> new Row(25, Stages::depart, Stages::depart);
+            case CLOSE -> new Row(25, Stages::closeAfterLeave, Stages::closeInTime);
         };
     }
 
-    private static Row always(int second, Consumer<Steps> action) {
-        return new Row(second, action, action);
+    private final FeatureContext context;
+    private final Supplier<Stream<HandsOver>> features;
+    private final Intent intent;
+    private final Sequence sequence;
+    private final Servers servers;
+    private final RunningWork work;
+    private @Nullable Handoff handoff;
+    private long workClosedAt;
+
+    Stages(
+            FeatureContext context,
+            Supplier<Stream<HandsOver>> features,
+            Intent intent,
+            Sequence sequence,
+            Servers servers) {
+        this.context = context;
+        this.features = features;
+        this.intent = intent;
+        this.sequence = sequence;
+        this.servers = servers;
+        this.work = context.callbacks().work();
+    }
+
+    static int secondOf(Stage stage) {
+        return row(stage).second();
+    }
+
+    List<Step> begin(Stage stage) {
+        return (intent.plain ? row(stage).plain() : row(stage).graceful()).apply(this);
+    }
+
+    /**
+     * Returns the wait for the work that has begun since {@link Stage#FINISH_LISTENERS}, with that stage's deadline. Until
+     * {@link Stage#LAST_WRITES} a framework has its turn, in which listeners go on running and the application may send
+     * requests. So each call of the shutdown in that time waits for those first.
+     */
+    List<Step> finishNewWork() {
+        List<Step> ofFeatures = beginFeatures(Stage.AWAIT_FRAMEWORK, timeLeft(Stage.FINISH_LISTENERS));
+        return and(ofFeatures, intent.plain ? awaitOwnCalls() : awaitAllWork());
+    }
+
+    // ---- the actions, in the table's order
+
+    private List<Step> drain() {
+        context.links().onStopping();
+        boolean hasCallers = !servers.isEmpty() || features.get().anyMatch(HandsOver::hasCallers);
+        context.lifecycle().depart(Phase.DRAINING);
+        List<Step> ofFeatures = beginFeatures(Stage.DRAIN);
+        // Callers of a service or a key have other ways to learn of the leave.
+        Requests requests = context.started(Requests.class);
+        if (requests != null && requests.hasCallers()) {
+            announce(Trailer.DRAINING);
+        } else if (Plan.drainPeriod(intent, hasCallers) > 0) {
+            announce(Trailer.STOPPING);
+        }
+        Step period = unlessClosed(() -> sequence.elapsed() >= Plan.drainPeriod(intent, hasCallers));
+        return and(ofFeatures, List.of(period));
+    }
+
+    private List<Step> warnLinks() {
+        context.links().onStopping();
+        return List.of();
+    }
+
+    /** A framework stops its own server, and then asks for the next stage. */
+    private List<Step> stopServers() {
+        servers.stop();
+        return List.of(Step.until(() -> servers.isEmpty() && intent.isRequested(Stage.FINISH_WORK))
+                .orElse(() -> log.warn(
+                        "member '{}' still waits for the application's server to stop, and hands its partitions over meanwhile",
+                        context.name())));
+    }
+
+    /** Work that misses this deadline goes on, and has until that of {@link Stage#FINISH_LISTENERS}. */
+    private List<Step> finishWork() {
+        closeWork();
+        List<Step> ofFeatures = beginFeatures(Stage.FINISH_WORK);
+        AwaitedWork awaited = new AwaitedWork(context, sequence, work.snapshot(), () -> intent.workTimeout);
+        Step finished = unlessClosed(awaited::poll)
+                .lateIf(this::hasWorkTimeout)
+                .orElse(() -> log.info(
+                        "member '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
+                        context.name()));
+        return and(ofFeatures, List.of(finished));
+    }
+
+    private List<Step> refuseWork() {
+        closeWork();
+        return List.of();
+    }
+
+    private List<Step> movePartitions() {
+        return beginFeatures(Stage.MOVE_PARTITIONS);
+    }
+
+    /** Follows the move, because a partition's holder needs topics to the end. */
+    private List<Step> finishListeners() {
+        return and(beginFeatures(Stage.FINISH_LISTENERS), awaitAllWork());
+    }
+
+    private List<Step> finishOwnCalls() {
+        return and(beginFeatures(Stage.FINISH_LISTENERS), awaitOwnCalls());
+    }
+
+    /** Ends at once unless a framework has asked only for earlier stages. */
+    private List<Step> awaitFramework() {
+        return List.of(Step.until(() -> intent.isRequested(Stage.LAST_WRITES))
+                .lateIf(() -> holdsLock() || sequence.isOverdue())
+                .orElse(() -> log.warn(
+                        "member '{}' leaves although the application is still shutting down, so later writes fail. To make the member wait, raise the shutdown timeout",
+                        context.name())));
+    }
+
+    private List<Step> writeLast() {
+        for (Runnable action : intent.beforeLeave) {
+            try {
+                action.run();
+            } catch (RuntimeException | Error e) {
+                context.callbacks().failures().failed("beforeLeave", e);
+            }
+        }
+        // The writes so far are in the loop's queue, ahead of this command.
+        context.loop().command(() -> {
+            sequence.addToStage(letFeaturesWrite());
+            context.lifecycle().depart(Phase.HANDING_OFF);
+        });
+        return List.of(Step.until(() -> context.lifecycle().phase() != Phase.DRAINING));
+    }
+
+    private List<Step> letFeaturesWrite() {
+        return beginFeatures(Stage.LAST_WRITES);
+    }
+
+    private List<Step> handOff() {
+        handoff = new Handoff(context, intent, sequence, () -> announce(Trailer.DRAINING));
+        return List.of(handoff.begin());
+    }
+
+    private List<Step> report() {
+        Succession outcome = Succession.atEnd(requireNonNull(handoff).evidence());
+        context.feature(Losses.class).conclude(outcome, sequence::lost);
+        if (outcome == Succession.LOST) {
+            announce(Trailer.LOST_DATA);
+        }
+        return List.of();
+    }
+
+    /** {@link NodeShutdown} has begun the caller's goodbye: a leave message, or the announcement of a restart. */
+    private List<Step> awaitGoodbye() {
+        return List.of(unlessClosed(() -> intent.saidGoodbye)
+                .lateIf(() -> context.setup().config().leaveTimeoutNanos()
+                        > Config.lan().leaveTimeoutNanos()));
+    }
+
+    private List<Step> depart() {
+        context.feature(Losses.class).recount(sequence.lost(Loss.PARTITION_STATES));
+        context.lifecycle().depart(Phase.GONE);
+        return List.of();
+    }
+
+    /** The last callbacks may overrun every limit but the shutdown timeout. */
+    private List<Step> closeAfterLeave() {
+        return beginFeatures(Stage.CLOSE, sequence.plan().onlyTimeout().timeLeft(Stage.CLOSE, sequence.elapsed()));
+    }
+
+    private List<Step> closeInTime() {
+        return beginFeatures(Stage.CLOSE);
+    }
+
+    private List<Step> skip() {
+        return List.of();
+    }
+
+    // ---- the application's work
+
+    private void closeWork() {
+        workClosedAt = sequence.elapsed();
+        work.close();
+    }
+
+    private List<Step> awaitAllWork() {
+        RunningWork.Snapshot running = runningWork();
+        AwaitedWork all = new AwaitedWork(context, sequence, running, () -> intent.workTimeout);
+        return List.of(unlessClosed(all::poll)
+                .lateIf(() -> hasWorkTimeout() || awaitsLockedJob(running))
+                .orElse(all::abandon));
+    }
+
+    /** Does not wait for handlers, listeners and jobs. */
+    private List<Step> awaitOwnCalls() {
+        RunningWork.Snapshot running = runningWork();
+        AwaitedWork writes =
+                new AwaitedWork(context, sequence, running.only(Kind.PUBLISHER, Kind.WRITE), () -> Intent.UNSET);
+        AwaitedWork replies =
+                new AwaitedWork(context, sequence, running.only(Kind.REQUEST, Kind.SERVER), () -> REPLY_NANOS);
+        return List.of(
+                Step.until(writes::poll).orElse(writes::abandon),
+                Step.until(replies::poll).orElse(replies::abandon));
+    }
+
+    /** Returns what runs at this moment, including the member's own requests. */
+    private RunningWork.Snapshot runningWork() {
+        context.promises().trackRequests(work);
+        return work.snapshot();
+    }
+
+    private boolean hasWorkTimeout() {
+        return intent.workTimeout != Intent.UNSET;
+    }
+
+    private boolean awaitsLockedJob(RunningWork.Snapshot running) {
+        return running.hasJob() && holdsLock() && sequence.elapsed() - workClosedAt < LOCKED_JOB_NANOS;
+    }
+
+    private boolean holdsLock() {
+        return features.get().anyMatch(HandsOver::holdsLock);
+    }
+
+    // ---- what the actions share
+
+    /** Returns a wait that a plain close ends, if that call comes in the middle of the stage. */
+    private Step unlessClosed(BooleanSupplier isDone) {
+        return Step.until(() -> intent.plain || isDone.getAsBoolean());
+    }
+
+    private List<Step> beginFeatures(Stage stage) {
+        return beginFeatures(stage, timeLeft(stage));
+    }
+
+    private List<Step> beginFeatures(Stage stage, HandsOver.TimeLeft time) {
+        return features.get().map(feature -> feature.begin(stage, time)).toList();
+    }
+
+    private HandsOver.TimeLeft timeLeft(Stage stage) {
+        return sequence.plan().timeLeft(stage, sequence.elapsed());
+    }
+
+    private static List<Step> and(List<Step> first, List<Step> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    /** Adds one of the {@linkplain Trailer#announceShutdown shutdown flags}, unless that flag is set. */
+    private void announce(int flag) {
+        context.loop().turn((node, now, out) -> {
+            Bytes meta = Trailer.announceShutdown(node.self().meta(), flag);
+            if (!context.setup().bare() && !meta.equals(node.self().meta())) {
+                node.updateMeta(meta, now, out);
+            }
+        });
     }
 }

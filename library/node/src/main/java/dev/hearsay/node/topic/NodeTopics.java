@@ -105,7 +105,7 @@ public final class NodeTopics implements HandsOver {
     public Step begin(Stage stage, TimeLeft time) {
         switch (stage) {
             case MOVE_PARTITIONS -> topics.limitPublishes(time.publishNanos());
-            case FINISH_LISTENERS -> {
+            case FINISH_LISTENERS, AWAIT_FRAMEWORK -> {
                 topics.limitPublishes(time.publishNanos());
                 topics.finish(context.callbacks().work());
             }

@@ -298,6 +298,52 @@ class ShutdownTest {
         assertFalse(pool.await(leaver.shutdown(), ofSeconds(1)).lostData());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # when late | next call   | seconds of the request | of that call
+            WAIT        | drain       | 5                      | 5
+            WAIT        | leave       | 5                      | 5
+            WAIT        | plain close | 2                      | 2
+            WAIT        | plain close | 5                      | 3
+            WAIT        | drain       | 25                     | 21
+            LEAVE       | drain       | 5                      | 5
+            LEAVE       | leave       | 5                      | 5
+            LEAVE       | plain close | 5                      | 3
+            LEAVE       | drain       | 25                     | 21
+            """)
+    void callAfterADrainWaitsForWorkThatHasBegunSince(WhenLate whenLate, String call, int reply, int seconds) {
+        start(2, 1);
+        serve(0, reply * 1000L);
+        Cluster leaver = pool.cluster(1);
+        leaver.gracefulLeave().begin(whenLate);
+        pool.await(leaver.gracefulLeave().drainByDefaultDeadlines(Duration.ZERO), MINUTE);
+        leaver.request("n0", WORK.withTimeout(MINUTE), new byte[0]);
+        Duration began = pool.now();
+
+        switch (call) {
+            case "drain" -> pool.await(leaver.gracefulLeave().drainByDefaultDeadlines(Duration.ZERO), MINUTE);
+            case "leave" -> pool.await(leaver.leave(), MINUTE);
+            default -> close(1);
+        }
+
+        assertEquals(seconds, Math.round(pool.now().minus(began).toMillis() / 1000.0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 15})
+    void plainCloseEndsTheWaitOfALeaveForAJob(int secondsIntoTheLeave) {
+        start(2, 1);
+        pool.cluster(1).gracefulLeave().admit(new CompletableFuture<>());
+        pool.cluster(1).beforeLeave(() -> map(1).put("last", "v"));
+        pool.cluster(1).leave();
+        pool.run(ofSeconds(secondsIntoTheLeave));
+
+        assertEquals(0, close(1).toSeconds());
+
+        pool.await(() -> statusOfN1() == Status.FAILED, MINUTE);
+        assertEquals(0, map(0).size());
+    }
+
     @Test
     void lateFrameworkKeepsItsLockAndTheMemberLeavesOnceItIsReleased() {
         start(3, 1);
