@@ -4,7 +4,9 @@ import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.dissemination.Gossip;
+import dev.hearsay.core.dissemination.Waves;
 import dev.hearsay.core.membership.Intents;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes this node out of the cluster in two steps: first Serf's leave intent, then memberlist's farewell. In the other
  * order, a Serf agent would show this node as failed. Each step ends when its message has been sent to the transmit
- * limit, or at a timeout.
+ * limit, or at a timeout. That message goes before all other news, and in a {@linkplain Waves wave} also by mail.
  *
  * <p>A node that only restarts announces that in a single step.
  *
@@ -34,6 +36,7 @@ final class Departure {
     private final Dissemination dissemination;
     private final Gossip gossip;
     private final Forwarding forwarding;
+    private final Waves waves;
     private final Guards guards;
 
     private Step step = Step.STAYING;
@@ -54,6 +57,7 @@ final class Departure {
             Dissemination dissemination,
             Gossip gossip,
             Forwarding forwarding,
+            Waves waves,
             Guards guards) {
         this.node = node;
         this.membership = membership;
@@ -61,6 +65,7 @@ final class Departure {
         this.dissemination = dissemination;
         this.gossip = gossip;
         this.forwarding = forwarding;
+        this.waves = waves;
         this.guards = guards;
     }
 
@@ -81,8 +86,9 @@ final class Departure {
     void updateMeta(Bytes meta, long now, Outbox out) {
         if (!membership.restarts().announced(meta)) {
             membership.updateMeta(meta, out);
-            if (!membership.leaving()) {
-                forwarding.mailIfQuiet(membership.self().toAlive(), now, out);
+            Member self = membership.self();
+            if (!membership.leaving() && !waves.mailInWave(self, self.toAlive(), now, out)) {
+                forwarding.mailIfQuiet(self.toAlive(), now, out);
             }
             return;
         }
@@ -187,6 +193,10 @@ final class Departure {
         step = next;
         echoes = 0;
         out.schedule(node.config().leaveTimeoutNanos(), new Timer.LeaveTimeout(++begun));
+        Message message = dissemination.hurry(next == Step.ANNOUNCING, name());
+        if (message != null) {
+            waves.mailInWave(membership.self(), message, now, out);
+        }
         gossip.round(now, out);
         onGossiped(now, out);
     }

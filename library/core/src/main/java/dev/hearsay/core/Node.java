@@ -11,6 +11,7 @@ import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.dissemination.MailBatch;
+import dev.hearsay.core.dissemination.Waves;
 import dev.hearsay.core.event.UserEvents;
 import dev.hearsay.core.membership.Admission;
 import dev.hearsay.core.membership.Claim;
@@ -61,6 +62,7 @@ public final class Node {
     final Gossip gossip;
     final Forwarding forwarding;
     final MailBatch mailBatch;
+    final Waves waves;
     final Intents intents;
     final Suspicions suspicions;
     final Membership membership;
@@ -122,8 +124,9 @@ public final class Node {
         gossip = new Gossip(self.name(), config, table, dissemination, sizes, able, context.random());
         forwarding = new Forwarding(config, dissemination, gossip);
         mailBatch = new MailBatch(context, gossip);
-        intents = new Intents(context, dissemination, delegate.serf());
-        membership = new Membership(context, self, dissemination, intents);
+        waves = new Waves(context, dissemination, gossip);
+        intents = new Intents(context, waves, delegate.serf());
+        membership = new Membership(context, self, waves, intents);
         suspicions = membership.suspicions();
         boolean places = delegate.serf() && delegate.serfConfig().coordinates();
         coordinates = new Coordinates(places, counters, new Prng(Prng.mix(seed + 1)));
@@ -142,12 +145,12 @@ public final class Node {
         queries = new Queries(asking, membership, delegate, heard);
         replies = new Replies(asking, membership, delegate, heard, queries, answers, dissemination);
         DelegateState above = new DelegateState(delegate, membership, intents, userEvents, heard, counters);
-        antiEntropy = new AntiEntropy(context, membership, above, forwarding);
-        listRepair = new ListRepair(context, membership, antiEntropy);
+        antiEntropy = new AntiEntropy(context, membership, above, forwarding, waves);
+        listRepair = new ListRepair(context, membership, antiEntropy, waves);
         reconnects = new Reconnects(context.with(new Prng(Prng.mix(seed + 4))), membership, antiEntropy);
         pingers = new Pingers(context, membership, antiEntropy);
         reaper = new Reaper(context, membership);
-        departure = new Departure(context, membership, intents, dissemination, gossip, forwarding, guards);
+        departure = new Departure(context, membership, intents, dissemination, gossip, forwarding, waves, guards);
         userMessages = new UserMessages(context, delegate, dissemination, gossip);
         streams = new StreamRouter(this, router);
     }

@@ -1,6 +1,7 @@
 package dev.hearsay.core;
 
 import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.core.dissemination.Waves;
 import dev.hearsay.core.membership.Intents;
 
 /** Routes each packet and timer to its component, and decides nothing itself. */
@@ -13,6 +14,7 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     /** Lets the components react to what an input has changed. */
     void afterInput(long now, Outbox out) {
+        node.waves.afterInput();
         node.queries.afterInput(out);
         node.forwarding.afterInput(now, out);
         node.gossip.tickIfNews(now, out);
@@ -114,7 +116,11 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onExtension(Address from, Message.Extension frame, long now, Outbox out) {
-        node.counters.count(Counter.EXTENSIONS_UNKNOWN);
+        if (frame.equals(Waves.MARK)) {
+            node.waves.expectMail();
+        } else {
+            node.counters.count(Counter.EXTENSIONS_UNKNOWN);
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.hearsay.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -9,23 +10,23 @@ import org.junit.jupiter.api.Test;
 /** When a node compares member lists ahead of the periodic push/pull. */
 class ListRepairTest {
     private final Script script = new Script(Config.lan());
+    private int seconds;
 
     @Test
-    void aPeriodWithArrivalsEndsWithOneComparisonAndAQuietPeriodWithNone() {
+    void aWaveIsFollowedByFourComparisonsAndASingleChangeByOne() {
         start(40);
-        assertEquals(1, digests(script.run("period")));
-        script.run("at 1000");
-        assertEquals(0, digests(script.run("period")));
+        assertEquals(List.of(1L, 1L, 1L, 1L, 0L), periods(5));
+        script.run("alive n41 1");
+        assertEquals(List.of(1L, 0L), periods(2));
     }
 
     @Test
     void aReturnAfterALeaveCountsAsAnArrival() {
         start(40);
-        script.run("period");
-        script.run("at 1000");
         script.run("dead n2 1 n2");
+        periods(5);
         script.run("alive n2 2");
-        assertEquals(1, digests(script.run("period")));
+        assertEquals(List.of(1L), periods(1));
     }
 
     @Test
@@ -54,6 +55,16 @@ class ListRepairTest {
         script.run("among-ours");
         script.run("start");
         IntStream.rangeClosed(2, members).forEach(i -> script.run("alive n" + i + " 1"));
+    }
+
+    /** Returns the comparisons in each of the next periods. */
+    private List<Long> periods(int count) {
+        List<Long> comparisons = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            script.run("at " + 1000 * ++seconds);
+            comparisons.add(digests(script.run("period")));
+        }
+        return comparisons;
     }
 
     private long compare(long millis, String... members) {

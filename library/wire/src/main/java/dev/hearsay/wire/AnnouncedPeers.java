@@ -3,6 +3,7 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Peers;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads members' abilities from the {@link Trailer} in their metadata. Thread-safe. */
@@ -20,7 +21,17 @@ public final class AnnouncedPeers implements Peers {
 
     @Override
     public boolean can(Member member, Ability ability) {
-        return decode(member.meta()).trailer.capabilities().contains(capability(ability));
+        Set<Capability> announced = decode(member.meta()).trailer.capabilities();
+        return switch (ability) {
+            case GUARDS -> announced.contains(Capability.GUARDS);
+            case DIFFERENCES -> announced.contains(Capability.DIFFERENCES);
+            case STATE -> announced.contains(Capability.STATE);
+            case HEARTBEATS -> announced.contains(Capability.HEARTBEATS);
+            case COMPACT_ACKS -> announced.contains(Capability.COMPACT_ACKS);
+            case LONG_ROUTES -> announced.contains(Capability.LONG_ROUTES);
+            case WAVES -> announced.contains(Capability.WAVES);
+            case DATAGRAMS -> !Trailer.acceptsTcp(member.meta());
+        };
     }
 
     @Override
@@ -46,16 +57,5 @@ public final class AnnouncedPeers implements Peers {
             remembered[place] = decoded;
         }
         return decoded;
-    }
-
-    private static Capability capability(Ability ability) {
-        return switch (ability) {
-            case GUARDS -> Capability.GUARDS;
-            case DIFFERENCES -> Capability.DIFFERENCES;
-            case STATE -> Capability.STATE;
-            case HEARTBEATS -> Capability.HEARTBEATS;
-            case COMPACT_ACKS -> Capability.COMPACT_ACKS;
-            case LONG_ROUTES -> Capability.LONG_ROUTES;
-        };
     }
 }

@@ -48,7 +48,10 @@ public enum Capability {
     TUNNELS("tunnels"),
 
     /** See {@link Peers.Ability#LONG_ROUTES}. */
-    LONG_ROUTES("long-routes");
+    LONG_ROUTES("long-routes"),
+
+    /** See {@link Peers.Ability#WAVES}. */
+    WAVES("waves");
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS, REQUEST_HEADERS)));

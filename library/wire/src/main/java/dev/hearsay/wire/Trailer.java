@@ -69,8 +69,12 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
      * What a set with {@link Capability#LEASES} but without the first of these stands for. That bit is free, because every
      * release sets it and none depends on it.
      */
-    private static final Set<Capability> IMPLIED =
-            EnumSet.of(Capability.EXTENSION_FRAMES, Capability.TICKETS, Capability.TUNNELS, Capability.LONG_ROUTES);
+    private static final Set<Capability> IMPLIED = EnumSet.of(
+            Capability.EXTENSION_FRAMES,
+            Capability.TICKETS,
+            Capability.TUNNELS,
+            Capability.LONG_ROUTES,
+            Capability.WAVES);
 
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 

@@ -69,14 +69,14 @@ class TrailerTest {
         assertEquals(Limits.META_BYTES, meta.length());
         assertEquals(longest, Tags.decode(meta));
         assertEquals(
-                "ff80" + "48530102ef0e",
+                "ff80" + "48530102ef1e",
                 Tags.encode(Map.of(), Capability.ours()).toString());
     }
 
     @Test
     void longer_sets_and_bits_without_a_meaning_here_are_ignored() {
-        assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "fff0ffff"));
-        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "0090"));
+        assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "ffe0ffff"));
+        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "00a0"));
         assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530100"));
     }
 

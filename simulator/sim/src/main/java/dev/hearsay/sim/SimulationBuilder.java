@@ -257,7 +257,8 @@ public final class SimulationBuilder {
         Announced says = announced.apply(node);
         Identity identity = new Identity(node.name(), node.address(), says.meta(), says.versions(), incarnation);
         long seedOfStart = Prng.mix(seed * 31 + node.index()) + node.starts;
+        Peers able = engine.tcp().restrict(peers);
         return new Node(
-                identity, own, table, engine.sizes(), seedOfStart, peers, Admission.ANYBODY, delegates.apply(node));
+                identity, own, table, engine.sizes(), seedOfStart, able, Admission.ANYBODY, delegates.apply(node));
     }
 }

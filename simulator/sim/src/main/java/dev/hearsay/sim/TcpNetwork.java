@@ -1,10 +1,13 @@
 package dev.hearsay.sim;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.detector.TcpPeers;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.Peers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -108,6 +111,31 @@ public final class TcpNetwork {
 
     boolean enabled() {
         return enabled;
+    }
+
+    /** Takes UDP from the peers while this network is enabled. Real members announce their transport instead. */
+    Peers restrict(Peers peers) {
+        return new Peers() {
+            @Override
+            public boolean can(Member member, Ability ability) {
+                return !(enabled && ability == Ability.DATAGRAMS) && peers.can(member, ability);
+            }
+
+            @Override
+            public long restartNanos(Bytes meta) {
+                return peers.restartNanos(meta);
+            }
+
+            @Override
+            public String datacenter(Bytes meta) {
+                return peers.datacenter(meta);
+            }
+
+            @Override
+            public int process(Bytes meta) {
+                return peers.process(meta);
+            }
+        };
     }
 
     /** Returns how a dial fails if no process listens. */

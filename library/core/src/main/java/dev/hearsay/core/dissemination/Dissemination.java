@@ -72,6 +72,7 @@ public final class Dissemination implements Rumors {
 
     private Arrival arrived = Arrival.NOTHING;
     private @Nullable Message toMail;
+    private @Nullable Subject hurried;
     private int longest;
 
     /** Makes an empty queue. */
@@ -95,14 +96,14 @@ public final class Dissemination implements Rumors {
     }
 
     @Override
-    public void spreadMailed(Message.News update) {
+    public void spreadChange(Message.News update, boolean mailed) {
         Subject subject = new Subject(Kind.NEWS, update.node());
         Update queued = new Update(subject, update, sizes.of(update), false);
-        if (mailReachesAll() && transmitLimit() > config.gossipFanout()) {
+        if (mailed && mailReachesAll() && transmitLimit() > config.gossipFanout()) {
             // The mail counts as one send of each member, so it adds no packets.
             queued.transmits = 1;
         }
-        put(news, queued, true);
+        put(news, queued, mailed);
     }
 
     @Override
@@ -159,7 +160,32 @@ public final class Dissemination implements Rumors {
 
     /** Returns whether news about that member, or with {@code intent} its intent, is still being spread. */
     public boolean spreading(boolean intent, String node) {
-        return news.holds(new Subject(intent ? Kind.INTENT : Kind.NEWS, node));
+        return news.holds(subject(intent, node));
+    }
+
+    /**
+     * Puts news about that member, or with {@code intent} its intent, first into every packet. In a full queue, an update
+     * that has been sent a few times would otherwise wait behind fresh ones for as long as those keep coming.
+     *
+     * @return that update; null if there is none
+     */
+    public @Nullable Message hurry(boolean intent, String node) {
+        hurried = subject(intent, node);
+        Update update = news.find(hurried);
+        return update == null ? null : update.message;
+    }
+
+    /** Replaces news about that member, or with {@code intent} its intent, by a brief update, or by none. */
+    void cutShort(boolean intent, String node, @Nullable Message update) {
+        if (update == null) {
+            news.remove(subject(intent, node));
+        } else {
+            put(news, new Update(subject(intent, node), update, sizes.of(update), true), false);
+        }
+    }
+
+    private static Subject subject(boolean intent, String node) {
+        return new Subject(intent ? Kind.INTENT : Kind.NEWS, node);
     }
 
     /**
@@ -193,7 +219,7 @@ public final class Dissemination implements Rumors {
         int limit = transmitLimit();
         int below = urgent ? urgentBelow(limit) : Integer.MAX_VALUE;
         int briefBelow = urgent ? urgentBelow(config.retransmitMult()) : Integer.MAX_VALUE;
-        int left = budget;
+        int left = budget - (hurried == null ? 0 : news.take(hurried, budget, below, into));
         if (user.size() > 0) {
             credit = Math.min(budget, credit + budget / USER_SHARE);
             int used = user.take(left, credit, below, below, into);

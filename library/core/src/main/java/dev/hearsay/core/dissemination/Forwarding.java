@@ -127,8 +127,9 @@ public final class Forwarding {
     }
 
     /**
-     * Mails a member that has joined through this node to the others of a small pool. Members that start together know
-     * few others, so their gossip misses some. A join costs more than these packets, so the bucket does not pay for them.
+     * Mails a member that has joined through this node, and does not {@linkplain Waves#mailsArrival mail itself}, to the
+     * others of a small pool. Members that start together know few others, so their gossip misses some. A join costs more
+     * than these packets, so the bucket does not pay for them.
      */
     public void introduce(Member newcomer, Outbox out) {
         if (dissemination.mailReachesAll()) {

@@ -14,6 +14,7 @@ import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.Sampling;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Fills packets with hot updates: beside every packet that is sent anyway, and in packets of their own to a few random
@@ -177,14 +178,19 @@ public final class Gossip {
 
     /** Mails this node's own news: to all members of a {@linkplain Dissemination#SMALL_POOL small pool}. */
     public void mailOwn(Message message, Outbox out) {
-        if (!dissemination.mailReachesAll()) {
+        if (dissemination.mailReachesAll()) {
+            mailToAll(member -> List.of(message), out);
+        } else {
             mail(message, out);
-            return;
         }
+    }
+
+    /** Sends each live member its packet. */
+    void mailToAll(Function<Member, List<Message>> parts, Outbox out) {
         for (int i = 0; i < table.live(); i++) {
             Member member = table.at(i);
             if (!member.name().equals(self)) {
-                sendTo(member, List.of(message), out);
+                sendTo(member, parts.apply(member), out);
             }
         }
     }

@@ -64,7 +64,7 @@ final class TransmitQueue {
         return true;
     }
 
-    private @Nullable Update find(Update.Subject subject) {
+    @Nullable Update find(Update.Subject subject) {
         return subject.about() == null ? null : updates.get(subject);
     }
 
@@ -77,6 +77,14 @@ final class TransmitQueue {
     void remove(Update update) {
         tier(update.transmits).remove(update);
         forget(update);
+    }
+
+    /** Removes the update with that subject, if there is one. */
+    void remove(Update.Subject subject) {
+        Update update = find(subject);
+        if (update != null) {
+            remove(update);
+        }
     }
 
     /** Sets how often a queued update has been sent. */
@@ -125,12 +133,26 @@ final class TransmitQueue {
                     continue;
                 }
                 used += cost;
-                into.add(update.message);
-                tiers.get(t).remove(update);
-                taken.add(update);
+                takeOut(update, into);
             }
         }
         return used;
+    }
+
+    /** Takes only the update with that subject, in the same way. */
+    int take(Update.Subject subject, int budget, int below, List<Message> into) {
+        Update update = find(subject);
+        if (update == null || update.transmits >= below || update.bytes + perPart > budget) {
+            return 0;
+        }
+        takeOut(update, into);
+        return update.bytes + perPart;
+    }
+
+    private void takeOut(Update update, List<Message> into) {
+        into.add(update.message);
+        tier(update.transmits).remove(update);
+        taken.add(update);
     }
 
     /**

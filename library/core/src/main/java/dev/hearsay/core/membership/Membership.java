@@ -56,7 +56,6 @@ public final class Membership {
     private boolean leaving;
     private boolean young = true;
     private boolean hasMerged;
-    private long arrivals;
 
     /** Makes the membership of a node; {@link #start} enters the node itself. */
     public Membership(NodeContext node, Identity identity, Rumors rumors, Intents intents) {
@@ -108,9 +107,9 @@ public final class Membership {
         young = false;
     }
 
-    /** Returns how many new members and restarts this node has heard of. */
-    public long arrivals() {
-        return arrivals;
+    /** Returns whether the next list is this node's first. Gossip can overtake a seed's reply, so it may know some members. */
+    public boolean awaitsFirstList() {
+        return table.size() == 1 || (young && !hasMerged);
     }
 
     /** Returns the component that handles accusations. */
@@ -208,11 +207,10 @@ public final class Membership {
         Member member = alive(news, intents.leaving(news.node(), news.incarnation()), now);
         table.put(member);
         restarts.heard(member, now);
-        arrivals++;
         if (repeat == Repeat.BRIEFLY) {
             rumors.spreadBriefly(news);
         } else if (repeat == Repeat.FULLY) {
-            rumors.spread(news);
+            rumors.spreadChange(news, false);
         }
         out.emit(new Event.MemberJoined(member));
     }
@@ -244,7 +242,6 @@ public final class Membership {
         ProcessId before = ProcessId.of(known.claim(), node.peers());
         ProcessId process = ProcessId.of(claim(news), node.peers());
         boolean restarted = known.claimed() == MemberState.LEFT || process.restartedSince(before);
-        arrivals += restarted ? 1 : 0;
         intents.renewed(known.name(), before, process);
         suspicions.forget(known.name());
         if (back) {
@@ -258,8 +255,9 @@ public final class Membership {
         Member member = known.next(claim(news), leaving, damped, now);
         restarts.heard(member, now);
         conflicts.outbid(news.node(), news.incarnation());
-        if (firstHand && changed && known.claimed() == MemberState.ALIVE) {
-            rumors.spreadMailed(news);
+        boolean updated = changed && known.claimed() == MemberState.ALIVE;
+        if (updated || restarted) {
+            rumors.spreadChange(news, firstHand && updated);
         } else {
             rumors.spread(news);
         }
@@ -374,8 +372,7 @@ public final class Membership {
      * partitions or subscribe to topics.
      */
     public void merge(List<Claim> claims, long now, Outbox out) {
-        // Gossip can overtake the seed's reply, so a young node may know some members before its first list.
-        boolean first = table.size() == 1 || (young && !hasMerged);
+        boolean first = awaitsFirstList();
         hasMerged |= claims.size() > 1;
         long unrepeated =
                 first ? claims.stream().filter(claim -> claim.state().live()).count() - MAX_REPEATED_AT_JOIN : 0;

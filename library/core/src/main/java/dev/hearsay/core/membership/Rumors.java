@@ -11,8 +11,12 @@ public interface Rumors {
     /** Asks that news which has just been {@linkplain #spread spread} also goes straight to many members, if this node can afford that. */
     void mail(Message.News news);
 
-    /** Spreads a member's new metadata that came from the member itself, which mails it to the others as well. */
-    void spreadMailed(Message.News news);
+    /**
+     * Spreads news that a member has made about itself, and that refutes nothing.
+     *
+     * @param firstHand whether it came from that member, which mails it to the others as well
+     */
+    void spreadChange(Message.News news, boolean firstHand);
 
     /** Spreads news that many others are spreading at the same time: only as often as in the smallest cluster. */
     void spreadBriefly(Message.News news);

@@ -53,5 +53,7 @@ public final class Kind {
     /** In an extension frame of version 1, in packets and streams: shared state. */
     public static final int EXTENSION_STATE = 5;
 
+    // Kind 6 has no body, and so no codec: see Waves.MARK.
+
     private Kind() {}
 }
