@@ -150,8 +150,8 @@ public interface Cluster extends AutoCloseable {
     /**
      * Searches for other members through these seeds from now on, in place of any earlier ones. This member asks them
      * {@link Seeds#WHILE_ALONE every 5 s} while it is alone, and {@link Seeds#IN_COMPANY every 60 s} afterwards. Each
-     * time it looks their names up again, past the JVM's cache, and joins every address at which there is no live
-     * member. The seeds may include this member, and any member may start first. Parts of a cluster that have
+     * time it looks their names up again, past the JVM's cache, and joins the addresses at which there is no live
+     * member; in a running cluster of more than 32, one for each seed. The seeds may include this member, and any member may start first. Parts of a cluster that have
      * forgotten each other meet again.
      *
      * <p>The log says whom the member has found, and once that it has been alone for a while.

@@ -60,8 +60,8 @@ final class DepartedSeeds {
         loop.schedule(
                 () -> join.accept(seed, outcomes -> {
                     boolean missing = outcomes.stream()
-                            .anyMatch(each ->
-                                    each.tried() && each.result().address().equals(address));
+                            .anyMatch(each -> (each.tried() || each.kind().unanswered())
+                                    && each.result().address().equals(address));
                     boolean absent = !outcomes.isEmpty()
                             && outcomes.stream()
                                     .allMatch(each -> each.kind().unanswered()

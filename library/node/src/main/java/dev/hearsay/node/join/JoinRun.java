@@ -1,7 +1,11 @@
 package dev.hearsay.node.join;
 
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.dissemination.Gossip;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -10,10 +14,10 @@ import dev.hearsay.node.runtime.SeedAnswer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,10 +29,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of {@code join}. It looks up all seeds at once, tries each address as soon as there is room, and collects a
  * result for each. On the loop.
+ *
+ * <p>Each join moves two whole member lists, so a run of the standing search {@linkplain #spare spares} its seeds. It
+ * begins with one address, whose reply names most others. A large cluster always has addresses that are no live member's,
+ * such as those of members that have just left. So a member that has found its large cluster joins only one of them for
+ * each seed, at random. The other members' rounds cover the rest.
  */
 final class JoinRun {
     /** The least time for a look-up. A guess: DNS servers may be much slower than members. */
     private static final Duration MIN_LOOK_UP = Duration.ofSeconds(5);
+
+    /** How many addresses a sparing run tries after the first, and adds after each {@link #PATIENCE}. */
+    private static final int FEW = 3;
+
+    /** How long the first address is tried alone. A guess at a join in a LAN. */
+    private static final Duration HEAD_START = Duration.ofMillis(100);
 
     /** After this time, further addresses are tried beside the silent ones. A guess. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
@@ -43,8 +58,6 @@ final class JoinRun {
     private final List<Seed> seeds;
     private final boolean replay;
     private final long lookUpNanos;
-    private final int few;
-    private final Predicate<Address> needless;
     private final Consumer<List<SeedOutcome>> onDone;
 
     /** Per seed, the results of its addresses in the order of the answer; null while a result is missing. */
@@ -53,16 +66,25 @@ final class JoinRun {
     private final List<Boolean> lookedUp = new ArrayList<>();
     private final Set<Long> attempts = new HashSet<>();
     /** Addresses that wait for an attempt to end. */
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+    /** The seeds through which a sparing run has joined a large cluster. */
+    private final Set<Integer> sampled = new HashSet<>();
 
     private @Nullable Runnable lookUpDeadline;
     /** How many attempts may be under way. */
-    private int room;
+    private int room = Integer.MAX_VALUE;
+
+    private @Nullable Sparing sparing;
+    /** Whether the run waits to learn if the large cluster that it has joined has a ready member. */
+    private boolean resting;
 
     private boolean widening;
     private boolean over;
     private boolean ownClusterOnly;
     private Predicate<Address> repeats = address -> false;
+
+    private record Sparing(Predicate<Address> needless, NodeLifecycle lifecycle, Prng random) {}
 
     /**
      * Prepares a join; {@link #start} begins it.
@@ -71,31 +93,10 @@ final class JoinRun {
      * @param onDone gets the result, unless the run is abandoned before
      */
     JoinRun(NodeLoop loop, NodeSetup setup, List<Seed> seeds, boolean replay, Consumer<List<SeedOutcome>> onDone) {
-        this(loop, setup, seeds, replay, onDone, Integer.MAX_VALUE, address -> false);
-    }
-
-    /**
-     * Prepares a join that spares its seeds.
-     *
-     * @param few how many addresses are tried at first, and how many more after each {@link #PATIENCE}. The first that
-     *     answers brings news of most others
-     * @param needless which addresses to skip when their turn comes
-     */
-    JoinRun(
-            NodeLoop loop,
-            NodeSetup setup,
-            List<Seed> seeds,
-            boolean replay,
-            Consumer<List<SeedOutcome>> onDone,
-            int few,
-            Predicate<Address> needless) {
         this.loop = loop;
         this.seeds = seeds;
         this.replay = replay;
         this.lookUpNanos = Math.max(setup.config().streamTimeoutNanos(), MIN_LOOK_UP.toNanos());
-        this.few = few;
-        this.room = few;
-        this.needless = needless;
         this.onDone = onDone;
         for (int i = 0; i < seeds.size(); i++) {
             results.add(new ArrayList<>());
@@ -117,6 +118,16 @@ final class JoinRun {
                     .whenComplete((addresses, failure) -> loop.execute(() -> resolved(index, addresses, failure)));
         }
         finishIfComplete();
+    }
+
+    /**
+     * Spares the seeds. Call it before {@link #start}.
+     *
+     * @param needless which addresses count as joined when their turn comes
+     */
+    void spare(Predicate<Address> needless, NodeLifecycle lifecycle, Prng random) {
+        sparing = new Sparing(needless, lifecycle, random);
+        room = 1;
     }
 
     /** Refuses seeds that do not belong to this cluster. Call it before {@link #start}. */
@@ -157,46 +168,74 @@ final class JoinRun {
         for (int i = 0; i < addresses.size(); i++) {
             slots.add(null);
         }
+        int first =
+                sparing != null && loop.snapshot().live() > Gossip.MAIL ? sparing.random.below(addresses.size()) : 0;
         for (int i = 0; i < addresses.size(); i++) {
-            int slot = i;
+            int slot = (first + i) % addresses.size();
             waiting.add(() -> attempt(index, slot, addresses.get(slot)));
         }
         next();
     }
 
     private void next() {
-        while (!over && attempts.size() < room && !waiting.isEmpty()) {
+        while (!over && !resting && attempts.size() < room && !waiting.isEmpty()) {
             waiting.remove().run();
         }
         if (!over && !widening && !waiting.isEmpty()) {
             widening = true;
             loop.schedule(this::widen, PATIENCE.toNanos());
+            if (room < FEW) {
+                loop.schedule(this::endHeadStart, HEAD_START.toNanos());
+            }
         }
         finishIfComplete();
     }
 
+    private void endHeadStart() {
+        room = Math.max(room, FEW);
+        next();
+    }
+
     private void widen() {
         widening = false;
-        room = Math.max(few, Math.min(room + few, MAX_ATTEMPTS));
+        room = Math.min(room + FEW, MAX_ATTEMPTS);
         next();
     }
 
     private void attempt(int index, int slot, Address address) {
         String text = seeds.get(index).text();
-        if (needless.test(address)) {
-            results.get(index)
-                    .set(
-                            slot,
-                            new SeedOutcome(
-                                    new JoinResult.Seed(text, address.toString(), true, 0, ""),
-                                    SeedAnswer.JOINED,
-                                    false));
+        if (sparing != null && sparing.needless.test(address)) {
+            results.get(index).set(slot, SeedOutcome.untried(text, address, SeedAnswer.JOINED));
         } else if (address.equals(loop.snapshot().self().address())) {
             results.get(index)
                     .set(slot, new SeedOutcome(JoinResult.Seed.self(text, address.toString()), SeedAnswer.SELF, true));
+        } else if (sampled.contains(index) && hasFoundCluster()) {
+            // It has not answered, so it must not count toward a majority.
+            results.get(index).set(slot, SeedOutcome.untried(text, address, SeedAnswer.ABSENT));
         } else {
             join(address, ownClusterOnly, outcome -> answered(index, slot, address, outcome, 1));
         }
+    }
+
+    /** A long list is not enough: its members may all be new, and cut off from the ones with the data. */
+    private boolean hasFoundCluster() {
+        Phase phase = sparing == null ? Phase.SEARCHING : sparing.lifecycle.phase();
+        return phase == Phase.FETCHING || phase == Phase.READY || phase == Phase.DRAINING;
+    }
+
+    private void onJoined(int index, int members, NodeLifecycle lifecycle) {
+        if (members <= Gossip.MAIL) {
+            endHeadStart();
+        } else if (sampled.add(index) && sampled.size() == 1 && lifecycle.phase() == Phase.SEARCHING) {
+            resting = true;
+            loop.schedule(this::resume, PATIENCE.toNanos());
+            lifecycle.when(() -> !resting || hasFoundCluster(), this::resume);
+        }
+    }
+
+    private void resume() {
+        resting = false;
+        next();
     }
 
     private void join(Address address, boolean verify, Consumer<PendingJoins.Outcome> onOutcome) {
@@ -217,7 +256,11 @@ final class JoinRun {
         PendingJoins.Holder holder = outcome.holder();
         if (outcome.self() || holder == null) {
             if (outcome.error().isEmpty() && attempt < BALANCER_ATTEMPTS && repeats.test(address) && !over) {
-                join(address, ownClusterOnly, next -> answered(index, slot, address, next, attempt + 1));
+                waiting.addFirst(() -> {
+                    if (repeats.test(address)) {
+                        join(address, ownClusterOnly, next -> answered(index, slot, address, next, attempt + 1));
+                    }
+                });
             }
             settle(index, slot, address, outcome);
         } else {
@@ -255,6 +298,9 @@ final class JoinRun {
                         || outcome.kind() == SeedAnswer.PORT_CLOSED)) {
             results.get(index).set(slot, new SeedOutcome(result, foreign ? SeedAnswer.ABSENT : outcome.kind(), true));
         }
+        if (sparing != null && outcome.kind() == SeedAnswer.JOINED) {
+            onJoined(index, outcome.members(), sparing.lifecycle);
+        }
         next();
     }
 
@@ -272,6 +318,7 @@ final class JoinRun {
     private void finishIfComplete() {
         if (over
                 || !attempts.isEmpty()
+                || !waiting.isEmpty()
                 || lookedUp.contains(false)
                 || results.stream().anyMatch(slots -> slots.contains(null))) {
             return;

@@ -1,13 +1,14 @@
 package dev.hearsay.node.join;
 
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.core.Address;
 import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.List;
 
 /**
  * The result of a join through one address of a seed.
  *
- * @param tried false if a live member has the address, so that it needed no attempt
+ * @param tried false if a live member has the address, or if the run has left it to other members
  */
 public record SeedOutcome(JoinResult.Seed result, SeedAnswer kind, boolean tried) {
     /** Returns whether one of the outcomes is of this kind. */
@@ -18,6 +19,11 @@ public record SeedOutcome(JoinResult.Seed result, SeedAnswer kind, boolean tried
     /** Returns the outcome of a seed, or a source, that has no address. */
     public static SeedOutcome unresolved(String seed, String error) {
         return new SeedOutcome(new JoinResult.Seed(seed, "", false, 0, error), SeedAnswer.ABSENT, true);
+    }
+
+    static SeedOutcome untried(String seed, Address address, SeedAnswer kind) {
+        return new SeedOutcome(
+                new JoinResult.Seed(seed, address.toString(), kind == SeedAnswer.JOINED, 0, ""), kind, false);
     }
 
     /** Returns the attempts among the outcomes, as the application sees them. */

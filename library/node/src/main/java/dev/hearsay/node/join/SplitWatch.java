@@ -42,7 +42,8 @@ final class SplitWatch {
                     : outcome.result().address();
             String renewer = renewals.get(outcome.result().seed());
             Outsider known = before.get(address);
-            boolean absent = outcome.kind().unanswered() || outcome.kind().clusterMayExist();
+            boolean absent = outcome.tried()
+                    && (outcome.kind().unanswered() || outcome.kind().clusterMayExist());
             boolean rival = outcome.kind() == SeedAnswer.SELF
                     && (renewer != null || (known != null && now - known.renewedAt < RENEWAL_NANOS));
             if (!absent && !rival) {

@@ -24,7 +24,16 @@ public final class LinkAccess {
 
     /** Makes some members announce only what release 0.8 does. The predicate is asked at each start. */
     public static SimulatedClustersBuilder playRelease08(SimulatedClustersBuilder builder, IntPredicate members) {
-        builder.withheld = node -> members.test(node) ? Set.of(Capability.TUNNELS, Capability.LONG_ROUTES) : Set.of();
+        builder.withheld = node ->
+                members.test(node) ? Set.of(Capability.TUNNELS, Capability.LONG_ROUTES, Capability.WAVES) : Set.of();
+        return builder;
+    }
+
+    /** Makes some members announce nothing that concerns the member list, like Serf's agents. */
+    public static SimulatedClustersBuilder playSerf(SimulatedClustersBuilder builder, IntPredicate members) {
+        Set<Capability> unknown =
+                Set.of(Capability.GUARDS, Capability.DIFFERENCES, Capability.COMPACT_ACKS, Capability.WAVES);
+        builder.withheld = node -> members.test(node) ? unknown : Set.of();
         return builder;
     }
 

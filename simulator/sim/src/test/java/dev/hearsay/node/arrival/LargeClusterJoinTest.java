@@ -1,0 +1,147 @@
+package dev.hearsay.node.arrival;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A member of a large cluster joins few addresses, and misses no other members by that. */
+@Tag("slow")
+class LargeClusterJoinTest {
+    private static List<Integer> machines(int from, int to) {
+        return IntStream.range(from, to).boxed().toList();
+    }
+
+    /** Starts a cluster of the first machines, and leaves the others stopped. */
+    private static SimulatedClusters cluster(int members, int machines, boolean tcp) {
+        SimulatedClusters sim = SimulatedClusters.of(machines).bootstrapWaits().start();
+        if (tcp) {
+            sim.simulation().tcp().enable(false);
+        }
+        machines(members, machines).forEach(sim::crash);
+        form(sim, 0, members);
+        return sim;
+    }
+
+    private static void form(SimulatedClusters sim, int from, int to) {
+        for (int machine : machines(from + 1, to)) {
+            sim.await(sim.cluster(machine).join(List.of(sim.address(from))), ofSeconds(5));
+        }
+        sim.run(ofSeconds(5));
+    }
+
+    private static boolean allList(SimulatedClusters sim, int members) {
+        return machines(0, members).stream()
+                .allMatch(machine -> sim.simulation().node(machine).members().live() == members);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"three addresses", "a name", "a name with strangers", "a load balancer"})
+    void a_newcomer_fetches_one_list(String seeds) {
+        try (SimulatedClusters sim = cluster(40, 51, false)) {
+            machines(41, 51).forEach(sim::restart);
+            sim.dns(name -> machines(0, name.equals("all") ? 51 : 40));
+            List<String> addresses = switch (seeds) {
+                case "three addresses" -> List.of(sim.address(0), sim.address(1), sim.address(2));
+                case "a name" -> List.of("members");
+                case "a name with strangers" -> List.of("all");
+                default -> List.of(sim.loadBalancer(() -> 7));
+            };
+            List<JoinResult> rounds = new ArrayList<>();
+
+            Cluster newcomer = sim.restart(40);
+            newcomer.seeds(new Seeds(addresses, ofSeconds(5), true, rounds::add));
+
+            sim.await(newcomer.ready(), ofSeconds(1));
+            sim.await(() -> !rounds.isEmpty() && allList(sim, 41), Duration.ofMillis(100));
+            assertEquals(1, rounds.get(0).contacted());
+        }
+    }
+
+    @Test
+    void a_silent_first_seed_delays_a_newcomer_only_briefly() {
+        try (SimulatedClusters sim = cluster(3, 5, false)) {
+            sim.restart(4);
+            sim.powerOff(4);
+
+            Cluster newcomer = sim.restart(3);
+            newcomer.seeds(Seeds.of(sim.address(4), sim.address(0)));
+
+            sim.await(newcomer.ready(), Duration.ofMillis(200));
+        }
+    }
+
+    @Test
+    void forty_new_members_that_are_cut_off_from_160_old_ones_do_not_bootstrap() {
+        try (SimulatedClusters sim = cluster(160, 200, false)) {
+            // The newcomers come first, so each has a long list before it has asked any old member.
+            sim.dns(name -> machines(0, 200).stream().map(i -> 199 - i).toList());
+            sim.partition(machines(0, 160), machines(160, 200));
+            List<Cluster> newcomers = new ArrayList<>();
+            for (int machine = 199; machine >= 160; machine--) {
+                Cluster newcomer = sim.restart(machine);
+                newcomer.lifecycle().bootstrap(Bootstrap.MAJORITY);
+                newcomer.seeds(Seeds.of("pods"));
+                newcomers.add(newcomer);
+                sim.run(Duration.ofMillis(20));
+            }
+
+            sim.run(ofSeconds(90));
+            assertEquals(40, sim.simulation().node(160).members().live());
+            assertTrue(newcomers.stream().allMatch(each -> each.lifecycle().phase() == Phase.SEARCHING));
+
+            sim.heal();
+            sim.await(() -> newcomers.stream().allMatch(each -> each.lifecycle().phase() == Phase.READY), ofMinutes(1));
+            assertTrue(newcomers.stream().noneMatch(each -> each.lifecycle().founded()));
+        }
+    }
+
+    /** The load balancer always answers, and always leads to a member's own half. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void large_halves_that_know_each_other_only_as_seeds_merge(boolean oneName) {
+        try (SimulatedClusters sim = cluster(40, 80, false)) {
+            machines(40, 80).forEach(sim::restart);
+            form(sim, 40, 80);
+            sim.dns(name -> List.of(0, 40));
+            sim.partition(machines(0, 40), machines(40, 80));
+            String balancer = sim.loadBalancer(() -> 1);
+            for (int machine : machines(2, 40)) {
+                sim.cluster(machine).seeds(Seeds.of(balancer, oneName ? "both" : sim.address(40)));
+            }
+            sim.run(ofMinutes(1));
+
+            sim.heal();
+
+            sim.await(() -> allList(sim, 80), ofMinutes(1));
+        }
+    }
+
+    @Test
+    void over_tcp_an_arrival_connects_no_member_to_most_others() {
+        try (SimulatedClusters sim = cluster(140, 141, true)) {
+            int before = sim.simulation().tcp().connections(139);
+
+            sim.restart(140).seeds(Seeds.of(sim.address(139)));
+
+            sim.await(() -> allList(sim, 141), ofSeconds(2));
+            assertTrue(sim.simulation().tcp().connections(140) < 40);
+            assertTrue(sim.simulation().tcp().connections(139) - before < 40);
+        }
+    }
+}
