@@ -2,12 +2,14 @@ package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave;
+import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.spring.join.Waiting;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +20,7 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Tells the cluster what the readiness probe says. While the application is ready and its readiness group is up, it offers
@@ -60,8 +63,12 @@ final class ServiceRegistration extends LifecycleStep
     }
 
     private void acceptTraffic(boolean accepts) {
+        ifMemberHasLifecycle(() -> cluster.lifecycle().acceptTraffic(accepts));
+    }
+
+    private static void ifMemberHasLifecycle(Runnable call) {
         try {
-            cluster.lifecycle().acceptTraffic(accepts);
+            call.run();
         } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
             // The application's own bean hides it.
         }
@@ -76,13 +83,14 @@ final class ServiceRegistration extends LifecycleStep
         service = local.describe(context.containsBean("servletContext") && !test, needsNoPort);
         group = checkInterval.isZero() ? null : ReadinessGroup.of(context);
         if (group != null) {
-            checks = Executors.newSingleThreadScheduledExecutor(task -> {
-                Thread thread = new Thread(task, "hearsay-readiness");
-                thread.setDaemon(true);
-                return thread;
-            });
+            var threads = new CustomizableThreadFactory("hearsay-readiness-");
+            threads.setDaemon(true);
+            var executor = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+            checks = executor;
             long nanos = checkInterval.toNanos();
-            var unused = checks.scheduleWithFixedDelay(this::checkGroup, nanos, nanos, TimeUnit.NANOSECONDS);
+            var unused = executor.scheduleWithFixedDelay(this::checkGroup, nanos, nanos, TimeUnit.NANOSECONDS);
+            ifMemberHasLifecycle(() ->
+                    cluster.feature(DeferredJoin.class).checkReadinessWith(() -> executor.execute(this::checkGroup)));
         }
         publish(ready && groupUp);
     }

@@ -130,6 +130,36 @@ class RegistrationTest {
     }
 
     @Test
+    void a_failed_load_has_the_readiness_group_checked_at_once() {
+        AtomicBoolean up = new AtomicBoolean(true);
+        HealthIndicator indicator = () -> (up.get() ? Health.up() : Health.down()).build();
+        web.withConfiguration(AutoConfigurations.of(
+                        ApplicationAvailabilityAutoConfiguration.class,
+                        HealthContributorAutoConfiguration.class,
+                        HealthEndpointAutoConfiguration.class))
+                .withBean("database", HealthIndicator.class, () -> indicator)
+                .withPropertyValues(
+                        "management.endpoint.health.group.readiness.include=database",
+                        "hearsay.registration.readiness-interval=10m")
+                .run(context -> {
+                    Cluster cluster = context.getBean(Cluster.class);
+                    var lots = cluster.entities("lot", key -> {
+                                up.set(false);
+                                throw new IllegalStateException("no connection");
+                            })
+                            .onRequest(RequestType.of("read"), (lot, row) -> row)
+                            .build();
+                    AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
+
+                    assertThat(lots.request("lot-7", RequestType.of("read"), new byte[0]))
+                            .failsWithin(Duration.ofMinutes(1))
+                            .withThrowableThat()
+                            .withMessageContaining("no connection");
+                    await().until(() -> cluster.services().names().isEmpty());
+                });
+    }
+
+    @Test
     void the_metadata_has_a_separate_management_port() {
         web.withPropertyValues("local.management.port=9001").run(context -> {
             AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);

@@ -14,6 +14,12 @@ public interface DeferredJoin {
     /** Keeps requests, partitions, entities and jobs from the application, which is being built, until the result is closed. */
     Cluster.Subscription deferServing();
 
+    /**
+     * Sets what begins a check of the application's readiness after an entity's load or handler has failed. It must not
+     * block. No entity gets a request until the next call of {@link dev.hearsay.api.Lifecycle#acceptTraffic}.
+     */
+    void checkReadinessWith(Runnable check);
+
     /** Is called on the application's threads, and never on the member's loop. */
     interface Framework {
         /** Gives the member its seeds, unless it has them. Returns why that is impossible for now, with the remedy. */

@@ -16,4 +16,13 @@ public interface QueuingHandler<Q, R> extends KeyHandler<Q, CompletionStage<R>> 
      * release waits for handlers, or the release and that handler could wait for each other. On the loop.
      */
     boolean isNested(byte[] payload);
+
+    /** Ends a request whose handler has not started, so that its sender asks the key's owner again. */
+    final class PassedOn extends Exception {
+        private static final long serialVersionUID = 1;
+
+        public PassedOn() {
+            super(null, null, false, false);
+        }
+    }
 }

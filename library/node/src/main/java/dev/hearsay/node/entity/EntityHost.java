@@ -13,6 +13,7 @@ import dev.hearsay.node.callback.QueuingHandler;
 import dev.hearsay.node.entity.EntityReports.Figure;
 import dev.hearsay.node.entity.EntityTable.Turn;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Interception;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,11 @@ final class EntityHost<E> {
         this.settings = settings;
         this.reports = reports;
         this.interception = context.feature(Interception.class);
-        this.table = new EntityTable<>(context, settings, reports, this::wakeWorkers);
+        this.table = new EntityTable<>(context, settings, reports, this::wakeWorkers, this::standsBack);
+    }
+
+    private boolean standsBack() {
+        return started.isDone() && NodePartitions.standsBack(started.join());
     }
 
     EntityTable<E> table() {
@@ -141,6 +146,7 @@ final class EntityHost<E> {
     private final class Call {
         private final Turn<E> turn;
         private CompletionStage<byte[]> stage = CompletableFuture.completedFuture(new byte[0]);
+        private boolean loadFailed;
         private boolean handlerStarted;
 
         Call(Turn<E> turn) {
@@ -184,7 +190,7 @@ final class EntityHost<E> {
                 // A refusal is not for the waiting requests: their senders may have created the row since it was read.
                 if (!(Promises.cause(e) instanceof Refusal)) {
                     reports.loadFailed(e);
-                    table.onLoadFailed(turn, e);
+                    loadFailed = true;
                 }
                 throw e;
             }
@@ -195,17 +201,19 @@ final class EntityHost<E> {
             return entity;
         }
 
-        private boolean repeatIfStale(Throwable failure) {
-            Job<E> job = turn.job;
-            return failure instanceof StaleEntityException
-                    && handlerStarted
-                    && job != null
-                    && !job.repeated()
-                    && table.repeat(turn, job);
+        /** Returns whether the request waits again, because its failure has had no effect. */
+        private boolean onFailure(Job<E> job, Throwable failure) {
+            if (handlerStarted && failure instanceof StaleEntityException) {
+                return !job.repeated() && table.repeat(turn, job, null);
+            }
+            if (loadFailed || (handlerStarted && !(failure instanceof Refusal))) {
+                context.lifecycle().serving().doubt();
+            }
+            return loadFailed && !handlerStarted && table.repeat(turn, job, failure);
         }
 
         void end(byte[] reply, @Nullable Throwable failure) {
-            if (failure != null && repeatIfStale(Promises.cause(failure))) {
+            if (failure != null && turn.job != null && onFailure(turn.job, Promises.cause(failure))) {
                 wakeWorkers();
                 return;
             }

@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.partition.KeyRequest;
 import dev.hearsay.node.callback.InterruptibleTask;
+import dev.hearsay.node.callback.QueuingHandler;
 import dev.hearsay.node.entity.EntityReports.Figure;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.Serving;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * Any other key is forgotten. The keys of a released partition get no further turn.
+ *
+ * <p>A request can go to another member until its handler starts. So no turn begins while the application's readiness is
+ * {@linkplain Serving#isInDoubt in doubt}, and a member that stands back passes its requests on.
  */
 final class EntityTable<E> {
     /** A quarter of what one member may send by default, so that a hot key leaves room for the others. */
@@ -62,6 +69,9 @@ final class EntityTable<E> {
         @Nullable Deque<Job<E>> jobs;
 
         @Nullable Turn<E> turn;
+
+        /** What the last load has thrown, until the requests that waited for it are answered. */
+        @Nullable Throwable loadFailure;
 
         long expiresAt;
         long usedAt;
@@ -107,6 +117,8 @@ final class EntityTable<E> {
     private final EntitySettings<E> settings;
     private final EntityReports reports;
     private final Runnable wakeWorkers;
+    private final BooleanSupplier standsBack;
+    private final Serving serving;
     private final Map<Integer, Partition<E>> partitions = new HashMap<>();
 
     /** The least recently used comes first. */
@@ -119,8 +131,15 @@ final class EntityTable<E> {
     private boolean ticking;
     private boolean stopped;
 
-    /** @param wakeWorkers runs after each tick, without the lock */
-    EntityTable(FeatureContext context, EntitySettings<E> settings, EntityReports reports, Runnable wakeWorkers) {
+    /** @param wakeWorkers runs on the loop, without the lock */
+    EntityTable(
+            FeatureContext context,
+            EntitySettings<E> settings,
+            EntityReports reports,
+            Runnable wakeWorkers,
+            BooleanSupplier standsBack) {
+        this.standsBack = standsBack;
+        this.serving = context.lifecycle().serving();
         this.context = context;
         this.settings = settings;
         this.reports = reports;
@@ -189,7 +208,7 @@ final class EntityTable<E> {
 
     /** See {@link RunQueue#addWorker}. */
     synchronized boolean addWorker() {
-        return runQueue.addWorker();
+        return !serving.isInDoubt() && runQueue.addWorker();
     }
 
     /** See {@link RunQueue#onReturned}. */
@@ -199,7 +218,7 @@ final class EntityTable<E> {
 
     /** Begins a free worker's next turn; see {@link RunQueue#poll}. */
     synchronized @Nullable Turn<E> begin() {
-        for (Key<E> key = runQueue.poll(); key != null; key = runQueue.poll()) {
+        for (Key<E> key = nextKey(); key != null; key = nextKey()) {
             key.turn = nextTurn(key);
             if (key.turn != null) {
                 running.add(key);
@@ -212,6 +231,10 @@ final class EntityTable<E> {
         return null;
     }
 
+    private @Nullable Key<E> nextKey() {
+        return runQueue.poll(serving.isInDoubt());
+    }
+
     private @Nullable Turn<E> nextTurn(Key<E> key) {
         long now = context.loop().nanoTime();
         if (now - key.expiresAt >= 0) {
@@ -221,6 +244,14 @@ final class EntityTable<E> {
             Turn<E> turn = new Turn<>(key, null, key.dropped);
             key.dropped = null;
             return turn;
+        }
+        if (standsBack.getAsBoolean()) {
+            // The move waits for the partition's running handlers, and those may wait for a nested request.
+            fail(key, job -> !job.nested() || key.partition.turns == 0, new QueuingHandler.PassedOn());
+        }
+        if (key.loadFailure != null) {
+            fail(key, job -> true, key.loadFailure);
+            key.loadFailure = null;
         }
         Job<E> job;
         do {
@@ -252,13 +283,12 @@ final class EntityTable<E> {
         return true;
     }
 
-    /** Fails the requests that wait for a load. */
-    synchronized void onLoadFailed(Turn<E> turn, Throwable failure) {
-        if (!isAbandoned(turn)) {
-            for (Job<E> job : takeJobs(turn.key)) {
-                reports.add(Figure.ENTITY_REQUESTS_WAITING, -1);
-                job.reply().completeExceptionally(failure);
-            }
+    private void fail(Key<E> key, Predicate<Job<E>> which, Throwable failure) {
+        if (key.jobs != null) {
+            List<Job<E>> jobs = key.jobs.stream().filter(which).toList();
+            key.jobs.removeIf(which);
+            reports.add(Figure.ENTITY_REQUESTS_WAITING, -jobs.size());
+            jobs.forEach(job -> job.reply().completeExceptionally(failure));
         }
     }
 
@@ -268,12 +298,17 @@ final class EntityTable<E> {
         return jobs;
     }
 
-    /** Ends a turn, drops its entity, and puts its request first in the queue. Returns false if the turn has been abandoned. */
-    synchronized boolean repeat(Turn<E> turn, Job<E> job) {
+    /**
+     * Ends a turn, drops its entity, and puts its request first in the queue. Returns false if the turn has been abandoned.
+     *
+     * @param loadFailure fails the key's requests at their next turn, unless they are passed on
+     */
+    synchronized boolean repeat(Turn<E> turn, Job<E> job, @Nullable Throwable loadFailure) {
         if (isAbandoned(turn)) {
             return false;
         }
         Key<E> key = turn.key;
+        key.loadFailure = loadFailure;
         reports.add(Figure.ENTITY_REQUESTS_WAITING, 1);
         if (key.partition.drained != null) {
             shed(job);
@@ -378,6 +413,10 @@ final class EntityTable<E> {
     }
 
     // ---- on the loop
+
+    void onServingChanged() {
+        wakeWorkers.run();
+    }
 
     private void scheduleTick() {
         context.loop()

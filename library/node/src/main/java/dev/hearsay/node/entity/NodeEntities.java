@@ -26,6 +26,7 @@ public final class NodeEntities implements Feature {
     /** Starts nothing. */
     public NodeEntities(FeatureContext context) {
         this.context = context;
+        context.lifecycle().serving().observe(() -> tables.forEach(EntityTable::onServingChanged));
     }
 
     /** See {@link dev.hearsay.api.Cluster#entities(String, Entities.Loader)}. */

@@ -56,10 +56,10 @@ final class RunQueue<K> {
     }
 
     /** Returns a free worker's next key. The worker calls {@link #onReturned} afterwards, or ends if there is no key. */
-    @Nullable K poll() {
+    @Nullable K poll(boolean paused) {
         free--;
         Iterator<K> next = (exempt.isEmpty() && busy < concurrency ? ordinary : exempt).iterator();
-        if (!next.hasNext()) {
+        if (paused || !next.hasNext()) {
             return null;
         }
         K key = next.next();

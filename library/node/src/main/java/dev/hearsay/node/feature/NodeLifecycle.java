@@ -172,6 +172,11 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     }
 
     @Override
+    public void checkReadinessWith(Runnable check) {
+        serving.checkReadinessWith(check);
+    }
+
+    @Override
     public Subscription deferServing() {
         return serving.beginStart();
     }

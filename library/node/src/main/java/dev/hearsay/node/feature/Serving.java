@@ -5,9 +5,11 @@ import dev.hearsay.api.message.RequestType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the application can take work. This is independent of the member's phase: a member may have its cluster's data
@@ -21,6 +23,9 @@ public final class Serving {
     public static final String IS_STARTING = "hearsay.starting";
 
     private static final byte[] YES = {1};
+
+    /** The least time between two doubts, so that handlers which keep failing cannot flood the database with checks. */
+    private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** From best to worst. */
     public enum State {
@@ -36,6 +41,11 @@ public final class Serving {
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private final AtomicInteger starts = new AtomicInteger();
     private volatile boolean acceptsTraffic = true;
+    private volatile @Nullable Runnable check;
+    private volatile boolean inDoubt;
+
+    /** When the doubt began, or when the next one may begin. Guarded by this. */
+    private long doubtNanos;
 
     Serving(FeatureContext context) {
         this.context = context;
@@ -81,9 +91,36 @@ public final class Serving {
         });
     }
 
-    void acceptTraffic(boolean accepts) {
-        if (accepts != acceptsTraffic) {
+    synchronized void checkReadinessWith(Runnable next) {
+        doubtNanos = context.loop().nanoTime();
+        check = next;
+    }
+
+    /** An entity's code has failed, perhaps for want of a database. Has a framework check the readiness at once. */
+    public synchronized void doubt() {
+        Runnable asked = check;
+        long now = context.loop().nanoTime();
+        if (asked != null && state() == State.READY && !inDoubt && now - doubtNanos >= 0) {
+            inDoubt = true;
+            doubtNanos = now;
+            asked.run();
+        }
+    }
+
+    /** Returns whether that check is under way. A request that does not start meanwhile can still go to another member. */
+    public boolean isInDoubt() {
+        return inDoubt;
+    }
+
+    synchronized void acceptTraffic(boolean accepts) {
+        if (inDoubt) {
+            // Needless doubts take at most a tenth of the time.
+            long now = context.loop().nanoTime();
+            doubtNanos = accepts ? now + Math.max(TRUST_NANOS, 9 * (now - doubtNanos)) : now;
+        }
+        if (accepts != acceptsTraffic || inDoubt) {
             acceptsTraffic = accepts;
+            inDoubt = false;
             context.loop().command(this::onChange);
         }
     }

@@ -90,6 +90,9 @@ record KeyCall(String key, String name, byte[] payload) {
                 // The carrier is refused like any request, which releases up to 0.7 read as a failed handler.
                 throw refusal;
             }
+            if (failure instanceof QueuingHandler.PassedOn) {
+                return Outcome.ELSEWHERE.reply("");
+            }
             onFailure.accept(from, failure);
             return Outcome.FAILED.reply(failure.toString());
         }

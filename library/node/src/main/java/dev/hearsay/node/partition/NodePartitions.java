@@ -80,6 +80,11 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         return arrival.held();
     }
 
+    /** Returns whether this member leaves the keys of one of its maps to members that are better able to serve. Any thread. */
+    public static boolean standsBack(Partitions partitions) {
+        return partitions instanceof LivePartitions live && live.participation().willStandBack(live.map());
+    }
+
     /** Returns the tag that takes a member out of the maps with this name. */
     static String closedTag(String name) {
         return CLOSED_TAG + name;

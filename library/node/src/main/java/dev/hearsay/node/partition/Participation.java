@@ -49,17 +49,23 @@ final class Participation {
         State stateBefore = state;
         boolean stoodBack = standsBack;
         state = currentState();
-        standsBack = state != State.READY && hasBetterMember(map);
+        standsBack = hasBetterMember(map, state);
         needed &= !standsBack;
         return state != stateBefore || standsBack != stoodBack;
     }
 
-    private boolean hasBetterMember(PartitionMap map) {
-        return map.members().stream()
-                .filter(name -> !name.equals(host.name()))
-                .map(host.members()::find)
-                .flatMap(Optional::stream)
-                .anyMatch(member -> HoldsTag.state(member).compareTo(state) < 0);
+    /** Returns what the next decision will be. Any thread. */
+    boolean willStandBack(PartitionMap map) {
+        return hasBetterMember(map, currentState());
+    }
+
+    private boolean hasBetterMember(PartitionMap map, State own) {
+        return own != State.READY
+                && map.members().stream()
+                        .filter(name -> !name.equals(host.name()))
+                        .map(host.members()::find)
+                        .flatMap(Optional::stream)
+                        .anyMatch(member -> HoldsTag.state(member).compareTo(own) < 0);
     }
 
     /** A start waits for these partitions. Returns whether that is news. */

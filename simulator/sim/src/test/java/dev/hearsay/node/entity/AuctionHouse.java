@@ -10,8 +10,10 @@ import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -38,6 +40,8 @@ final class AuctionHouse {
     /** Replies with the next of {@link #futures}. */
     static final RequestType<String, Long> LATER = RequestType.of("later", Codec.TEXT, NUMBER);
 
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+
     static final class Lot {
         final String key;
         long price;
@@ -58,6 +62,9 @@ final class AuctionHouse {
     private final Map<Integer, Entities<Lot>> members = new HashMap<>();
     Runnable duringLoad = () -> {};
 
+    /** The members whose loads and writes fail, after {@link #CONNECT_TIMEOUT}. */
+    final Set<Integer> withoutDatabase = new HashSet<>();
+
     AuctionHouse(SimulatedClustersBuilder builder) {
         clusters = builder.together().callbackThreads().start();
     }
@@ -71,7 +78,7 @@ final class AuctionHouse {
     Entities<Lot> start(int node, UnaryOperator<Entities.Builder<Lot>> settings) {
         Entities.Builder<Lot> builder = clusters.cluster(node)
                 .entities("lot", key -> load(node, key))
-                .onRequest(RAISE, this::raise)
+                .onRequest(RAISE, (lot, millis) -> raise(node, lot, millis))
                 .onRequest(READ, (lot, nothing) -> lot.price)
                 .onRequest(ASK, (lot, other) -> {
                     clusters.sleep(Duration.ofMillis(10));
@@ -95,12 +102,21 @@ final class AuctionHouse {
 
     private Lot load(int node, String key) {
         events.add(clusters.name(node) + " load " + key);
+        connect(node);
         Lot lot = new Lot(key, prices.getOrDefault(key, 0L));
         duringLoad.run();
         return lot;
     }
 
-    private long raise(Lot lot, long millis) {
+    private void connect(int node) {
+        if (withoutDatabase.contains(node)) {
+            clusters.sleep(CONNECT_TIMEOUT);
+            throw new IllegalStateException("no connection");
+        }
+    }
+
+    private long raise(int node, Lot lot, long millis) {
+        connect(node);
         long price = lot.price + 1;
         clusters.sleep(Duration.ofMillis(millis));
         prices.put(lot.key, price);

@@ -3,7 +3,9 @@ package dev.hearsay.node.entity;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
@@ -18,8 +20,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An unready member owns no entities while a ready owner exists. */
@@ -136,6 +141,93 @@ class UnreadyOwnersTest {
                         .count());
         house.futures.forEach(reply -> reply.complete(0L));
         assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, ofSeconds(2)));
+    }
+
+    /** Checks a member's database when asked, as a framework does, and returns the count of checks. */
+    private static AtomicInteger checkWhenAsked(AuctionHouse house, int node, Duration healthyCheck) {
+        AtomicInteger checks = new AtomicInteger();
+        house.clusters.cluster(node).feature(DeferredJoin.class).checkReadinessWith(() -> {
+            checks.incrementAndGet();
+            boolean up = !house.withoutDatabase.contains(node);
+            house.clusters.after(
+                    up ? healthyCheck : AuctionHouse.CONNECT_TIMEOUT, () -> acceptTraffic(house, node, up));
+        });
+        return checks;
+    }
+
+    private static List<String> keysOf(AuctionHouse house, String owner) {
+        return KEYS.stream().filter(key -> house.on(0).owner(key).equals(owner)).toList();
+    }
+
+    /** What meets the outage first. */
+    enum First {
+        LOAD,
+        NESTED_LOAD,
+        HANDLER
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void ownerThatLosesItsDatabaseFailsOnlyTheHandlersThatHaveStarted(First first) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(3).seed(1)).startAll();
+        checkWhenAsked(house, 2, ofMillis(5));
+        List<String> keys = keysOf(house, "n2");
+        keys.subList(first == First.HANDLER ? 0 : 1, 4).forEach(key -> house.read(0, key));
+        house.withoutDatabase.add(2);
+
+        var met = first == First.NESTED_LOAD
+                ? house.on(0).request(house.keyOf(1), AuctionHouse.ASK, keys.get(0))
+                : house.on(0).request(keys.get(0), AuctionHouse.RAISE, 0L);
+        house.clusters.run(ofMillis(100));
+        List<CompletableFuture<Long>> later = new ArrayList<>();
+        later.add(house.on(1).request(keys.get(0), AuctionHouse.RAISE, 0L));
+        house.clusters.run(AuctionHouse.CONNECT_TIMEOUT);
+        keys.forEach(key -> later.add(house.on(1).request(key, AuctionHouse.RAISE, 0L)));
+
+        later.forEach(reply -> house.clusters.await(reply, ofSeconds(5)));
+        assertEquals(first == First.HANDLER, house.clusters.await(met.handle((price, e) -> e != null), ofSeconds(1)));
+        assertEquals(
+                later.size() + (first == First.LOAD ? 1 : 0),
+                house.prices.values().stream().mapToLong(price -> price).sum());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failedLoadFailsItsRequestIfNoOwnerIsBetter(boolean ready) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(2).seed(1)).startAll();
+        checkWhenAsked(house, 1, ofMillis(5));
+        acceptTraffic(house, 0, ready);
+        house.clusters.run(ofSeconds(1));
+        if (ready) {
+            house.duringLoad = () -> {
+                throw new IllegalStateException("no connection");
+            };
+        } else {
+            house.withoutDatabase.add(1);
+        }
+
+        var reply = house.on(0).request(house.keyOf(1), AuctionHouse.READ, "");
+
+        String failure = house.clusters.await(reply.handle((price, e) -> String.valueOf(e)), ofSeconds(7));
+        assertTrue(failure.contains("no connection"), failure);
+        assertEquals(1, house.events.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 10", "500, 2"})
+    void handlersThatKeepFailingCauseFewChecksAndRefusalsNone(long checkMillis, int expected) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(1).seed(1)).startAll();
+        AtomicInteger checks = checkWhenAsked(house, 0, ofMillis(checkMillis));
+
+        for (var type : List.of(AuctionHouse.REFUSE, AuctionHouse.FAIL)) {
+            assertEquals(0, checks.get());
+            for (int i = 0; i < 95; i++) {
+                var unused = house.on(0).request("lot", type, "");
+                house.clusters.run(ofMillis(100));
+            }
+        }
+
+        assertTrue(checks.get() > 1 && checks.get() <= expected, checks + " checks");
     }
 
     @SimulatedTest(nodes = 2, seeds = 1)
