@@ -55,6 +55,11 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
+    static ProbeResults hearsayProbeResults() {
+        return new ProbeResults();
+    }
+
+    @Bean
     static ListenerSubscriptions hearsayListeners(ConfigurableApplicationContext context) {
         return new ListenerSubscriptions(context);
     }

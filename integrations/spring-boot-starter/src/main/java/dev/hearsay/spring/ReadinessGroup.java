@@ -36,11 +36,22 @@ final class ReadinessGroup {
     boolean isUp() {
         try {
             Object health = call(endpoint, "healthForPath", (Object) new String[] {"readiness"});
-            return health == null || !NOT_READY.contains(String.valueOf(call(health, "getStatus")));
+            return health == null || isUp(call(health, "getStatus"));
         } catch (RuntimeException e) {
             log.warn("An indicator of the readiness group has failed: {}", e.toString());
             return false;
         }
+    }
+
+    static boolean isUp(@Nullable Object status) {
+        return !NOT_READY.contains(String.valueOf(status));
+    }
+
+    /** Returns whether that is the readiness group among Boot's groups. */
+    static boolean is(Object group, Object groups) {
+        var get = Objects.requireNonNull(ReflectionUtils.findMethod(groups.getClass(), "get", String.class));
+        ReflectionUtils.makeAccessible(get);
+        return group.equals(ReflectionUtils.invokeMethod(get, groups, "readiness"));
     }
 
     private static @Nullable Object call(Object target, String name, Object... arguments) {

@@ -87,6 +87,7 @@ final class ServiceRegistration extends LifecycleStep
             threads.setDaemon(true);
             var executor = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
             checks = executor;
+            context.getBean(ProbeResults.class).onDown(() -> acceptTraffic(false));
             long nanos = checkInterval.toNanos();
             var unused = executor.scheduleWithFixedDelay(this::checkGroup, nanos, nanos, TimeUnit.NANOSECONDS);
             ifMemberHasLifecycle(() ->
