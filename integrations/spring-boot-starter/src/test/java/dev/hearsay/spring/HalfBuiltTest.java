@@ -25,10 +25,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -71,6 +73,9 @@ class HalfBuiltTest {
                     .onRequest(WORK, request -> reply(ran, "partition"))
                     .build();
             cluster.onRequest(WORK, request -> reply(ran, "request"));
+            cluster.topic("news").subscribe(message -> ran.accept("subscribe"));
+            cluster.listen(event -> ran.accept("listen"));
+            cluster.lifecycle().watch(phase -> ran.accept("watch"));
             String own = cluster.self().name();
             cluster.leases().withClaims().every("job of " + own, Duration.ofHours(1), claim -> ran.accept("job"));
             cluster.leases().withClaims().lead("lead of " + own, claim -> ran.accept("leader"));
@@ -230,9 +235,60 @@ class HalfBuiltTest {
                             "request",
                             "job",
                             "leader",
+                            "subscribe",
+                            "listen",
+                            "watch",
                             "topic listener",
                             "request listener");
         });
+    }
+
+    /** The constructor holds its lock for a while, and waits for the member to grant it again. */
+    @Test
+    void a_constructor_that_waits_for_its_member_gets_no_callbacks() {
+        Effects effects = new Effects();
+        Consumer<Work> constructor = work -> {
+            var lock = work.cluster.leases().claim("migration").join();
+            work.cluster.lifecycle().watch(phase -> effects.run("own watch"));
+            CompletableFuture.delayedExecutor(2, SECONDS).execute(lock::close);
+            work.cluster.leases().claim("migration").join().close();
+        };
+
+        start("app", Ports.free(), "", new Script(effects, constructor, work -> {}))
+                .join();
+
+        await().atMost(PATIENCE).until(() -> effects.heard.contains("own watch"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_constructor_that_waits_for_its_own_callbacks_finishes(boolean hasPeer) {
+        Cluster peer = Hearsay.builder().name("peer").bind("127.0.0.1", 0).start();
+        started.add(peer);
+        var unused = peer.partitions()
+                .name("rooms")
+                .onAcquireWithoutData(partition -> {})
+                .build();
+        Effects effects = new Effects();
+        Consumer<Work> constructor = work -> {
+            Set<String> ran = ConcurrentHashMap.newKeySet();
+            var leases = work.cluster.leases().withClaims();
+            leases.every("own job", Duration.ofHours(1), claim -> ran.add("job"));
+            leases.lead("own lead", claim -> ran.add("leader"));
+            work.cluster.lifecycle().watch(phase -> ran.add("watch"));
+            var unusedRooms = work.cluster
+                    .partitions()
+                    .name("rooms")
+                    .onAcquireWithoutData(partition -> ran.add("onAcquire"))
+                    .build();
+            work.cluster.ready().join();
+            await().atMost(PATIENCE).until(() -> ran.size() == 4);
+            assertThat(effects.ran).as("the callbacks of other beans").isEmpty();
+        };
+        String seeds = hasPeer ? "127.0.0.1:" + peer.self().address().getPort() : "";
+
+        start("app", Ports.free(), seeds, new Script(effects, constructor, work -> {}))
+                .join();
     }
 
     private static List<CompletableFuture<?>> callByName(Cluster peer) {

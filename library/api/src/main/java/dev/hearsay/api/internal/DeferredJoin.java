@@ -11,14 +11,29 @@ public interface DeferredJoin {
     /** Tells the framework of such calls until the result is closed. */
     Cluster.Subscription defer(Framework framework);
 
-    /** Keeps requests, partitions, entities and jobs from the application, which is being built, until the result is closed. */
-    Cluster.Subscription deferServing();
+    /** Keeps all work from the application, which is being built, until the result is closed or the start waits for that work. */
+    Cluster.Subscription deferServing(Start start);
 
     /**
      * Sets what begins a check of the application's readiness after an entity's load or handler has failed. It must not
      * block. No entity gets a request until the next call of {@link dev.hearsay.api.Lifecycle#acceptTraffic}.
      */
     void checkReadinessWith(Runnable check);
+
+    /** What a framework sees of a start. Is called on any thread, and must not block. */
+    interface Start {
+        /** Returns a number, 0 or more, that identifies the part of the application that is being built. */
+        long step();
+
+        /** Returns whether the start waits at this moment, for something other than a future of the member. */
+        boolean isWaiting();
+
+        /** Work runs before the end of the start. */
+        void onEarlyWork();
+    }
+
+    /** Marks a listener that runs none of the application's code, and so does not wait for the end of a start. */
+    interface Unheld {}
 
     /** Is called on the application's threads, and never on the member's loop. */
     interface Framework {

@@ -31,7 +31,7 @@ public final class MemberMeters {
                             .register(registry));
         }
         // Lasts as long as the node.
-        cluster.listen(event -> {
+        cluster.listen((Cluster.Listener & DeferredJoin.Unheld) event -> {
             Counter counter = events.get(event.kind());
             if (counter != null) {
                 counter.increment();

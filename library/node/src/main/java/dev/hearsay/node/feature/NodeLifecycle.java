@@ -94,7 +94,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     @Override
     public synchronized Subscription watch(Consumer<? super Phase> listener) {
         ListenerQueue<Phase> queue = new ListenerQueue<>(
-                requireNonNull(listener, "listener is null"), MAX_WAITING, context.callbacks(), () -> {});
+                requireNonNull(listener, "listener is null"), MAX_WAITING, context.callbacksFor(listener), () -> {});
         watchers.add(queue);
         queue.offer(phase);
         return () -> {
@@ -177,8 +177,8 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     }
 
     @Override
-    public Subscription deferServing() {
-        return serving.beginStart();
+    public Subscription deferServing(Start start) {
+        return serving.beginStart(start);
     }
 
     // ---- a join that a framework has deferred

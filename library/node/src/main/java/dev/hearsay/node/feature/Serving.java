@@ -1,13 +1,13 @@
 package dev.hearsay.node.feature;
 
 import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.internal.DeferredJoin.Start;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.callback.Gate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +15,26 @@ import org.jspecify.annotations.Nullable;
  * Whether the application can take work. This is independent of the member's phase: a member may have its cluster's data
  * long before a framework has built the application. Any thread, unless stated otherwise.
  *
- * <p>A starting application gets no jobs, and no calls except those of a start, its own or another member's. Such a call
- * cannot wait for the end of this start, because the two may be waiting for each other.
+ * <p><b>A starting application gets only the work that a start waits for.</b> Nobody can see what a thread waits for, so the
+ * evidence is the step of the start in which it stands still: the one that has registered a callback, or has sent a call.
+ * Without that evidence, the work runs only after a long wait, so that no start hangs.
  */
 public final class Serving {
     /** The request that asks a caller whether its application is starting. Releases up to 0.8 have no handler, which counts as no. */
     public static final String IS_STARTING = "hearsay.starting";
 
     private static final byte[] YES = {1};
+
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** How long a start stands still before a callback of that step runs. A guess at the longest unrelated wait. */
+    private static final long OWN_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The same for a callback of an earlier step. A guess between a slow part of the application and a supervisor's patience. */
+    private static final long LATER_STEP_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    /** How long another start's call waits for the end of this start: half of the default timeout of a request. */
+    private static final long CALLER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** The least time between two doubts, so that handlers which keep failing cannot flood the database with checks. */
     private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -37,9 +49,22 @@ public final class Serving {
         STARTING
     }
 
+    /** How long the start has waited within one step. */
+    private record Standstill(long step, long nanos) {
+        long nanosAt(long current) {
+            return current == step ? nanos : 0;
+        }
+    }
+
     private final FeatureContext context;
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
-    private final AtomicInteger starts = new AtomicInteger();
+    private final List<Start> starts = new CopyOnWriteArrayList<>();
+    private volatile Standstill standstill = new Standstill(0, 0);
+
+    /** The last step in which a starting member has held a call of this one. On the loop, like the next field. */
+    private long callHeldAt = -1;
+
+    private boolean callerHasWaited;
     private volatile boolean acceptsTraffic = true;
     private volatile @Nullable Runnable check;
     private volatile boolean inDoubt;
@@ -59,19 +84,7 @@ public final class Serving {
     }
 
     public boolean isStarting() {
-        return starts.get() > 0;
-    }
-
-    /** Returns the answer to {@link #IS_STARTING}. */
-    public byte[] answer() {
-        return isStarting() ? YES.clone() : new byte[0];
-    }
-
-    /** Tells the action in a later turn of the loop whether this starting application must serve that member's call. */
-    public void decideEarlyCall(String caller, Consumer<Boolean> action) {
-        context.whenDone(
-                context.request(caller, RequestType.of(IS_STARTING), new byte[0]),
-                (answer, failure) -> action.accept(Arrays.equals(answer, YES)));
+        return !starts.isEmpty();
     }
 
     /** Runs the observer on the loop after each change. No other task of the loop comes between a start's end and its observers. */
@@ -79,17 +92,94 @@ public final class Serving {
         observers.add(observer);
     }
 
-    Subscription beginStart() {
-        starts.incrementAndGet();
-        context.loop().command(this::onChange);
-        AtomicBoolean closed = new AtomicBoolean();
+    // ---- the start
+
+    Subscription beginStart(Start start) {
+        starts.add(start);
+        context.loop().command(() -> {
+            onChange();
+            watch(start);
+        });
         return () -> context.loop().command(() -> {
-            if (!closed.getAndSet(true)) {
-                starts.decrementAndGet();
+            if (starts.remove(start)) {
                 onChange();
             }
         });
     }
+
+    private void watch(Start start) {
+        if (starts.contains(start)) {
+            long step = step();
+            if (start.isWaiting() && step == step()) {
+                standstill = new Standstill(step, standstill.nanosAt(step) + TICK_NANOS);
+            }
+            context.lifecycle().notifySubscribers();
+            context.loop().schedule(() -> watch(start), TICK_NANOS);
+        }
+    }
+
+    private long step() {
+        return starts.stream().mapToLong(Start::step).sum();
+    }
+
+    private boolean runsEarly(boolean awaited) {
+        boolean runs = awaited && !context.lifecycle().phase().departing();
+        if (runs) {
+            starts.forEach(Start::onEarlyWork);
+        }
+        return runs;
+    }
+
+    /** Returns the gate of a callback that the application registers at this moment. */
+    public Gate newGate() {
+        return isStarting() ? new StartGate(step()) : Gate.OPEN;
+    }
+
+    private final class StartGate implements Gate {
+        private final long registeredAt;
+
+        StartGate(long registeredAt) {
+            this.registeredAt = registeredAt;
+        }
+
+        @Override
+        public boolean isOpen() {
+            if (!isStarting()) {
+                return true;
+            }
+            long step = step();
+            return runsEarly(standstill.nanosAt(step) >= (step == registeredAt ? OWN_STEP_NANOS : LATER_STEP_NANOS));
+        }
+
+        @Override
+        public void whenOpen(Runnable action) {
+            context.loop().command(() -> context.lifecycle().when(this::isOpen, action));
+        }
+    }
+
+    /** On the loop: returns the answer to {@link #IS_STARTING}. Whoever asks holds a call of this member. */
+    public byte[] answer() {
+        callHeldAt = step();
+        return isStarting() ? YES.clone() : new byte[0];
+    }
+
+    /** Tells the action in a later turn of the loop whether that caller's application is starting. */
+    public void askIfStarting(String caller, Consumer<Boolean> action) {
+        context.whenDone(context.request(caller, RequestType.of(IS_STARTING), new byte[0]), (answer, failure) -> {
+            boolean starting = Arrays.equals(answer, YES);
+            if (starting) {
+                context.loop().schedule(() -> callerHasWaited = true, CALLER_NANOS);
+            }
+            action.accept(starting);
+        });
+    }
+
+    /** On the loop: returns whether a call from a start must be served, because it cannot wait for the end of this start. */
+    public boolean servesStarts() {
+        return !isStarting() || runsEarly(callHeldAt == step() || callerHasWaited);
+    }
+
+    // ---- readiness
 
     synchronized void checkReadinessWith(Runnable next) {
         doubtNanos = context.loop().nanoTime();

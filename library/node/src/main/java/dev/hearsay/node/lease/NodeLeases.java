@@ -15,6 +15,7 @@ import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.callback.Gate;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
@@ -139,9 +140,10 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     private Subscription enter(Contender contender) {
+        Gate gate = context.lifecycle().serving().newGate();
         loop.command(() -> {
             contenders.add(contender);
-            context.lifecycle().when(() -> !context.lifecycle().serving().isStarting(), contender::compete);
+            gate.whenOpen(contender::compete);
         });
         return () -> loop.command(() -> dismiss(contender));
     }
@@ -407,7 +409,8 @@ public final class NodeLeases implements Leases, HandsOver {
     @Override
     public Subscription onClaimsChanged(Runnable listener) {
         requireNonNull(listener, "listener is null");
-        ListenerQueue<String> queue = new ListenerQueue<>(change -> listener.run(), 1, context.callbacks(), () -> {});
+        ListenerQueue<String> queue =
+                new ListenerQueue<>(change -> listener.run(), 1, context.callbacksFor(listener), () -> {});
         listeners.add(queue);
         return () -> {
             listeners.remove(queue);

@@ -116,6 +116,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
             open.add(partitions);
             if (handover != null) {
                 host.loop().execute(() -> install(name, handover));
+                partitions.participation().acquireIfAwaited(partitions::onMembersChanged);
                 if (registered.add(name)) {
                     register(name);
                 }
@@ -172,9 +173,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     /** A caller that is turned away tries again, until this start has ended or another member has the key. */
     private CompletableFuture<byte[]> onEarlyRequest(String name, Request<byte[]> request) {
         CompletableFuture<Boolean> decision = new CompletableFuture<>();
-        serving.decideEarlyCall(request.from(), decision::complete);
-        return decision.thenCompose(serves -> {
-            if (!serves) {
+        serving.askIfStarting(request.from(), decision::complete);
+        return decision.thenCompose(fromStart -> {
+            if (!fromStart || !serving.servesStarts()) {
                 return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
             }
             hosted().filter(each -> each.name().equals(name)).forEach(LivePartitions::onNeeded);

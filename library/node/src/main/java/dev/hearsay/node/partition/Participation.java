@@ -4,6 +4,7 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.feature.Serving.State;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether this member takes part in one map with a handover: <b>it stands back while the map has a member in a
@@ -16,12 +17,16 @@ import java.util.Optional;
  * otherwise.
  */
 final class Participation {
+    /** Long enough for a handover, and short enough for the requests that are turned away meanwhile: half of their timeout. */
+    private static final long VISIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final Host host;
     private final Serving serving;
     private final boolean entities;
     private State state = State.READY;
     private boolean standsBack;
     private boolean needed;
+    private boolean visiting;
 
     /** Any thread. */
     Participation(Host host, String name) {
@@ -49,7 +54,7 @@ final class Participation {
         State stateBefore = state;
         boolean stoodBack = standsBack;
         state = currentState();
-        standsBack = hasBetterMember(map, state);
+        standsBack = !visiting && hasBetterMember(map, state);
         needed &= !standsBack;
         return state != stateBefore || standsBack != stoodBack;
     }
@@ -66,6 +71,22 @@ final class Participation {
                         .map(host.members()::find)
                         .flatMap(Optional::stream)
                         .anyMatch(member -> HoldsTag.state(member).compareTo(own) < 0);
+    }
+
+    /** Takes part for a while, even beside better members, if the start seems to wait for {@code onAcquire}. Any thread. */
+    void acquireIfAwaited(Runnable onChange) {
+        if (!entities && serving.isStarting()) {
+            serving.newGate().whenOpen(() -> {
+                needed = true;
+                visit(true, onChange);
+                host.loop().schedule(() -> visit(false, onChange), VISIT_NANOS);
+            });
+        }
+    }
+
+    private void visit(boolean begins, Runnable onChange) {
+        visiting = begins;
+        onChange.run();
     }
 
     /** A start waits for these partitions. Returns whether that is news. */

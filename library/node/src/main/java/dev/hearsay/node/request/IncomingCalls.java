@@ -117,9 +117,11 @@ final class IncomingCalls {
             refuseHeld();
             return;
         }
-        lifecycle.serving().decideEarlyCall(call.from(), serves -> {
-            if (serves) {
-                takeHeld(each -> each.from().equals(call.from())).forEach(this::dispatch);
+        lifecycle.serving().askIfStarting(call.from(), fromStart -> {
+            if (fromStart) {
+                lifecycle.when(
+                        lifecycle.serving()::servesStarts,
+                        () -> takeHeld(each -> each.from().equals(call.from())).forEach(this::dispatch));
             }
         });
     }

@@ -184,7 +184,8 @@ public final class NodeTopics implements HandsOver {
         @Override
         public Cluster.Subscription subscribe(int last, TopicListener<T> listener) {
             Bounds.range("last", last, 0, MAX_HISTORY);
-            Inbox inbox = topics.inbox(decoding(requireNonNull(listener, "listener is null")), context.callbacks());
+            Inbox inbox = topics.inbox(
+                    decoding(requireNonNull(listener, "listener is null")), context.callbacksFor(listener));
             if (context.closed()) {
                 throw context.promises().closedFailure("");
             }

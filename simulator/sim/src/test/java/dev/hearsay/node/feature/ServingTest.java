@@ -11,6 +11,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.Service;
 import dev.hearsay.node.partition.Shards;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -21,10 +22,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member does for its cluster while a framework is still building its application. */
@@ -44,8 +51,40 @@ class ServingTest {
     /** Asks who serves a key. */
     private interface Keys extends Function<String, CompletableFuture<String>> {}
 
-    private static Cluster.Subscription beginStart(Cluster member) {
-        return member.feature(DeferredJoin.class).deferServing();
+    /** A start that is busy until it is told to wait. */
+    private static final class Start implements DeferredJoin.Start, Cluster.Subscription {
+        private final Cluster.Subscription hold;
+        long step;
+        boolean waiting;
+        boolean warned;
+
+        Start(Cluster member) {
+            hold = member.feature(DeferredJoin.class).deferServing(this);
+        }
+
+        @Override
+        public long step() {
+            return step;
+        }
+
+        @Override
+        public boolean isWaiting() {
+            return waiting;
+        }
+
+        @Override
+        public void onEarlyWork() {
+            warned = true;
+        }
+
+        @Override
+        public void close() {
+            hold.close();
+        }
+    }
+
+    private static Start beginStart(Cluster member) {
+        return new Start(member);
     }
 
     private String run(Cluster member) {
@@ -154,7 +193,11 @@ class ServingTest {
                         .map(each -> host(each, kind, "lot"))
                         .toList();
 
-                assertFalse(servers(clusters, keys.get(0), ofSeconds(1)).isEmpty());
+                // All instances have the same constructor.
+                keys.stream()
+                        .flatMap(each -> IntStream.range(0, 20).mapToObj(number -> each.apply("key-" + number)))
+                        .toList()
+                        .forEach(reply -> clusters.await(reply, ofSeconds(2)));
             }
         }
     }
@@ -253,18 +296,138 @@ class ServingTest {
         assertEquals(Set.of(), ran);
     }
 
+    @ParameterizedTest
+    @CsvSource({"ENTITIES,3", "ENTITIES,15", "PARTITIONS_AMONG_HOLDERS,3", "PARTITIONS_AMONG_HOLDERS,15", ",3", ",15"})
+    void callOfAStartWaitsForTheEndOfAnotherStartButNotUntilItsTimeout(@Nullable Keyed kind, int seconds) {
+        try (SimulatedClusters clusters = together(2)) {
+            Cluster callee = clusters.cluster(1);
+            beginStart(clusters.cluster(0));
+            Start start = beginStart(callee);
+            callee.onRequest(WHO, request -> run(callee));
+            if (kind != null) {
+                host(callee, kind, "lot");
+            }
+            start.step++;
+            start.waiting = true;
+            clusters.after(ofSeconds(seconds), start::close);
+
+            var reply = kind == null
+                    ? clusters.cluster(0).request("n1", WHO, "")
+                    : sender(clusters.cluster(0), kind, "lot").apply("key");
+
+            clusters.run(ofMillis(2900));
+            assertEquals(Set.of(), ran);
+            assertEquals("n1", clusters.await(reply, ofSeconds(4)));
+            assertEquals(seconds == 15, start.warned);
+        }
+    }
+
+    /** What a constructor can register, and then wait for. */
+    @SuppressWarnings("ImmutableEnumChecker") // Lambdas without state.
+    enum Callback {
+        JOB((member, ran) -> member.leases().withClaims().every("report", Duration.ofHours(1), claim -> ran.run())),
+        LEADER((member, ran) -> member.leases().withClaims().lead("billing", claim -> ran.run())),
+        CLAIMS((member, ran) -> member.leases().onClaimsChanged(ran)),
+        ON_ACQUIRE((member, ran) -> member.partitions()
+                .name("rooms")
+                .onAcquireWithoutData(partition -> ran.run())
+                .build()),
+        MAP_OF_PARTITIONS((member, ran) -> member.partitions().build().listen(change -> ran.run())),
+        MEMBERS((member, ran) -> member.listen(event -> ran.run())),
+        PHASE((member, ran) -> member.lifecycle().watch(phase -> ran.run())),
+        STATE((member, ran) -> member.state().watch(change -> ran.run())),
+        MAP((member, ran) -> member.state().map("flags", Codec.TEXT).watch((key, value) -> ran.run())),
+        FACTS((member, ran) -> member.state().watchLiveFacts("", facts -> ran.run())),
+        SERVICES((member, ran) -> member.services().watchAll(names -> ran.run())),
+        TOPIC((member, ran) -> member.topic("news", Codec.TEXT).subscribe(message -> ran.run()));
+
+        final BiConsumer<Cluster, Runnable> register;
+
+        Callback(BiConsumer<Cluster, Runnable> register) {
+            this.register = register;
+        }
+    }
+
+    /** What the start does after the registration. */
+    enum Next {
+        WORKS,
+        WAITS,
+        WAITS_IN_A_LATER_STEP,
+        FAILS
+    }
+
+    static Stream<Arguments> callbacks() {
+        return Stream.of(Callback.values())
+                .flatMap(callback -> Stream.of(Next.values()).map(next -> Arguments.of(callback, next)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("callbacks")
+    void callbackRunsEarlyOnlyIfTheStartWaitsForIt(Callback callback, Next next) {
+        try (SimulatedClusters clusters = together(3)) {
+            Cluster member = clusters.cluster(0);
+            Cluster finished = clusters.cluster(1);
+            Callback.ON_ACQUIRE.register.accept(finished, () -> {});
+            Start start = beginStart(member);
+            callback.register.accept(member, () -> run(member));
+            start.waiting = next == Next.WAITS || next == Next.WAITS_IN_A_LATER_STEP;
+            start.step += next == Next.WAITS_IN_A_LATER_STEP ? 1 : 0;
+            clusters.run(ofMillis(100));
+            var unused = CompletableFuture.allOf(
+                    finished.state().map("flags", Codec.TEXT).put("surge", "on"),
+                    finished.topic("news", Codec.TEXT).publish("hello"),
+                    finished.services().register(Service.of("orders", 80)),
+                    finished.leases().claim("import"),
+                    clusters.cluster(2).leave());
+
+            if (next != Next.WAITS) {
+                clusters.run(SLOW_BEAN);
+                assertEquals(Set.of(), ran);
+            }
+            if (next == Next.FAILS) {
+                clusters.await(member.leave(), ofSeconds(5));
+                assertEquals(Set.of(), ran);
+                return;
+            }
+            if (next == Next.WORKS) {
+                start.close();
+            }
+            clusters.await(() -> !ran.isEmpty(), ofSeconds(next == Next.WAITS_IN_A_LATER_STEP ? 8 : 3));
+            assertEquals(next != Next.WORKS, start.warned);
+        }
+    }
+
     @SimulatedTest(nodes = 1, seeds = 1)
-    void jobsAndLeadersWaitForTheEndOfTheStart(SimulatedClustersBuilder builder) {
+    void listenerWaitsAgainOnceTheStartGoesOnAndMissesNothing(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters = builder.start();
-        Cluster member = clusters.cluster(0);
-        Cluster.Subscription start = beginStart(member);
-        member.leases().withClaims().every("report", Duration.ofHours(1), claim -> ran.add("job"));
-        member.leases().withClaims().lead("billing", claim -> ran.add("leader"));
+        Start start = beginStart(clusters.cluster(0));
+        var news = clusters.cluster(0).topic("news", Codec.TEXT);
+        List<String> heard = new ArrayList<>();
+        news.subscribe(message -> heard.add(message.payload()));
+        start.waiting = true;
+        clusters.await(news.publish("awaited"), ofSeconds(1));
+        clusters.run(ofSeconds(1));
+
+        start.step++;
+        clusters.await(news.publish("later"), ofSeconds(1));
         clusters.run(SLOW_BEAN);
-        assertEquals(Set.of(), ran);
+        assertEquals(List.of("awaited"), heard);
 
         start.close();
+        clusters.await(() -> heard.equals(List.of("awaited", "later")), ofSeconds(1));
+    }
 
-        clusters.await(() -> ran.size() == 2, ofSeconds(5));
+    @ParameterizedTest
+    @EnumSource
+    void startThatStandsStillForLongServesAndFailsNoRequest(Keyed kind) {
+        try (SimulatedClusters clusters = together(2)) {
+            Keys keys = host(clusters.cluster(0), kind, "lot");
+            Start start = beginStart(clusters.cluster(1));
+            host(clusters.cluster(1), kind, "lot");
+            start.step++;
+            start.waiting = true;
+
+            assertEquals(Set.of("n0"), servers(clusters, keys, ofSeconds(40)));
+        }
     }
 }
