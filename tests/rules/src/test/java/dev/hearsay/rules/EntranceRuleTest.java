@@ -96,7 +96,8 @@ class EntranceRuleTest {
     }
 
     private static boolean admits(JavaAccess<?> access) {
-        return is(access, Promises.class, "post") || is(access, Entrance.class, "enter");
+        return Stream.of("post", "admit", "admitUntil").anyMatch(method -> is(access, Promises.class, method))
+                || is(access, Entrance.class, "enter");
     }
 
     private static boolean posts(JavaAccess<?> access) {

@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,7 +171,7 @@ public final class Promises {
         return promise;
     }
 
-    /** Returns the loop's entrance, for calls that wait elsewhere than in the loop's queue. */
+    /** Returns the loop's entrance, for the reason of a refusal, and for calls that are counted in batches. */
     public Entrance entrance() {
         return entrance;
     }
@@ -201,10 +203,32 @@ public final class Promises {
         return posted;
     }
 
-    /** Ends the count of a call that has {@linkplain Entrance#enter entered} when its future completes. Returns that future. */
-    public <T> CompletableFuture<T> leaveWhenDone(CompletableFuture<T> promise, Kind kind, long contentBytes) {
-        var unused = outcome(promise).whenComplete((value, failure) -> entrance.leave(kind, contentBytes));
-        return promise;
+    /** Admits a call that waits elsewhere than in the loop's queue, and counts it until {@code end} completes. Returns false if there is no room. */
+    public boolean admitUntil(CompletableFuture<?> end, Kind kind, long contentBytes) {
+        boolean admitted = entrance.enter(kind, contentBytes);
+        if (admitted) {
+            leaveWhenDone(end, kind, contentBytes);
+        }
+        return admitted;
+    }
+
+    /**
+     * Like {@link #admitUntil}, for a call that makes its own future. If there is no room, the call is not made.
+     *
+     * @param refusal makes the failure for that case, from the reason
+     */
+    public <T> CompletableFuture<T> admit(
+            Kind kind, long contentBytes, Supplier<CompletableFuture<T>> call, Function<String, Throwable> refusal) {
+        if (!entrance.enter(kind, contentBytes)) {
+            return CompletableFuture.failedFuture(refusal.apply(entrance.refusal()));
+        }
+        CompletableFuture<T> result = call.get();
+        leaveWhenDone(result, kind, contentBytes);
+        return result;
+    }
+
+    private void leaveWhenDone(CompletableFuture<?> end, Kind kind, long contentBytes) {
+        var unused = outcome(end).whenComplete((value, failure) -> entrance.leave(kind, contentBytes));
     }
 
     /** Reads from the node on its loop, and completes with the answer. */

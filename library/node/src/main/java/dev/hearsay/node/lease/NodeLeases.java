@@ -329,18 +329,22 @@ public final class NodeLeases implements Leases, HandsOver {
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
-        // The payload waits here for the voters' answers.
-        Entrance entrance = context.promises().entrance();
-        if (!entrance.enter(Entrance.Kind.REQUEST, body.length)) {
-            return CompletableFuture.failedFuture(new OverloadedException(
-                    context.name(), "request '" + type.name() + "' was not sent: " + entrance.refusal()));
-        }
         RequestType<byte[], R> encoded = new RequestType<>(type.name(), RequestType.RAW, type.reply(), type.timeout());
-        return holder(name)
-                .whenComplete((holder, failure) -> entrance.leave(Entrance.Kind.REQUEST, body.length))
-                .thenApply(holder ->
-                        holder.orElseThrow(() -> new LeaseException("the lease '" + name + "' has no holder")))
+        // The payload waits here for the voters' answers.
+        return context.promises()
+                .admit(
+                        Entrance.Kind.REQUEST,
+                        body.length,
+                        () -> requireHolder(name),
+                        reason -> new OverloadedException(
+                                context.name(), "request '" + type.name() + "' was not sent: " + reason))
                 .thenCompose(holder -> context.request(holder.member(), encoded, body));
+    }
+
+    private CompletableFuture<Holder> requireHolder(String name) {
+        return holder(name)
+                .thenApply(holder ->
+                        holder.orElseThrow(() -> new LeaseException("the lease '" + name + "' has no holder")));
     }
 
     @Override

@@ -170,10 +170,8 @@ public final class NodeState implements State, Feature {
 
     /** Only the application's waits can be refused. The node's own fetches must go on during a flood. */
     private CompletableFuture<Void> admit(Supplier<CompletableFuture<Void>> wait) {
-        Entrance entrance = context.promises().entrance();
-        return entrance.enter(Entrance.Kind.WAIT, 0)
-                ? context.promises().leaveWhenDone(wait.get(), Entrance.Kind.WAIT, 0)
-                : CompletableFuture.failedFuture(new HearsayStateException(Verdict.NOT_NOW, entrance.refusal()));
+        return context.promises()
+                .admit(Entrance.Kind.WAIT, 0, wait, reason -> new HearsayStateException(Verdict.NOT_NOW, reason));
     }
 
     @Override

@@ -67,18 +67,16 @@ final class RegisterUpdates {
     <V> CompletableFuture<V> add(String register, Update<V> update) {
         Promises promises = context.promises();
         CompletableFuture<V> promise = promises.make();
-        Entrance entrance = promises.entrance();
-        if (!entrance.enter(Entrance.Kind.UPDATE, 0)) {
-            promises.reported(CALL, promise).completeExceptionally(StateWriter.overrun(entrance));
+        CompletableFuture<Void> visible = new CompletableFuture<>();
+        if (!promises.admitUntil(visible, Entrance.Kind.UPDATE, 0)) {
+            promises.reported(CALL, promise).completeExceptionally(StateWriter.overrun(promises.entrance()));
             return promise;
         }
         RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
-        CompletableFuture<Void> visible = new CompletableFuture<>();
         Pending mine = new Pending(visible, false);
         Pending before = last.put(register, mine);
         var unusedCleanup = visible.thenRun(() -> {
             last.remove(register, mine);
-            entrance.leave(Entrance.Kind.UPDATE, 0);
             work.close();
         });
         if (before == null) {

@@ -155,11 +155,7 @@ final class StateWriter {
                     .mapToLong(put -> Entry.OVERHEAD_BYTES + put.contentBytes())
                     .sum();
             Call<Void> call = new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise);
-            if (!context.promises().entrance().enter(Entrance.Kind.BULK_WRITE, bytes)) {
-                return false;
-            }
-            var unused = context.promises().leaveWhenDone(promise, Entrance.Kind.BULK_WRITE, bytes);
-            return enter(0, call);
+            return context.promises().admitUntil(promise, Entrance.Kind.BULK_WRITE, bytes) && enter(0, call);
         });
     }
 
