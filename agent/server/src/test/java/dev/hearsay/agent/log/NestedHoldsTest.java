@@ -5,41 +5,23 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 class NestedHoldsTest {
-    private final Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.node.lease");
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    @RegisterExtension
+    final CapturedWarnings lines = new CapturedWarnings("dev.hearsay.node.lease");
+
     private final SimulatedClusters clusters =
             SimulatedClusters.of(2).seed(1).voters(0).together().start().run(ofSeconds(10));
     private final Leases leases = clusters.cluster(0).leases();
-
-    @BeforeEach
-    void listen() {
-        logger.setLevel(Level.WARN);
-        lines.start();
-        logger.addAppender(lines);
-    }
-
-    @AfterEach
-    void stopListening() {
-        logger.detachAppender(lines);
-        logger.setLevel(null);
-    }
 
     private CompletableFuture<? extends Grant> take(String kind) {
         return kind.equals("lease") ? leases.hold("job") : leases.claim("job");

@@ -4,10 +4,6 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.service.Service;
@@ -15,27 +11,12 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A map lacks members for a while at healthy starts and stops. Only a lasting lack is a warning. */
 class PartitionWarningsTest {
-    private final Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.node.partition");
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-
-    @BeforeEach
-    void listen() {
-        logger.setLevel(Level.WARN);
-        lines.start();
-        logger.addAppender(lines);
-    }
-
-    @AfterEach
-    void stopListening() {
-        logger.detachAppender(lines);
-        logger.setLevel(null);
-    }
+    @RegisterExtension
+    final CapturedWarnings lines = new CapturedWarnings("dev.hearsay.node.partition");
 
     @SimulatedTest(nodes = 2, seeds = 1)
     void slowStartAndEarlyStopLogNothing(SimulatedClustersBuilder builder) {
