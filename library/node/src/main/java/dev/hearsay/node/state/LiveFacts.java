@@ -68,6 +68,7 @@ final class LiveFacts {
         this.state = state;
     }
 
+    /** Goes by the member list that the application sees, and not by {@code Presence}, where a damped member runs. */
     List<MemberFact> read(Keys keys) {
         NavigableMap<EntryId, Entry> entries = state.published();
         long now = state.factMillis();

@@ -229,7 +229,10 @@ final class Tickets {
                 .anyMatch(each -> each.contains(Capability.STATE) && !each.contains(Capability.TICKETS));
     }
 
-    /** Returns the members that can keep tickets. Each process begins elsewhere in the list. */
+    /**
+     * Returns the members that can keep tickets. Each process begins elsewhere in the list. This is not the question of
+     * {@code Presence}: a suspect counts as running there, but is a poor keeper.
+     */
     private List<String> others() {
         List<String> names = new ArrayList<>();
         for (ClusterMember member : context.members().all()) {
