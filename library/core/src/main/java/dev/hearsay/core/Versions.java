@@ -1,5 +1,8 @@
 package dev.hearsay.core;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The protocol versions a member can speak and speaks: six numbers of 0 to 255 that travel with every {@code alive}
  * (memberlist's {@code Vsn}). The delegate versions are those of the layer above, Serf.
@@ -50,6 +53,23 @@ public record Versions(int protocolMin, int protocolMax, int protocol, int deleg
             return other.impossible(otherName);
         }
         return understands(other) ? outside(name, other) : other.outside(otherName, this);
+    }
+
+    // Written out, because linking a record's own methods costs a new JVM dozens of generated classes.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Versions that
+                && protocolMin == that.protocolMin
+                && protocolMax == that.protocolMax
+                && protocol == that.protocol
+                && delegateMin == that.delegateMin
+                && delegateMax == that.delegateMax
+                && delegate == that.delegate;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(protocolMin, protocolMax, protocol, delegateMin, delegateMax, delegate);
     }
 
     private boolean understands(Versions other) {

@@ -35,6 +35,7 @@ record ChannelContext(
         Bootstrap bootstrap = new Bootstrap()
                 .group(resources.lane().loop())
                 .channel(HearsayRuntime.TRANSPORT.streamType())
+                .disableResolver()
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, keepAlive)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)

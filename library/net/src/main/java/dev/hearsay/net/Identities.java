@@ -10,9 +10,8 @@ import java.time.Instant;
 
 /** Builds a node's identity from its settings and sockets. */
 final class Identities {
-    /** Incarnations count seconds from this time, so that a restarted node has a higher one than its predecessor. */
-    private static final long INCARNATION_EPOCH =
-            Instant.parse("2020-01-01T00:00:00Z").getEpochSecond();
+    /** Incarnations count seconds from the start of 2020 (UTC), so that a restarted node has a higher one than its predecessor. */
+    private static final long INCARNATION_EPOCH = 1_577_836_800;
 
     private Identities() {}
 

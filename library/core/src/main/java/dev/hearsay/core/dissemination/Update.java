@@ -1,6 +1,7 @@
 package dev.hearsay.core.dissemination;
 
 import dev.hearsay.core.Message;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One message being spread, and how often it has been sent. A link in the list of its tier. */
@@ -19,7 +20,18 @@ final class Update {
      * What an update is about, such as a member's name. A newer update with the same subject replaces it, unless
      * {@code about} is null.
      */
-    record Subject(Kind kind, @Nullable String about) {}
+    record Subject(Kind kind, @Nullable String about) {
+        // Written out, because linking a record's own methods costs a new JVM dozens of generated classes.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Subject that && kind == that.kind && Objects.equals(about, that.about);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * kind.ordinal() + Objects.hashCode(about);
+        }
+    }
 
     final Subject subject;
     final Message message;

@@ -3,6 +3,8 @@ package dev.hearsay.core.membership;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One line of a push/pull: what the sender believes of a member.
@@ -14,4 +16,21 @@ import dev.hearsay.core.Versions;
  * @param versions the protocol versions it speaks
  * @param state what the sender believes
  */
-public record Claim(String node, long incarnation, Address address, Bytes meta, Versions versions, MemberState state) {}
+public record Claim(String node, long incarnation, Address address, Bytes meta, Versions versions, MemberState state) {
+    // Written out, because linking a record's own methods costs a new JVM dozens of generated classes.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Claim that
+                && node.equals(that.node)
+                && incarnation == that.incarnation
+                && address.equals(that.address)
+                && meta.equals(that.meta)
+                && versions.equals(that.versions)
+                && state == that.state;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(node, incarnation, address, meta, versions, state);
+    }
+}

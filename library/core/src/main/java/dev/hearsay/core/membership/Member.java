@@ -4,6 +4,8 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Versions;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this node believes of a member, at one moment. Immutable: a change makes a new value.
@@ -97,5 +99,20 @@ public record Member(Claim claim, boolean leaving, boolean damped, long since) {
     /** Returns the news that this member is alive. */
     public Message.Alive toAlive() {
         return new Message.Alive(name(), incarnation(), address(), meta(), versions());
+    }
+
+    // Written out, because linking a record's own methods costs a new JVM dozens of generated classes.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Member that
+                && claim.equals(that.claim)
+                && leaving == that.leaving
+                && damped == that.damped
+                && since == that.since;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(claim, leaving, damped, since);
     }
 }

@@ -29,6 +29,9 @@ final class RecentRefusals {
             }
         }
         byAddress = next;
+        if (next.isEmpty()) {
+            return seeds;
+        }
         return Stream.concat(next.values().stream().map(Refusal::outcome), seeds.stream())
                 .distinct()
                 .toList();

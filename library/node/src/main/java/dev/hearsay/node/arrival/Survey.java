@@ -17,6 +17,7 @@ import dev.hearsay.wire.Trailer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,13 +111,14 @@ final class Survey {
         List<Member> oldest =
                 candidates.stream().sorted(oldestFirst).limit(MAX_MEMBERS).toList();
         latecomer = oldest.size() == MAX_MEMBERS && oldestFirst.compare(oldest.get(MAX_MEMBERS - 1), self) < 0;
+        Set<String> taken = new HashSet<>();
         sample = Stream.of(
                         candidates.stream().filter(this::hasJoined),
                         shuffled(candidates.stream().filter(this::isSeed)).limit(MAX_SEEDS),
                         shuffled(candidates.stream()).limit(randomMembers),
                         shuffled(oldest.stream()))
                 .flatMap(part -> part)
-                .distinct()
+                .filter(member -> taken.add(member.name()))
                 .limit(MAX_MEMBERS)
                 .toList();
         answers.keySet().retainAll(members());

@@ -37,7 +37,9 @@ final class InFlight {
         MessageConfig least = budget.forRequests(config);
         this.config = config;
         this.pool = new BufferPool(budget, least.maxBufferedBytes(), left -> Math.min(left, least.maxBytesInFlight()));
-        this.largeBytes = least.equals(config) ? Long.MAX_VALUE : least.maxBytesInFlight() / 2;
+        boolean lowered = least.maxBytesInFlight() < config.maxBytesInFlight()
+                || least.maxBufferedBytes() < config.maxBufferedBytes();
+        this.largeBytes = lowered ? least.maxBytesInFlight() / 2 : Long.MAX_VALUE;
     }
 
     /** Counts a request and returns null, or returns the bound that it would exceed. */

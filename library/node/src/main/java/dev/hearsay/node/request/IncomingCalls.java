@@ -48,7 +48,18 @@ final class IncomingCalls {
     /** The calls that wait for the application's start, in their order of arrival. They count as in flight. */
     private final List<Call<?, ?>> held = new ArrayList<>();
 
-    private record Key(Link link, long id) {}
+    private record Key(Link link, long id) {
+        // Written out, because linking a record's own methods costs a new JVM dozens of generated classes.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key that && link.equals(that.link) && id == that.id;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * link.hashCode() + Long.hashCode(id);
+        }
+    }
 
     private record Sequence(String from, String name) {}
 
