@@ -130,13 +130,12 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     /** Puts what an annotated method has returned. */
     private void putResult(Object key, Object stored, Moment call, Outcome ended) {
-        // A session's rows may be as old as the session. A commit releases the row's lock to the next writer.
+        // A session's rows may be as old as the session. Any commit, also an automatic one, lets the next writer in.
         Moment opened = OpenSessions.opened(caches);
-        Moment since =
-                opened != null && HibernateSessions.holdRows() ? opened : ended == Outcome.COMMITTED ? call : null;
+        Moment since = opened != null && HibernateSessions.holdRows() ? opened : call;
         if (isUncommitted(ended) || !Transactions.canTrustReads(caches)) {
             view().invalidate(key);
-        } else if (since != null && Transactions.current(caches) == null) {
+        } else if (Transactions.current(caches) == null) {
             since.put(name, key, stored);
         } else {
             view().put(key, stored);

@@ -5,14 +5,12 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Role;
 
-/** Follows the database's transactions and sessions, also for an application that makes its {@link HearsayCacheManager} itself. */
+/** Follows annotated calls, transactions and sessions, also for an application that makes its {@link HearsayCacheManager} itself. */
 @AutoConfiguration
-@ConditionalOnClass(name = "org.springframework.transaction.PlatformTransactionManager")
 @ConditionalOnBean(BeanFactoryCacheOperationSourceAdvisor.class)
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 final class CacheTransactionsAutoConfiguration {

@@ -14,7 +14,7 @@ import org.springframework.util.ClassUtils;
  * <p>It uses reflection, because Hearsay is compiled against neither JPA nor Hibernate.
  */
 final class HibernateCommits {
-    private static final String HOLDER = "org.springframework.orm.jpa.EntityManagerHolder";
+    static final String HOLDER = "org.springframework.orm.jpa.EntityManagerHolder";
 
     private HibernateCommits() {}
 

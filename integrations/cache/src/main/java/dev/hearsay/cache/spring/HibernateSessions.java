@@ -3,11 +3,13 @@ package dev.hearsay.cache.spring;
 import static java.util.Objects.requireNonNull;
 
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -20,15 +22,19 @@ import org.springframework.util.ReflectionUtils;
  */
 final class HibernateSessions {
     /** Null without Hibernate 6 or 7. */
-    private static final @Nullable HibernateSessions INSTANCE = find();
+    private static final @Nullable HibernateSessions INSTANCE = find(HibernateSessions::new);
+
+    /** Null without Spring's support for JPA. */
+    private static final @Nullable Class<?> HOLDER = find(() -> type(HibernateCommits.HOLDER));
+
+    private static final AtomicBoolean WARNED = new AtomicBoolean();
 
     private final Class<?> sessionType = type("org.hibernate.engine.spi.SharedSessionContractImplementor");
     private final Class<?> contextType = type("org.hibernate.engine.spi.PersistenceContext");
     private final Class<?> entryType = type("org.hibernate.engine.spi.EntityEntry");
     private final Class<?> persisterType = type("org.hibernate.persister.entity.EntityPersister");
 
-    private final Method entityManager =
-            type("org.springframework.orm.jpa.EntityManagerHolder").getMethod("getEntityManager");
+    private final Method entityManager = type(HibernateCommits.HOLDER).getMethod("getEntityManager");
     private final Method delegate = type("jakarta.persistence.EntityManager").getMethod("getDelegate");
     private final Method context = sessionType.getMethod("getPersistenceContextInternal");
     private final Method readOnly = contextType.getMethod("isDefaultReadOnly");
@@ -48,10 +54,10 @@ final class HibernateSessions {
 
     private HibernateSessions() throws ReflectiveOperationException {}
 
-    private static @Nullable HibernateSessions find() {
+    private static <T> @Nullable T find(Callable<T> lookUp) {
         try {
-            return new HibernateSessions();
-        } catch (ReflectiveOperationException | LinkageError absent) {
+            return lookUp.call();
+        } catch (Exception | LinkageError absent) {
             return null;
         }
     }
@@ -61,27 +67,43 @@ final class HibernateSessions {
     }
 
     static boolean holdRows() {
-        return INSTANCE != null && INSTANCE.bound().stream().anyMatch(INSTANCE::holdsRows);
+        return anySession(HibernateSessions::holdsRows, true);
     }
 
     /** Takes time in proportion to the sessions' rows. Misses changes to rows that Hibernate has loaded as read-only. */
     static boolean haveUnsavedChanges() {
-        return INSTANCE != null && INSTANCE.bound().stream().anyMatch(INSTANCE::hasUnsavedChanges);
+        // To assume changes would turn the cache off for every web request.
+        return anySession(HibernateSessions::hasUnsavedChanges, false);
     }
 
-    private List<Object> bound() {
-        List<Object> sessions = new ArrayList<>(1);
+    private static boolean anySession(BiPredicate<HibernateSessions, Object> test, boolean ifUnreadable) {
         for (Object holder : TransactionSynchronizationManager.getResourceMap().values()) {
-            if (entityManager.getDeclaringClass().isInstance(holder)) {
-                try {
-                    sessions.add(get(delegate, get(entityManager, holder)));
-                } catch (IllegalStateException closedOrStateless) {
-                    // It holds no rows.
-                }
+            if (HOLDER != null && HOLDER.isInstance(holder) && ask(holder, test, ifUnreadable)) {
+                return true;
             }
         }
-        sessions.removeIf(session -> !sessionType.isInstance(session));
-        return sessions;
+        return false;
+    }
+
+    private static boolean ask(Object holder, BiPredicate<HibernateSessions, Object> test, boolean ifUnreadable) {
+        if (INSTANCE != null) {
+            Object session;
+            try {
+                session = get(INSTANCE.delegate, get(INSTANCE.entityManager, holder));
+            } catch (IllegalStateException closedOrStateless) {
+                return false;
+            }
+            if (INSTANCE.sessionType.isInstance(session)) {
+                return test.test(INSTANCE, session);
+            }
+        }
+        if (!WARNED.getAndSet(true)) {
+            LoggerFactory.getLogger(HibernateSessions.class)
+                    .warn(
+                            "The cache can look for unsaved changes only in the sessions of Hibernate 6 and 7, and cannot read this JPA session."
+                                    + " A row that is changed but never saved can end up in the cache, so change a copy instead");
+        }
+        return ifUnreadable;
     }
 
     private boolean holdsRows(Object session) {

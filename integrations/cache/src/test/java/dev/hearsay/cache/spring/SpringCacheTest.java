@@ -83,6 +83,13 @@ class SpringCacheTest {
             return price;
         }
 
+        @CachePut(cacheNames = "prices", key = "#item")
+        public int save(String item, int price, Runnable beforeReturn) {
+            DATABASE.put(item, price);
+            beforeReturn.run();
+            return price;
+        }
+
         @Cacheable(cacheNames = "rents", sync = true)
         public Integer rent(String item, TimeUnit per) {
             return DATABASE.get(item);
@@ -134,6 +141,18 @@ class SpringCacheTest {
             assertEquals(price, one.find("rice"));
         }
         exchange();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_later_of_two_racing_puts_wins_without_a_transaction(boolean elsewhere) {
+        exchange();
+        one.save("salt", 1, () -> {
+            CompletableFuture.runAsync(() -> (elsewhere ? two : one).save("salt", 2))
+                    .join();
+            exchange();
+        });
+        assertEquals(List.of(2, 2), List.of(one.find("salt"), two.find("salt")));
     }
 
     @Test
