@@ -33,9 +33,9 @@ import org.springframework.util.unit.DataSize;
  * @param label Label of the cluster. Members with different labels ignore each other.
  * @param datacenter Name of the datacenter. Members that name different ones do not join.
  * @param bootstrap Whether a member that finds no ready member starts a new cluster. With majority it does once most seeds have answered, and with auto also after join-timeout.
- * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
+ * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them. Unless it is set, a test waits at most 2 seconds for a seed.
  * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
- * @param shutdownTimeout How long the member's shutdown may take, including the drain. Set it below the supervisor's grace period. With 0 the default deadlines apply, which fit 25 seconds.
+ * @param shutdownTimeout How long the member's shutdown may take, including the drain. Set it below the supervisor's grace period. With 0 the default deadlines apply, which fit 25 seconds unless the drain is above 2 seconds, a job holds its lock, or shared state is still being transferred.
  * @param leaveBudget Like shutdown-timeout, but without the drain and the destruction of beans.
  */
 @ConfigurationProperties("hearsay")
@@ -156,7 +156,7 @@ record HearsayProperties(
      * @param port Port that clients call. Defaults to the web server's port.
      * @param tags Tags of the service.
      * @param metadata Metadata of the service, such as zone or weight.
-     * @param readinessInterval How often a configured readiness group is checked. Zero leaves the group out.
+     * @param readinessInterval How often a configured readiness group is checked, besides after a failed load or handler of an entity. Zero leaves the group out.
      */
     record Registration(
             @DefaultValue("true") boolean enabled,
