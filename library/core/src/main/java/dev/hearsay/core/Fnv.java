@@ -51,11 +51,55 @@ public final class Fnv {
 
     /** Adds bytes, without their length. */
     public static long bytes(long hash, Bytes bytes) {
+        return rest(hash, bytes.content(), 0);
+    }
+
+    private static long rest(long hash, byte[] bytes, int from) {
         long next = hash;
         // Without calls, because a new JVM hashes megabytes before it inlines them.
-        for (byte octet : bytes.content()) {
-            next = (next ^ (octet & 0xFF)) * PRIME;
+        for (int i = from; i < bytes.length; i++) {
+            next = (next ^ (bytes[i] & 0xFF)) * PRIME;
         }
         return next;
+    }
+
+    /**
+     * Adds to each hash the bytes with its index. Each step of a hash waits for a multiplication, so four hashes side by
+     * side take about as long as one.
+     */
+    public static void bytes(long[] hashes, Bytes[] bytes) {
+        int last = hashes.length - 1;
+        for (int first = 0; first <= last; first += 4) {
+            // At the end, the last hash fills the spare lanes.
+            interleave(
+                    hashes,
+                    bytes,
+                    first,
+                    Math.min(first + 1, last),
+                    Math.min(first + 2, last),
+                    Math.min(first + 3, last));
+        }
+    }
+
+    private static void interleave(long[] hashes, Bytes[] bytes, int a, int b, int c, int d) {
+        byte[] ofA = bytes[a].content();
+        byte[] ofB = bytes[b].content();
+        byte[] ofC = bytes[c].content();
+        byte[] ofD = bytes[d].content();
+        long hashA = hashes[a];
+        long hashB = hashes[b];
+        long hashC = hashes[c];
+        long hashD = hashes[d];
+        int common = Math.min(Math.min(ofA.length, ofB.length), Math.min(ofC.length, ofD.length));
+        for (int i = 0; i < common; i++) {
+            hashA = (hashA ^ (ofA[i] & 0xFF)) * PRIME;
+            hashB = (hashB ^ (ofB[i] & 0xFF)) * PRIME;
+            hashC = (hashC ^ (ofC[i] & 0xFF)) * PRIME;
+            hashD = (hashD ^ (ofD[i] & 0xFF)) * PRIME;
+        }
+        hashes[a] = rest(hashA, ofA, common);
+        hashes[b] = b == a ? hashes[a] : rest(hashB, ofB, common);
+        hashes[c] = c == b ? hashes[b] : rest(hashC, ofC, common);
+        hashes[d] = d == c ? hashes[c] : rest(hashD, ofD, common);
     }
 }

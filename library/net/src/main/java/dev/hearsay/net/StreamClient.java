@@ -247,7 +247,8 @@ final class StreamClient {
             }
             StreamMessage reply;
             try {
-                reply = StreamBytes.feed(reading, bytes);
+                reading.feed(bytes.nioBuffer());
+                reply = reading.next();
             } catch (WireException e) {
                 joins.failsAs(join, Mismatch.outcome(e));
                 fail(StreamFailure.MALFORMED, Mismatch.explain(e));

@@ -269,7 +269,8 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
             }
             StreamMessage request;
             try {
-                request = StreamBytes.feed(decoder, bytes);
+                decoder.feed(bytes.nioBuffer());
+                request = decoder.next();
             } catch (WireException e) {
                 heard = true;
                 traffic.count(Traffic.Kind.STREAMS_IN_MALFORMED);

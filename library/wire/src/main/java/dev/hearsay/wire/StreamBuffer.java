@@ -1,6 +1,7 @@
 package dev.hearsay.wire;
 
 import dev.hearsay.wire.msgpack.ObjectScanner;
+import java.nio.ByteBuffer;
 
 /**
  * Buffers the bytes of a stream as they arrive. It finds the end of a msgpack object and remembers how far it has
@@ -28,12 +29,13 @@ final class StreamBuffer {
         end = length;
     }
 
-    /** Appends a copy of those bytes. */
-    void add(byte[] chunk, int offset, int length) {
+    /** Appends a copy of the remaining bytes. */
+    void add(ByteBuffer chunk) {
+        int length = chunk.remaining();
         if (bytes.length - end < length) {
             makeRoom(length);
         }
-        System.arraycopy(chunk, offset, bytes, end, length);
+        chunk.get(bytes, end, length);
         end += length;
     }
 

@@ -5,7 +5,6 @@ import dev.hearsay.wire.compression.Decompressor;
 import dev.hearsay.wire.message.Kind;
 import dev.hearsay.wire.msgpack.RawReader;
 import java.nio.ByteBuffer;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +64,15 @@ public final class StreamDecoder {
      * @throws IndexOutOfBoundsException if offset and length do not lie inside the array
      */
     public void feed(byte[] chunk, int offset, int length) {
-        Objects.checkFromIndexSize(offset, length, chunk.length);
-        received += length;
+        feed(ByteBuffer.wrap(chunk, offset, length));
+    }
+
+    /** Takes over the buffer's remaining bytes likewise. */
+    public void feed(ByteBuffer chunk) {
+        received += chunk.remaining();
         // Keep nothing above the bound. next() will refuse the stream.
         if (layer != Layer.DONE && received <= Limits.STREAM_BYTES) {
-            buffer.add(chunk, offset, length);
+            buffer.add(chunk);
         }
     }
 
@@ -248,7 +251,7 @@ public final class StreamDecoder {
                 throw new WireException(
                         DropReason.BOMB, compressed + " compressed bytes expand to more than " + most + " bytes");
             }
-            expanded.add(piece, 0, length);
+            expanded.add(ByteBuffer.wrap(piece, 0, length));
             StreamMessage message = reader.next();
             if (message != null) {
                 return message;

@@ -5,6 +5,7 @@ import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,11 +71,25 @@ public final class Entry {
             Bytes value,
             Bytes extra,
             long hash) {
+        this(id, stamp, deleted, time, writer, expires, value.toArray(), extra, hash);
+    }
+
+    /** Like the other constructor, but takes the value's array over. The caller must never write to it again. */
+    public Entry(
+            EntryId id,
+            long stamp,
+            boolean deleted,
+            long time,
+            long writer,
+            long expires,
+            byte[] value,
+            Bytes extra,
+            long hash) {
         boolean plain = !deleted && time == stamp && expires == 0 && extra.length() == 0;
         this.id = id;
         this.stamp = stamp;
         this.writer = writer;
-        this.value = value.length() == 0 ? NO_VALUE : value.toArray();
+        this.value = value.length == 0 ? NO_VALUE : value;
         this.details = plain ? Details.PLAIN : new Details(deleted, time - stamp, expires, extra);
         this.hash = hash;
     }
@@ -304,6 +319,25 @@ public final class Entry {
         return hash == hash(id, stamp, deleted(), time(), writer, expires(), value(), extra());
     }
 
+    /** Returns whether all are {@link #intact}. It is up to four times as fast as asking each. */
+    public static boolean allIntact(List<Entry> entries) {
+        long[] hashes = new long[entries.size()];
+        Bytes[] values = new Bytes[hashes.length];
+        for (int i = 0; i < hashes.length; i++) {
+            Entry each = entries.get(i);
+            values[i] = each.value();
+            hashes[i] = hashBeforeValue(
+                    each.id, each.stamp, each.deleted(), each.time(), each.writer, each.expires(), values[i]);
+        }
+        Fnv.bytes(hashes, values);
+        for (int i = 0; i < hashes.length; i++) {
+            if (entries.get(i).hash != hashAfterValue(hashes[i], entries.get(i).extra())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /**
      * Returns whether this replaces another version with the same id. The order is total, and depends on nothing but
      * the two versions.
@@ -393,12 +427,21 @@ public final class Entry {
 
     private static long hash(
             EntryId id, long stamp, boolean deleted, long time, long writer, long expires, Bytes value, Bytes extra) {
+        return hashAfterValue(
+                Fnv.bytes(hashBeforeValue(id, stamp, deleted, time, writer, expires, value), value), extra);
+    }
+
+    private static long hashBeforeValue(
+            EntryId id, long stamp, boolean deleted, long time, long writer, long expires, Bytes value) {
         long hash = Fnv.text(Fnv.octet(Fnv.START, id.kind()), id.collection());
         hash = Fnv.bytes(Fnv.number(hash, id.key().length(), Integer.BYTES), id.key());
         hash = Fnv.number(Fnv.number(hash, id.owner(), Long.BYTES), stamp, Long.BYTES);
         hash = Fnv.number(Fnv.octet(hash, deleted ? 1 : 0), time, Long.BYTES);
         hash = Fnv.number(Fnv.number(hash, writer, Long.BYTES), expires, Long.BYTES);
-        hash = Fnv.bytes(Fnv.number(hash, value.length(), Integer.BYTES), value);
+        return Fnv.number(hash, value.length(), Integer.BYTES);
+    }
+
+    private static long hashAfterValue(long hash, Bytes extra) {
         return Prng.mix(Fnv.bytes(hash, extra));
     }
 }

@@ -113,7 +113,7 @@ public final class SharedState {
                 context,
                 merging,
                 unreplicated,
-                this::receive,
+                this::receiveAll,
                 partners,
                 sending,
                 requested,
@@ -250,14 +250,25 @@ public final class SharedState {
 
     // ---- from others
 
-    /** Merges an entry from another member, and spreads it if it is new. */
+    private void receiveAll(List<Entry> entries, int hops, long now, Outbox out) {
+        boolean allIntact = Entry.allIntact(entries);
+        for (Entry entry : entries) {
+            receive(entry, allIntact || entry.intact(), hops, now, out);
+        }
+    }
+
     private void receive(Entry arrived, int hops, long now, Outbox out) {
+        receive(arrived, arrived.intact(), hops, now, out);
+    }
+
+    /** Merges an entry from another member, and spreads it if it is new. */
+    private void receive(Entry arrived, boolean intact, int hops, long now, Outbox out) {
         counters.count(Counter.STATE_COPIES);
         requested.remove(arrived.hash());
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : arrived.sharingId(before);
         entry = before != null && lapses.needsPin(entry, before) ? entry.pinned() : entry;
-        Outcome outcome = tombstones.merge(entry, before, now, out);
+        Outcome outcome = tombstones.merge(entry, intact, before, now, out);
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             spreading.spread(entry, hops, now, out);

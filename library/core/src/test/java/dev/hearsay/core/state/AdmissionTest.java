@@ -23,12 +23,14 @@ import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.SummedTable;
 import dev.hearsay.core.state.Quarantine.Reason;
 import dev.hearsay.core.state.merge.Merging;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What does not get in: entries that cannot be right, writes above a limit, writes too fast. */
 public class AdmissionTest {
@@ -68,6 +70,22 @@ public class AdmissionTest {
         assertEquals(List.of(new Quarantine.Quarantined(entry, reason)), kept);
         assertEquals(List.of(new Event.StateQuarantined(kept.get(0))), replica.out.events);
         assertEquals(1, replica.counters.get(Counter.STATE_QUARANTINED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void a_batch_loses_only_its_damaged_entry(int damaged) {
+        List<Entry> batch = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            batch.add(entry(StateKind.MAP, Replica.bytes("k" + i), 0, VALUE).withFloor(STAMP + i));
+        }
+        assertTrue(Entry.allIntact(batch));
+        Entry good = batch.get(damaged);
+        batch.set(damaged, raw(good, STAMP, false, STAMP, 0, Replica.bytes("w"), good.hash()));
+        SharedState state = state(StateConfig.DEFAULTS);
+        state.onRequest(1, new StateFrame.Relayed(batch, List.of()), 0, new Silent());
+        batch.remove(damaged);
+        assertEquals(batch, List.copyOf(state.entries().values()));
     }
 
     static Stream<Arguments> right() {

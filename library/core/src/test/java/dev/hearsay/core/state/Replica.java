@@ -85,7 +85,7 @@ public final class Replica {
     }
 
     Merging.Outcome merge(Entry entry, long now) {
-        return merging.merge(entry, now, out);
+        return merging.merge(entry, entry.intact(), now, out);
     }
 
     /** Takes all that the other has. */

@@ -462,7 +462,7 @@ public final class StateCodec {
         long time = (flags & TIMED) != 0 ? in.u64() : stamp;
         long writer = (flags & WRITTEN) != 0 ? in.u64() : id.owner();
         long expires = (flags & EXPIRING) != 0 ? in.u64() : 0;
-        Bytes value = in.bytes(StateConfig.MOST_VALUE_BYTES);
+        byte[] value = in.array(StateConfig.MOST_VALUE_BYTES);
         Bytes extra = in.rest(end, Limits.STATE_EXTRA_BYTES);
         return new Entry(id, stamp, (flags & DELETED) != 0, time, writer, expires, value, extra, hash);
     }

@@ -93,8 +93,14 @@ final class StateReader {
     }
 
     Bytes bytes(int most) throws WireException {
+        return take(length(most));
+    }
+
+    /** Like {@link #bytes}, as a new array. */
+    byte[] array(int most) throws WireException {
         int length = length(most);
-        return take(length);
+        at += length;
+        return Arrays.copyOfRange(source, at - length, at);
     }
 
     /** Reads the bytes that follow the first {@code shared} of {@code start}, and returns all together. */

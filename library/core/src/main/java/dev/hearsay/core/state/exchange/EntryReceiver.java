@@ -2,13 +2,14 @@ package dev.hearsay.core.state.exchange;
 
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
+import java.util.List;
 
-/** Takes entries from other members, whether they came in a packet or over a stream. */
+/** Takes the entries that other members have sent over a stream. */
 public interface EntryReceiver {
     /**
-     * Merges an entry, and spreads it if it is new.
+     * Merges entries, and spreads those that are new.
      *
-     * @param hops how many hops the entry has travelled
+     * @param hops how many hops the entries have travelled
      */
-    void receive(Entry entry, int hops, long now, Outbox out);
+    void receive(List<Entry> entries, int hops, long now, Outbox out);
 }

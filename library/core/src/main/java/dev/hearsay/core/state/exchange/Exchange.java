@@ -371,9 +371,7 @@ public final class Exchange {
     public void onChunk(long stream, StateFrame.Chunk chunk, long now, Outbox out) {
         Fetch running = stream() == stream ? fetch : null;
         int hops = running instanceof FullFetch ? StateFrame.Pushed.OLD : StateFrame.Pushed.OLD - 1;
-        for (Entry entry : chunk.entries()) {
-            context.receiver().receive(entry, hops, now, out);
-        }
+        context.receiver().receive(chunk.entries(), hops, now, out);
         if (running instanceof DifferenceFetch difference && difference.overflows(chunk) && pauses(now)) {
             close();
         } else if (running != null) {

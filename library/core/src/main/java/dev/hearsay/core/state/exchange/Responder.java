@@ -114,9 +114,7 @@ public final class Responder {
 
     private void onOffer(long stream, List<Entry> entries, int hops, long now, Outbox out) {
         int refusals = context.merging().refusals();
-        for (Entry entry : entries) {
-            context.receiver().receive(entry, hops, now, out);
-        }
+        context.receiver().receive(entries, hops, now, out);
         reply(stream, List.of(), handoff.begun() || context.merging().refusals() != refusals, false, now, out);
     }
 

@@ -141,21 +141,21 @@ public final class Merging {
         return refusals;
     }
 
-    /** Merges an entry from another node. */
-    public Outcome merge(Entry entry, long now, Outbox out) {
-        return merge(entry, true, now, out);
+    /** Merges an entry from another node. The caller has found out whether it is {@link Entry#intact}. */
+    public Outcome merge(Entry entry, boolean intact, long now, Outbox out) {
+        return merge(entry, intact, true, now, out);
     }
 
     /**
      * Merges an entry from this node's store, even above the limits, which may have been lowered since it was stored.
      */
     public Outcome restore(Entry entry, long now, Outbox out) {
-        return merge(entry, false, now, out);
+        return merge(entry, entry.intact(), false, now, out);
     }
 
-    private Outcome merge(Entry entry, boolean limited, long now, Outbox out) {
-        if (!entry.intact() || !valid(entry)) {
-            quarantine(entry, entry.intact() ? Reason.INVALID : Reason.CORRUPT, out);
+    private Outcome merge(Entry entry, boolean intact, boolean limited, long now, Outbox out) {
+        if (!intact || !valid(entry)) {
+            quarantine(entry, intact ? Reason.INVALID : Reason.CORRUPT, out);
             refusals++;
             return Outcome.REFUSED;
         }

@@ -160,9 +160,10 @@ public final class TombstoneCollector {
     /**
      * Merges another member's version, unless it has lapsed. Tombstones give way to a value.
      *
+     * @param intact whether it is {@link Entry#intact}
      * @param known the version that the table has
      */
-    public Outcome merge(Entry entry, @Nullable Entry known, long now, Outbox out) {
+    public Outcome merge(Entry entry, boolean intact, @Nullable Entry known, long now, Outbox out) {
         if (known == null && !earlier.arePresent() && hasPassed(entry.lapseStamp(), entry, now)) {
             return Outcome.OVER;
         }
@@ -174,7 +175,7 @@ public final class TombstoneCollector {
                 shortage.restartWait(now);
             }
         }
-        return merging.merge(entry, now, out);
+        return merging.merge(entry, intact, now, out);
     }
 
     private void makeRoomFor(Entry value, long now, Outbox out) {
