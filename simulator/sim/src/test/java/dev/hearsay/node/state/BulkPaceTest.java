@@ -1,5 +1,6 @@
 package dev.hearsay.node.state;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,11 +17,16 @@ import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the default settings, the link paces a load. The last member writes values of 64 kB, and awaits each. */
 @Tag("slow")
@@ -45,6 +51,41 @@ class BulkPaceTest {
         assertEquals(List.of(), events);
         long linkMillis = (long) values * VALUE.length / (megabits * 125L);
         assertTrue(millis < factor * linkMillis, millis + " ms, and one copy takes " + linkMillis);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 408, 416, 424, 432, 440, 448, 456})
+    void fastLinkGetsLargeBatchesAndTheEndOfALoadWithoutDelay(int values) {
+        SimulatedClusters pool = SimulatedClusters.of(3).together().start().run(ofSeconds(1));
+        pool.network(Network.lan().withBandwidth(1_250_000_000));
+        CompletableFuture<Void> load = map(pool.cluster(0)).putAll(values("k", values));
+        int largestBatch = 0;
+        for (int millis = 0; !load.isDone() && millis < 1_000; millis++) {
+            int before = map(pool.cluster(1)).size();
+            largestBatch =
+                    Math.max(largestBatch, map(pool.run(ofMillis(1)).cluster(1)).size() - before);
+        }
+        assertEquals(64, largestBatch);
+        assertEquals(values, map(pool.run(ofMillis(25)).cluster(2)).size());
+    }
+
+    @Test
+    void waitingWritersAreNotRefusedWhenTheLinkSlowsDown() {
+        SimulatedClusters pool = SimulatedClusters.of(3).together().start().run(ofSeconds(1));
+        pool.network(Network.lan().withBandwidth(125_000_000));
+        List<CompletableFuture<Void>> writes = new ArrayList<>();
+        IntStream.range(0, 40).forEach(i -> writes.add(map(pool.cluster(0)).putAll(values(i + "/", 40))));
+        pool.run(ofMillis(100)).network(Network.lan().withBandwidth(500_000));
+        for (int i = 0; i < 150; i++, pool.run(ofMillis(100))) {
+            writes.add(map(pool.cluster(0)).put("k" + i, new byte[1]));
+        }
+        writes.forEach(write -> pool.await(write, ofMinutes(5)));
+    }
+
+    private static Map<String, byte[]> values(String prefix, int count) {
+        Map<String, byte[]> values = new LinkedHashMap<>();
+        IntStream.range(0, count).forEach(i -> values.put(prefix + i, new byte[16_000]));
+        return values;
     }
 
     @Test

@@ -58,7 +58,8 @@ final class Relay {
     private final Partners partners;
     private final Sending sending;
     private final long batchBytes;
-    private final long gatherNanos;
+    private final long maxHeadStart;
+    private final long roundNanos;
 
     /** How long a batch waits for the answer to the one before, or for gossip to leave it enough of the budget. */
     private final long patienceNanos;
@@ -70,6 +71,12 @@ final class Relay {
 
     private long backlog;
     private long gatheringSince;
+    private long lastWriteAt;
+
+    /** By how much a fast link lets the next batch exceed {@link #batchBytes}. The writer may be that much further ahead. */
+    private long headStart;
+
+    private boolean lastWasFull;
     private final Deque<Batch> batches = new ArrayDeque<>(0);
 
     /** By stream. A member has at most one. */
@@ -100,7 +107,8 @@ final class Relay {
         long unslowed = config.maxBacklogBytes() / 8;
         long fills = unslowed - Math.min(unslowed / 2, Chunks.BYTES / 2);
         this.batchBytes = Math.min(MAX_BATCH_BYTES, Math.min(config.bytesPerSecond() / 4, fills));
-        this.gatherNanos = GATHER_ROUNDS * config.roundNanos();
+        this.maxHeadStart = config.maxBacklogBytes() / 4;
+        this.roundNanos = config.roundNanos();
         this.patienceNanos = config.exchangeNanos() / 2;
     }
 
@@ -117,7 +125,7 @@ final class Relay {
             return false;
         }
         // A waiting writer is slowed before two batches have gathered, however small its writes are.
-        if (gathered.size() >= room && backlog >= 2 * batchBytes) {
+        if (gathered.size() >= room && backlog() >= 2 * batchBytes) {
             counters.count(Counter.STATE_HOT_DROPPED);
         } else {
             gather(write, now);
@@ -128,6 +136,7 @@ final class Relay {
     /** Takes an own write for the next batch. */
     void gather(Entry write, long now) {
         gatheringSince = gathered.isEmpty() ? now : gatheringSince;
+        lastWriteAt = now;
         Entry replaced = gathered.put(write.id(), write);
         backlog += write.bytes() - (replaced == null ? 0 : replaced.bytes());
         carriedBytes += write.bytes();
@@ -150,8 +159,7 @@ final class Relay {
     /** Sends the next batch, if one is ready and the last was answered. */
     void send(long now, Outbox out) {
         while (!isIdle() && maySend(now)) {
-            boolean due = !gathered.isEmpty() && (backlog >= batchBytes || now - gatheringSince >= gatherNanos);
-            if (due && batches.stream().noneMatch(Batch::own)) {
+            if (isDue(now) && batches.stream().noneMatch(Batch::own)) {
                 batches.add(ownBatch());
             }
             Batch next = takeFirst(batch -> !awaitsReceiver(batch));
@@ -160,6 +168,14 @@ final class Relay {
             }
             transfer(next, now, out);
         }
+    }
+
+    private boolean isDue(long now) {
+        boolean loadHasEnded = lastWasFull && now - lastWriteAt >= roundNanos / 2;
+        return !gathered.isEmpty()
+                && (backlog >= batchBytes + headStart / 2
+                        || now - gatheringSince >= GATHER_ROUNDS * roundNanos
+                        || loadHasEnded);
     }
 
     private @Nullable Batch takeFirst(Predicate<Batch> wanted) {
@@ -195,10 +211,15 @@ final class Relay {
         long most = sending.isCapped() ? batchBytes : Math.max(batchBytes, shortRoute);
         long bytes = Math.min(most, Math.max(LEAST_BATCH_BYTES, linkBytes));
         List<Entry> entries = sending.heads().firstChunk(gathered.values(), bytes);
+        long taken = 0;
         for (Entry entry : entries) {
             gathered.remove(entry.id());
-            backlog -= entry.bytes();
+            taken += entry.bytes();
         }
+        lastWasFull = backlog >= batchBytes;
+        backlog -= taken;
+        // It shrinks no faster than the backlog, or writers that have waited could be refused.
+        headStart = Math.max(Math.max(0, headStart - taken), Math.min(maxHeadStart, bytes - batchBytes));
         return new Batch(entries, partners.route().stream().map(Relay::nameHash).toList(), true);
     }
 
@@ -272,9 +293,9 @@ final class Relay {
         return !gathered.isEmpty() && entry.equals(gathered.get(entry.id()));
     }
 
-    /** Returns the bytes of the own writes that wait for a batch. */
+    /** Returns the bytes of the own writes that wait for a batch, beyond the {@link #headStart}. */
     long backlog() {
-        return backlog;
+        return Math.max(0, backlog - headStart);
     }
 
     /** Returns the bytes of all entries that were ever written or received in bulk. */
