@@ -6,6 +6,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.callback.Gate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,7 +34,7 @@ public final class Serving {
     /** The same for a callback of an earlier step. A guess between a slow part of the application and a supervisor's patience. */
     private static final long LATER_STEP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    /** How long another start's call waits for the end of this start: half of the default timeout of a request. */
+    /** How long a call that a start may need waits for the end of this start: half of the default timeout of a request. */
     private static final long CALLER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** The least time between two doubts, so that handlers which keep failing cannot flood the database with checks. */
@@ -177,6 +178,18 @@ public final class Serving {
     /** On the loop: returns whether a call from a start must be served, because it cannot wait for the end of this start. */
     public boolean servesStarts() {
         return !isStarting() || runsEarly(callHeldAt == step() || callerHasWaited);
+    }
+
+    /** On the loop: serves a member that leaves these calls of the start unanswered, because their handler may have called back. */
+    public void serveIfStillOpen(List<CompletableFuture<?>> calls, Runnable serve) {
+        if (!calls.isEmpty()) {
+            Runnable look = () -> {
+                if (runsEarly(!calls.stream().allMatch(CompletableFuture::isDone))) {
+                    serve.run();
+                }
+            };
+            context.loop().schedule(look, CALLER_NANOS);
+        }
     }
 
     // ---- readiness

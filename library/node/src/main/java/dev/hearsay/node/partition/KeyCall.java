@@ -10,6 +10,7 @@ import dev.hearsay.api.partition.KeyHandler;
 import dev.hearsay.api.partition.KeyRequest;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.QueuingHandler;
+import dev.hearsay.node.request.Requests;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Map;
@@ -20,7 +21,7 @@ import java.util.function.BiConsumer;
 /** A request to a key, as it travels. library/wire/design/wire-format.md has the format. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record KeyCall(String key, String name, byte[] payload) {
-    static final String REQUEST = "hearsay.partitions.request/";
+    static final String REQUEST = Requests.TO_KEY;
 
     /** The first byte of a reply. The ordinal is on the wire. */
     enum Outcome {

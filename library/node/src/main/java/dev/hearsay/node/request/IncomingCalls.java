@@ -12,6 +12,7 @@ import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.NodeLifecycle;
+import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
@@ -40,6 +41,7 @@ final class IncomingCalls {
     private final InFlight inFlight;
     private final NodeLifecycle lifecycle;
     private final HandlerFailures failures;
+    private final OutgoingCalls outgoing;
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
 
@@ -67,7 +69,13 @@ final class IncomingCalls {
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code, boolean untilLeave) {}
 
     IncomingCalls(
-            Links links, InFlight inFlight, Callbacks callbacks, HandlerFailures failures, NodeLifecycle lifecycle) {
+            Links links,
+            InFlight inFlight,
+            Callbacks callbacks,
+            HandlerFailures failures,
+            NodeLifecycle lifecycle,
+            OutgoingCalls outgoing) {
+        this.outgoing = outgoing;
         this.links = links;
         this.lifecycle = lifecycle;
         this.failures = failures;
@@ -128,13 +136,14 @@ final class IncomingCalls {
             refuseHeld();
             return;
         }
-        lifecycle.serving().askIfStarting(call.from(), fromStart -> {
+        Serving serving = lifecycle.serving();
+        Runnable serve = () -> takeHeld(each -> each.from().equals(call.from())).forEach(this::dispatch);
+        serving.askIfStarting(call.from(), fromStart -> {
             if (fromStart) {
-                lifecycle.when(
-                        lifecycle.serving()::servesStarts,
-                        () -> takeHeld(each -> each.from().equals(call.from())).forEach(this::dispatch));
+                lifecycle.when(serving::servesStarts, serve);
             }
         });
+        serving.serveIfStillOpen(outgoing.openTo(call.from()), serve);
     }
 
     void onServingChanged() {

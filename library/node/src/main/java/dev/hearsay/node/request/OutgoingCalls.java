@@ -19,6 +19,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -126,6 +127,14 @@ final class OutgoingCalls {
             cancelTimer.run();
         }
         calls().toList().forEach(Call::end);
+    }
+
+    /** Returns the results of the application's open calls to that member. */
+    List<CompletableFuture<?>> openTo(String member) {
+        return calls().filter(call -> call.member.equals(member))
+                .filter(call -> !Interception.isInternal(call.name) || call.name.startsWith(Requests.TO_KEY))
+                .<CompletableFuture<?>>map(call -> call.result)
+                .toList();
     }
 
     private Stream<Call<?>> calls() {

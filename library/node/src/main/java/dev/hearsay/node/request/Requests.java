@@ -23,6 +23,9 @@ import java.util.concurrent.CompletionStage;
 
 /** A node's requests and one-way messages: encodes the application's calls, and routes frames to the two directions. */
 public final class Requests implements HandsOver, Links.Receiver {
+    /** Begins the name of a request that carries the application's request to a key. */
+    public static final String TO_KEY = "hearsay.partitions.request/";
+
     static final String QUEUE_FULL = "the link's queue has reached maxBytesInFlight or maxBufferedBytes";
 
     /** The body of the refusal of a member that leaves. Earlier releases read only its type, "overloaded". */
@@ -40,8 +43,8 @@ public final class Requests implements HandsOver, Links.Receiver {
         this.interception = context.feature(Interception.class);
         this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this);
         this.failures = new HandlerFailures(links);
-        this.incoming =
-                new IncomingCalls(links, newInFlight(context), context.callbacks(), failures, context.lifecycle());
+        this.incoming = new IncomingCalls(
+                links, newInFlight(context), context.callbacks(), failures, context.lifecycle(), outgoing);
         Serving serving = context.lifecycle().serving();
         serving.observe(incoming::onServingChanged);
         register(RequestType.of(Serving.IS_STARTING), request -> CompletableFuture.completedFuture(serving.answer()));

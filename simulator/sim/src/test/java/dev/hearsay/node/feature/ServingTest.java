@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -319,6 +320,34 @@ class ServingTest {
             assertEquals(Set.of(), ran);
             assertEquals("n1", clusters.await(reply, ofSeconds(4)));
             assertEquals(seconds == 15, start.warned);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void finishedMemberIsServedOnlyIfTheStartWaitsForItsReply(boolean toKey, boolean callsBack) {
+        try (SimulatedClusters clusters = together(2)) {
+            Cluster starting = clusters.cluster(0);
+            Cluster finished = clusters.cluster(1);
+            Supplier<CompletableFuture<String>> handler = () -> {
+                var back = finished.request("n0", WHO, "");
+                var reply = callsBack ? back : new CompletableFuture<String>();
+                clusters.after(ofSeconds(callsBack ? 60 : 1), () -> reply.complete(""));
+                return reply;
+            };
+            finished.onRequestAsync(WHO, request -> handler.get());
+            var unused = finished.entities("lot", key -> key)
+                    .onRequestAsync(WHO, (lot, nothing) -> handler.get())
+                    .build();
+            beginStart(starting);
+            starting.onRequest(WHO, request -> run(starting));
+
+            clusters.await(
+                    toKey ? sender(starting, Keyed.ENTITIES, "lot").apply("key") : starting.request("n1", WHO, ""),
+                    ofSeconds(8));
+
+            clusters.run(SLOW_BEAN);
+            assertEquals(callsBack ? Set.of("n0") : Set.of(), ran);
         }
     }
 
