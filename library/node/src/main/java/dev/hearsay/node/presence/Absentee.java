@@ -1,9 +1,17 @@
 package dev.hearsay.node.presence;
 
+import static dev.hearsay.wire.binary.Width.U16;
 import static dev.hearsay.wire.binary.Width.U8;
 
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Versions;
+import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
@@ -13,8 +21,10 @@ import java.util.List;
  *
  * @param size how many live members the cluster needs for the absentee to count as replaced
  * @param seconds how long the receiver remembers the absentee
+ * @param lossSize if the sender has the absentee in doubt, the size of the cluster that its loss began in; otherwise 0
+ * @param meta the metadata of an absentee in doubt; otherwise empty
  */
-record Absentee(String name, Address address, int size, int seconds) {
+record Absentee(String name, Address address, int size, int seconds, int lossSize, Bytes meta) {
     static final RequestType<byte[], byte[]> REQUEST = RequestType.of("hearsay.absentees");
 
     /** Carries the failed members that the sender counts as replaced. Releases before 0.8 would expect those back. */
@@ -23,10 +33,23 @@ record Absentee(String name, Address address, int size, int seconds) {
     /** The count has one byte. Further absentees are left out, because one is enough to report a loss. */
     static final int MAX_COUNT = 255;
 
+    Absentee(String name, Address address, int size, int seconds) {
+        this(name, address, size, seconds, 0, Bytes.EMPTY);
+    }
+
+    ClusterMember toMember() {
+        return ApiConversion.toApi(
+                new Member(new Claim(name, 0, address, meta, Versions.SERF, MemberState.DEAD), false, 0));
+    }
+
     static byte[] encode(List<Absentee> absentees) {
+        List<Absentee> sent = absentees.stream().limit(MAX_COUNT).toList();
         BinaryWriter out = new BinaryWriter();
-        return out.list(U8, absentees.stream().limit(MAX_COUNT).toList(), each -> each.write(out))
-                .toArray();
+        out.list(U8, sent, each -> each.write(out));
+        if (sent.stream().anyMatch(each -> each.lossSize != 0 || each.meta.length() > 0)) {
+            out.list(U8, sent, each -> out.i32(each.lossSize).bytes(U16, each.meta.toArray()));
+        }
+        return out.toArray();
     }
 
     private void write(BinaryWriter out) {
@@ -36,6 +59,14 @@ record Absentee(String name, Address address, int size, int seconds) {
     /** Decodes a list and ignores what follows it, or throws {@link IllegalArgumentException}. */
     static List<Absentee> decode(byte[] bytes) {
         BinaryReader in = new BinaryReader("the list of absentees", bytes);
-        return in.list(U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), in.i32(), in.i32()));
+        List<Absentee> all =
+                in.list(U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), in.i32(), in.i32()));
+        return in.hasMore() && in.u8() == all.size()
+                ? all.stream().map(each -> each.readDoubt(in)).toList()
+                : all;
+    }
+
+    private Absentee readDoubt(BinaryReader in) {
+        return new Absentee(name, address, size, seconds, in.i32(), Bytes.adopt(in.bytes(U16)));
     }
 }

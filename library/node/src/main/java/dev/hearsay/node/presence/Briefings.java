@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** Tells newcomers who is absent: when they join, before they become ready, and again when this member stops. On the loop. */
@@ -27,30 +29,47 @@ final class Briefings {
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final FeatureContext context;
-    private final Absences absences;
+    private final Absentees absentees;
 
     /** The live processes that this member has had to tell, by name. A quick restart only changes the process. */
     private final Map<String, ProcessId> told = new TreeMap<>();
 
-    Briefings(FeatureContext context, Absences absences) {
+    /** Those of them that were told during a loss, which may come into doubt only later. */
+    private final Set<String> toldEarly = new TreeSet<>();
+
+    Briefings(FeatureContext context, Absentees absentees) {
         this.context = context;
-        this.absences = absences;
+        this.absentees = absentees;
     }
 
-    void onEvent(Event.MemberEvent event) {
+    void onEvent(Event.MemberEvent event, boolean duringLoss) {
         Member member = event.member();
         if (!member.state().live() || event instanceof Event.MemberReaped) {
             told.remove(member.name());
+            toldEarly.remove(member.name());
         } else if (!member.name().equals(context.name()) && isChosenFor(member)) {
             ProcessId process = ApiConversion.process(member);
             ProcessId before = told.put(member.name(), process);
             if ((before == null || process.restartedSince(before)) && stays(member)) {
-                context.loop().command(() -> {
-                    var unused = tell(
-                            List.of(member.name()), context.setup().messages().timeout());
-                });
+                tellLater(List.of(member.name()));
+                if (duringLoss) {
+                    toldEarly.add(member.name());
+                }
             }
         }
+    }
+
+    void onDoubt() {
+        if (!toldEarly.isEmpty()) {
+            tellLater(List.copyOf(toldEarly));
+            toldEarly.clear();
+        }
+    }
+
+    private void tellLater(List<String> members) {
+        context.loop().command(() -> {
+            var unused = tell(members, context.setup().messages().timeout());
+        });
     }
 
     /** Returns whether this member is among those that tell the newcomer. Each member decides that on its own. */
@@ -78,15 +97,15 @@ final class Briefings {
     }
 
     private CompletableFuture<Void> tell(List<String> members, Duration timeout) {
-        List<Absentee> all = absences.all();
+        List<Absentee> all = absentees.all();
         List<CompletableFuture<?>> replies = new ArrayList<>();
         for (boolean replaced : List.of(false, true)) {
-            List<Absentee> absentees = all.stream()
-                    .filter(each -> absences.isReplaced(each.name()) == replaced)
+            List<Absentee> some = all.stream()
+                    .filter(each -> absentees.isReplaced(each.name()) == replaced)
                     .toList();
-            if (!absentees.isEmpty()) {
+            if (!some.isEmpty()) {
                 var request = (replaced ? Absentee.REPLACED : Absentee.REQUEST).withTimeout(timeout);
-                byte[] payload = Absentee.encode(absentees);
+                byte[] payload = Absentee.encode(some);
                 members.forEach(member -> replies.add(Promises.outcome(context.request(member, request, payload))));
             }
         }

@@ -5,6 +5,7 @@ import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.Reach;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.Feature;
@@ -26,6 +27,9 @@ import java.util.function.Consumer;
 
 /** Gives each member its {@link Presence}, and dials members to find out more. On the loop, unless stated otherwise. */
 public final class NodePresence implements Feature, UnlistedMembers {
+    /** In protocol periods. Membership needs eight to notice that it is alone. */
+    private static final int MARGIN_PERIODS = 10;
+
     /** The dials of one member since it last answered pings. */
     private static final class Dials {
         long lastAt;
@@ -35,8 +39,9 @@ public final class NodePresence implements Feature, UnlistedMembers {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Absences absences;
+    private final Absentees absentees;
     private final Briefings briefings;
-    private final Isolation isolation;
+    private final Doubts doubts;
     private final Map<String, Dials> dials = new TreeMap<>();
     private final List<Consumer<String>> subscribers = new CopyOnWriteArrayList<>();
     private final List<Runnable> doubtSubscribers = new CopyOnWriteArrayList<>();
@@ -47,13 +52,12 @@ public final class NodePresence implements Feature, UnlistedMembers {
     public NodePresence(FeatureContext context, Joins joins) {
         this.context = context;
         this.loop = context.loop();
-        this.absences = new Absences(context, joins);
-        this.briefings = new Briefings(context, absences);
-        this.isolation = new Isolation(
-                loop,
-                context.setup().config().protocolPeriodNanos(),
-                absences::isMissing,
-                () -> doubtSubscribers.forEach(Runnable::run));
+        long margin = MARGIN_PERIODS * context.setup().config().protocolPeriodNanos();
+        this.absences = new Absences(margin);
+        this.absentees = new Absentees(context, joins, absences);
+        this.briefings = new Briefings(context, absentees);
+        this.doubts = new Doubts(loop, absences, absentees, margin, () -> doubtSubscribers.forEach(Runnable::run));
+        onDoubt(briefings::onDoubt);
     }
 
     /** Returns a member's state. */
@@ -78,12 +82,12 @@ public final class NodePresence implements Feature, UnlistedMembers {
 
     /** Returns whether a member has failed, and the cluster does not expect the member back. */
     public boolean isReplaced(String name) {
-        return absences.isReplaced(name);
+        return absentees.isReplaced(name);
     }
 
     /** Returns the members, listed or not, that share state, miss pings, and have neither ended nor been replaced. */
     public List<String> absentees() {
-        return absences.all().stream()
+        return absentees.all().stream()
                 .map(Absentee::name)
                 .filter(name -> of(name) != Presence.ENDED && !isReplaced(name))
                 .toList();
@@ -102,18 +106,20 @@ public final class NodePresence implements Feature, UnlistedMembers {
     }
 
     /** Returns whether a member that shares state misses pings, even one that is unlisted or counts as replaced. */
-    public boolean mayBeSplit() {
-        return absences.any();
+    public boolean missesAnyone() {
+        return absentees.any();
     }
 
     /** Returns the listed members since whose failure the cluster has not regained its size. */
     public List<String> missing() {
-        return absences.missing();
+        return absences.missing().stream()
+                .filter(name -> loop.member(name) != null)
+                .toList();
     }
 
     /** Returns what this member cannot tell at present. Any thread. */
     public Doubt doubt() {
-        return isolation.doubt();
+        return doubts.present();
     }
 
     /** Runs the action on the loop after each change of the {@link #doubt}. Any thread may subscribe. */
@@ -127,7 +133,8 @@ public final class NodePresence implements Feature, UnlistedMembers {
      */
     public void dial(String name, long pauseNanos) {
         Member member = loop.member(name);
-        Address address = member == null ? absences.unlistedAddress(name) : member.address();
+        Absentee told = absentees.unlisted(name);
+        Address address = member != null ? member.address() : told != null ? told.address() : null;
         Dials earlier = dials.get(name);
         if (address == null || (earlier != null && loop.nanoTime() - earlier.lastAt < pauseNanos)) {
             return;
@@ -182,10 +189,11 @@ public final class NodePresence implements Feature, UnlistedMembers {
     }
 
     private CompletableFuture<byte[]> learn(byte[] payload, boolean replaced) {
-        List<Absentee> absentees = Absentee.decode(payload);
+        List<Absentee> told = Absentee.decode(payload);
         loop.command(() -> {
-            absences.learn(absentees, replaced);
-            unlistedSince = absences.unlistedSince();
+            absentees.learn(told, replaced);
+            doubts.review();
+            unlistedSince = absentees.unlistedSince();
         });
         return CompletableFuture.completedFuture(new byte[0]);
     }
@@ -194,20 +202,26 @@ public final class NodePresence implements Feature, UnlistedMembers {
     public void onEvents(List<Event> events) {
         List<Event.MemberEvent> changes = new ArrayList<>();
         for (Event event : events) {
-            if (event instanceof Event.MemberEvent change) {
+            if (event instanceof Event.ReachChanged reach) {
+                doubts.onReach(reach.reach() == Reach.ALONE);
+            } else if (event instanceof Event.MemberEvent change) {
                 changes.add(change);
+                absentees.onListed(change.member().name());
                 if (change instanceof Event.MemberReaped || change.member().claimed() == MemberState.ALIVE) {
                     dials.remove(change.member().name());
                 }
             }
         }
         if (!changes.isEmpty()) {
-            absences.onEvents(changes);
-            missingCount = absences.missing().size();
-            unlistedSince = absences.unlistedSince();
-            changes.forEach(briefings::onEvent);
+            absences.onEvents(changes, loop.snapshot().live(), loop.nanoTime());
+            missingCount = missing().size();
+            unlistedSince = absentees.unlistedSince();
+            boolean duringLoss = absences.openLoss(loop.nanoTime()) != null;
+            changes.forEach(change -> briefings.onEvent(change, duringLoss));
         }
-        isolation.onEvents(events);
+        if (!changes.isEmpty() || events.stream().anyMatch(Event.ReachChanged.class::isInstance)) {
+            doubts.review();
+        }
     }
 
     @Override

@@ -14,11 +14,10 @@
  *
  * A member has ended only on evidence, because a silent member may be paused or cut off. Any capability can ask for a
  * dial, and all subscribers hear of a refusal. A newcomer does not list the members that failed before it joined, so older
- * members tell it their <i>absentees</i>: the members that share state, miss pings, and are expected back. The cluster
- * stops expecting a member once it has had its former size again for 30 s, unless the seeds show signs of a split.
+ * members tell it their <i>absentees</i>: the members that share state, miss pings, and are expected back.
  *
- * <p>A member that has just lost at least half of its cluster <i>cannot tell</i> whether the others run. {@code Isolation}
- * has that rule.
+ * <p>{@code Absences} has the one rule for when the cluster stops expecting a silent member, and for when a member
+ * <i>cannot tell</i> a split from failures. That {@code Doubt} is passed on to newcomers too.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

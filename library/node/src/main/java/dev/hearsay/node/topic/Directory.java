@@ -109,7 +109,7 @@ public final class Directory {
 
     /** Returns whether a member that is out of reach may have subscribed unnoticed. */
     boolean mayLackSubscriptions() {
-        return context.feature(NodeArrival.class).hasMissedCluster() || presence.mayBeSplit();
+        return context.feature(NodeArrival.class).hasMissedCluster() || presence.missesAnyone();
     }
 
     /** Returns whether this member has its cluster's state. Until then, an empty list of subscribers proves nothing. */

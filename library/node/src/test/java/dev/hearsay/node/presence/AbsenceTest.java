@@ -45,8 +45,9 @@ class AbsenceTest {
             int number = Integer.parseInt(step.split(" ")[1]);
             switch (word) {
                 case "wait" -> now += SECONDS.toNanos(number);
-                case "live" -> absence = requireNonNull(absence).among(number, now);
-                case "removal" -> absence = requireNonNull(absence).withoutAnother();
+                case "live" -> absence = requireNonNull(absence).among(number, 0, now);
+                case "removal" ->
+                    absence = requireNonNull(absence).without(Absence.after(null, Sign.FAILED, ADDRESS, 5, now));
                 default -> absence = Absence.after(absence, Sign.valueOf(word), ADDRESS, number, now);
             }
         }

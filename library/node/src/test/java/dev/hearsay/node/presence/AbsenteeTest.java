@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -19,6 +20,16 @@ class AbsenteeTest {
     void encodingIsFixedAndFurtherBytesAreIgnored() {
         assertArrayEquals(BYTES, Absentee.encode(List.of(N2)));
         assertEquals(List.of(N2), Absentee.decode(Arrays.copyOf(BYTES, BYTES.length + 3)));
+    }
+
+    @Test
+    void aDoubtFollowsTheList() {
+        List<Absentee> doubted = List.of(new Absentee("n2", N2.address(), 3, 3600, 4, Bytes.of("m")));
+        byte[] bytes = Absentee.encode(doubted);
+        assertEquals(
+                HexFormat.of().formatHex(BYTES) + "010000000400016d",
+                HexFormat.of().formatHex(bytes));
+        assertEquals(doubted, Absentee.decode(bytes));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.fuzz.Allocation;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AbsenteeFuzz {
     static Stream<byte[]> lists() {
         return Stream.of(Absentee.encode(List.of(
-                new Absentee("n1", Address.ipv4(10, 0, 0, 1, 7946), 3, 3600),
+                new Absentee("n1", Address.ipv4(10, 0, 0, 1, 7946), 3, 3600, 4, Bytes.of("meta")),
                 new Absentee("n2", Address.of(new byte[16], 1), 0, 1))));
     }
 

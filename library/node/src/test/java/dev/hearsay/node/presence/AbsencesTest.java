@@ -1,0 +1,124 @@
+package dev.hearsay.node.presence;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Versions;
+import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.node.presence.Absence.Sign;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Tags;
+import dev.hearsay.wire.Trailer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AbsencesTest {
+    private static final Address ADDRESS = Address.ipv4(10, 0, 0, 1, 7946);
+    private static final Bytes META = Tags.encode(Map.of(), Capability.ours());
+
+    private final Absences absences = new Absences(SECONDS.toNanos(10));
+    private final Set<String> live = new TreeSet<>();
+    private boolean nobodyAnswers;
+    private long now;
+
+    /** Each letter is a member, and the observer is one more. "stop" and "restart" are failures that were announced. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # others | steps                                            | missing | replaced | in doubt
+            ab       | fail a                                           | a       | ''       | ''
+            a        | fail a                                           | a       | ''       | a
+            abc      | fail ab                                          | ab      | ''       | ab
+            abcd     | fail ab                                          | ab      | ''       | ''
+            abc      | suspect b; fail a                                | a       | ''       | ab
+            abc      | suspect b; fail a; join b                        | a       | ''       | ''
+            abc      | fail a; wait 10; fail b                          | ab      | ''       | ab
+            abc      | fail a; wait 11; fail b                          | ab      | ''       | ''
+            abc      | fail a; suspect b; wait 60; fail b               | ab      | ''       | ab
+            abcd     | fail a; wait 60; fail bc                         | abc     | ''       | bc
+            abcde    | fail abc; wait 60; fail d                        | abcd    | ''       | abc
+            abcd     | fail a; alone 1                                  | a       | ''       | a
+            abcd     | fail a; wait 60; fail b; alone 1                 | ab      | ''       | b
+            abc      | stop ab                                          | ab      | ''       | ''
+            abc      | restart ab                                       | ab      | ''       | ''
+            abc      | restart a; fail b                                | ab      | ''       | ''
+            ab       | fail a; leave b                                  | a       | ''       | ''
+            abc      | fail ab; join x                                  | ab      | ''       | ab
+            abcd     | suspect abc; join x; fail a                      | a       | ''       | abc
+            abc      | fail ab; join a                                  | b       | ''       | ''
+            abc      | fail ab; join xy; wait 29                        | ''      | ''       | ''
+            abc      | fail ab; join xy; wait 30                        | ''      | ab       | ''
+            abcd     | fail abc; leave a                                | bc      | ''       | bc
+            abcd     | fail abc; leave ab                               | c       | ''       | ''
+            abcd     | fail ab; leave a; join x; wait 30                | ''      | b        | ''
+            ab       | join x; stop a; wait 30                          | ''      | a        | ''
+            ab       | join x; fail a; wait 30                          | a       | ''       | ''
+            a        | told xy 4                                        | xy      | ''       | xy
+            a        | told xy 4; join x                                | y       | ''       | ''
+            a        | told xy 4; join bc; wait 30                      | ''      | xy       | ''
+            ab       | told xy 6                                        | xy      | ''       | xy
+            """)
+    void theRule(String others, String steps, String missing, String replaced, String inDoubt) {
+        live.addAll(letters(others));
+        for (String step : steps.split("; ")) {
+            String[] words = step.split(" ", -1);
+            switch (words[0]) {
+                case "wait" -> now += SECONDS.toNanos(Integer.parseInt(words[1]));
+                case "alone" -> nobodyAnswers = true;
+                case "told" -> tell(letters(words[1]), Integer.parseInt(words[2]));
+                default -> letters(words[1]).forEach(name -> apply(words[0], name));
+            }
+        }
+        assertEquals(missing, String.join("", absences.missing()));
+        assertEquals(
+                replaced, letters("abcdexy").stream().filter(this::isReplaced).collect(Collectors.joining()));
+        assertEquals(
+                inDoubt, String.join("", absences.inDoubt(nobodyAnswers, now).keySet()));
+    }
+
+    private void tell(List<String> names, int size) {
+        names.forEach(name -> absences.onTold(name, Sign.FAILED, ADDRESS, size, now));
+        absences.count(live.size() + 1, now);
+        absences.adoptLoss(names, size);
+    }
+
+    private void apply(String verb, String name) {
+        Event.MemberEvent event = switch (verb) {
+            case "join" -> new Event.MemberJoined(member(name, MemberState.ALIVE, META));
+            case "suspect" -> new Event.MemberSuspected(member(name, MemberState.SUSPECT, META), "");
+            case "leave" -> new Event.MemberLeft(member(name, MemberState.LEFT, META));
+            case "stop" -> failed(name, Trailer.announceShutdown(META, Trailer.STOPPING));
+            case "restart" -> failed(name, Trailer.announceRestart(META, 60));
+            default -> failed(name, META);
+        };
+        var unused = event.member().state().live() ? live.add(name) : live.remove(name);
+        absences.onEvents(List.of(event), live.size() + 1, now);
+    }
+
+    private boolean isReplaced(String name) {
+        Absence absence = absences.find(name);
+        return absence != null && absence.isReplaced(now);
+    }
+
+    private static Event.MemberEvent failed(String name, Bytes meta) {
+        return new Event.MemberFailed(member(name, MemberState.DEAD, meta), "");
+    }
+
+    private static Member member(String name, MemberState state, Bytes meta) {
+        return new Member(new Claim(name, 1, ADDRESS, meta, Versions.SERF, state), false, 0);
+    }
+
+    private static List<String> letters(String word) {
+        return Stream.of(word.split("")).toList();
+    }
+}
