@@ -36,6 +36,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -139,8 +140,8 @@ public final class Agent {
                 joining.seeksOthers() || cluster.snapshot().rejoins(),
                 settings.time(Setting.JOIN_WAIT),
                 cluster::certificateExpired);
-        List<String> former = cluster.snapshot().formerCompany(joining.seeksOthers());
-        if (!former.isEmpty()
+        Supplier<List<String>> former = () -> cluster.snapshot().formerCompany(joining.seeksOthers());
+        if (!former.get().isEmpty()
                 && settings.on(Setting.STATE)
                 && !settings.time(Setting.JOIN_WAIT).isZero()) {
             cluster.feature(NodeServices.class).expectFormerMembers(former);

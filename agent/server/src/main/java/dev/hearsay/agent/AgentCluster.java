@@ -29,7 +29,6 @@ import dev.hearsay.net.SnapshotKeeper;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Reading;
-import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.wire.WireConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -224,11 +223,8 @@ final class AgentCluster implements Cluster {
 
     @Override
     public CompletableFuture<Boolean> forceLeave(String name, boolean prune) {
-        if (!snapshot().giveUp(name)) {
-            return node.forceLeave(name, prune);
-        }
-        node.feature(NodeServices.class).giveUp(name);
-        return node.forceLeave(name, prune).thenApply(listed -> true);
+        boolean remembered = node.member(name).isEmpty() && snapshot().giveUp(name);
+        return node.forceLeave(name, prune).thenApply(listed -> listed || remembered);
     }
 
     @Override

@@ -45,8 +45,8 @@ public final class SnapshotKeeper {
     /** The members to rejoin, by name. */
     private final Map<String, Address> rejoinable = new ConcurrentSkipListMap<>();
 
-    /** All members that the file named at the start, and that the node has not listed since. */
-    private final Set<String> unmet = new ConcurrentSkipListSet<>();
+    /** All members that the file named at the start, until they are forgotten. */
+    private final Set<String> company = new ConcurrentSkipListSet<>();
 
     private String self = "";
     private boolean hasMetOthers;
@@ -72,11 +72,11 @@ public final class SnapshotKeeper {
         if (file != null) {
             self = node.self().name();
             node.restore(remembered.clock(), remembered.eventClock(), remembered.queryClock());
-            unmet.addAll(file.rememberedFailures());
-            unmet.addAll(file.rememberedBeforeLeave());
+            company.addAll(file.rememberedFailures());
+            company.addAll(file.rememberedBeforeLeave());
             for (SnapshotContent.Known known : remembered.alive()) {
                 node.remember(known.name(), known.address());
-                unmet.add(known.name());
+                company.add(known.name());
                 rejoinable.put(known.name(), known.address());
                 if (known.address().equals(node.self().address())) {
                     giveUp(known.name());
@@ -92,33 +92,28 @@ public final class SnapshotKeeper {
     }
 
     /**
-     * Returns the members that the node was with before this start, and has not met since. Any thread.
+     * Returns the members that the node was with before this start, and has not forgotten. Any thread.
      *
      * @param seeksOthers whether the node has seeds or discovery. Without them, a node that has left is alone on purpose
      */
     public List<String> formerCompany(boolean seeksOthers) {
         if (file == null || seeksOthers) {
-            return List.copyOf(unmet);
+            return List.copyOf(company);
         }
         // Releases up to 0.8 also wrote the node's own names. Only a clock or a failure proves company.
         boolean proven = remembered.clock() > 0 || !file.rememberedFailures().isEmpty();
-        return unmet.stream()
+        return company.stream()
                 .filter(name -> proven && !file.rememberedBeforeLeave().contains(name))
                 .toList();
     }
 
     /** Forgets a member that the node knows only from the file, and returns whether there was one. Any thread. */
     public boolean giveUp(String name) {
-        boolean wasTried = rejoinable.remove(name) != null;
-        return forget(name) || wasTried;
-    }
-
-    private boolean forget(String name) {
-        boolean known = unmet.remove(name);
-        if (known && file != null) {
+        if (file != null && company.contains(name)) {
             file.notAlive(name);
         }
-        return known;
+        boolean wasTried = rejoinable.remove(name) != null;
+        return company.remove(name) || wasTried;
     }
 
     /**
@@ -126,9 +121,12 @@ public final class SnapshotKeeper {
      * while the node is alone. The node hears the events that it has missed, as far as others remember them.
      */
     void rejoin(NetCluster cluster, EventLoop loop, Config config) {
-        if (!unmet.isEmpty()) {
-            var unused = loop.schedule(
-                    () -> unmet.forEach(this::forget), config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
+        if (file != null && !company.isEmpty()) {
+            Runnable forget = () -> {
+                company.stream().filter(name -> cluster.member(name).isEmpty()).forEach(file::notAlive);
+                company.clear();
+            };
+            var unused = loop.schedule(forget, config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
         }
         List<String> known = new ArrayList<>();
         rejoinable.values().forEach(address -> known.add(address.toString()));
@@ -204,16 +202,16 @@ public final class SnapshotKeeper {
         if (!hasMetOthers) {
             hasMetOthers = true;
             // The node does not list those members, so no event would ever remove them.
-            file.rememberedFailures().forEach(this::forget);
-            file.rememberedBeforeLeave().forEach(this::forget);
+            file.rememberedFailures().forEach(file::notAlive);
+            file.rememberedBeforeLeave().forEach(file::notAlive);
         }
-        unmet.remove(name);
         if (event instanceof Event.MemberJoined || event instanceof Event.MemberUpdated) {
             file.alive(name, event.member().address());
         } else if (event instanceof Event.MemberFailed) {
             file.failed(name);
         } else if (event instanceof Event.MemberLeft || event instanceof Event.MemberReaped) {
             file.notAlive(name);
+            company.remove(name);
         }
     }
 

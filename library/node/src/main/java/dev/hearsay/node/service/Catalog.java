@@ -15,6 +15,7 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,7 @@ public final class Catalog {
     private final NodeLoop loop;
     private final String self;
     private final LongSupplier factMillis;
+    private final Predicate<String> factsMayHaveExpired;
     private final Consumer<Set<String>> onChange;
     private final Consumer<Set<String>> onUnlistedChange;
     private final LogLimit malformedLines = new LogLimit();
@@ -87,6 +90,7 @@ public final class Catalog {
     /**
      * Makes an empty catalog.
      *
+     * @param factsMayHaveExpired tests the name of a silent member that this one does not list
      * @param onChange gets the {@linkplain #fold folded} names of changed services, on the loop
      * @param onUnlistedChange likewise, for {@link #offersUnlisted}
      */
@@ -94,11 +98,13 @@ public final class Catalog {
             NodeLoop loop,
             String self,
             LongSupplier factMillis,
+            Predicate<String> factsMayHaveExpired,
             Consumer<Set<String>> onChange,
             Consumer<Set<String>> onUnlistedChange) {
         this.loop = loop;
         this.self = self;
         this.factMillis = factMillis;
+        this.factsMayHaveExpired = factsMayHaveExpired;
         this.onChange = onChange;
         this.onUnlistedChange = onUnlistedChange;
     }
@@ -147,6 +153,11 @@ public final class Catalog {
                                 .discover(any -> true)
                                 .has(each))
                         .toList();
+    }
+
+    /** Returns whether it is known which instances a failed member had. */
+    boolean hasFailed(String member) {
+        return failedProviders.containsKey(member);
     }
 
     public List<ServiceInstance> instancesOn(String member) {
@@ -199,6 +210,10 @@ public final class Catalog {
         if (present.members().isEmpty()) {
             doubt.members().forEach(this::stale);
         }
+        if (doubtChanged) {
+            doubt.unlisted().keySet().forEach(this::stale);
+            present.unlisted().keySet().forEach(this::stale);
+        }
         doubt = present;
         Map<String, Listing> changed = new TreeMap<>();
         Set<String> changedUnlisted = new TreeSet<>();
@@ -248,7 +263,7 @@ public final class Catalog {
         Provider before = providers.get(member);
         TreePMap<String, ServiceInstance> instances = before == null ? TreePMap.empty() : before.instances;
         Host host = hostIfListed(member, entries);
-        refreshFailed(member, before, host != null, changed);
+        refreshFailed(member, lastKnown(member, before, host != null, entries), changed);
         if (before == null && host == null) {
             return false;
         }
@@ -275,24 +290,52 @@ public final class Catalog {
         return otherHost;
     }
 
-    /** Keeps the instances of a member that has failed. If that is in doubt, they stay until it has confirmed them. */
-    private void refreshFailed(String member, @Nullable Provider before, boolean listed, Map<String, Listing> changed) {
+    /**
+     * Returns the instances to keep of a member that has failed, or null. If the failure is in doubt, they stay until
+     * the member has confirmed them, and a newcomer that has never listed the member reads them from its facts.
+     */
+    private @Nullable Provider lastKnown(
+            String member, @Nullable Provider before, boolean listed, NavigableMap<EntryId, Entry> entries) {
         Member known = loop.member(member);
         Provider kept = failedProviders.get(member);
-        boolean failed = known != null && known.state() == MemberState.DEAD;
-        if (failed && before != null) {
-            failedProviders.put(member, before);
-            before.instances.values().forEach(instance -> editFailed(changed, instance, Listing::with));
-        } else if (!failed && kept != null) {
-            boolean returning = !listed
-                    && known != null
-                    && known.state().live()
-                    && doubt.members().contains(member)
-                    && ApiConversion.process(known).mayBeReplica(kept.process);
-            if (!returning) {
-                failedProviders.remove(member);
-                kept.instances.values().forEach(instance -> editFailed(changed, instance, Listing::without));
-            }
+        if (known == null) {
+            ClusterMember told = doubt.unlisted().get(member);
+            return told == null ? null : fromFacts(told, kept, entries);
+        } else if (known.state() == MemberState.DEAD) {
+            return before == null ? kept : before;
+        }
+        boolean returning = kept != null
+                && !listed
+                && known.state().live()
+                && doubt.members().contains(member)
+                && ApiConversion.process(known).mayBeReplica(kept.process);
+        return returning ? kept : null;
+    }
+
+    /** Facts arrive one by one, and what has been read outlasts their expiry. Returns null if they may have expired unread. */
+    private @Nullable Provider fromFacts(
+            ClusterMember member, @Nullable Provider kept, NavigableMap<EntryId, Entry> entries) {
+        String name = member.name();
+        boolean readable = Views.fact(entries, name, ServiceFact.INCARNATION, factMillis.getAsLong()) != null;
+        if (!readable && (kept != null || factsMayHaveExpired.test(name))) {
+            return kept;
+        }
+        Host host = host(member, Endpoints.toAddress(member.address()).host(), health(""), entries);
+        TreePMap<String, ServiceInstance> instances = kept == null ? TreePMap.empty() : kept.instances;
+        for (String id : serviceIds(name, entries)) {
+            ServiceInstance instance = instance(name, host, fact(name, id, entries));
+            instances = instance == null ? instances : instances.plus(id, instance);
+        }
+        return new Provider(process(name, entries), host, instances);
+    }
+
+    private void refreshFailed(String member, @Nullable Provider next, Map<String, Listing> changed) {
+        Provider kept = next == null ? failedProviders.remove(member) : failedProviders.put(member, next);
+        if (kept != null && !kept.equals(next)) {
+            kept.instances.values().forEach(instance -> editFailed(changed, instance, Listing::without));
+        }
+        if (next != null && !next.equals(kept)) {
+            next.instances.values().forEach(instance -> editFailed(changed, instance, Listing::with));
         }
     }
 
@@ -352,9 +395,12 @@ public final class Catalog {
         if (!member.capabilities().contains(Capability.STATE)) {
             return null;
         }
-        ServiceFact own = fact(name, Services.WHOLE_MEMBER, entries);
-        return new Host(
-                known.address().host(), member.tags(), concat(List.of(health), own == null ? List.of() : own.checks()));
+        return host(member, known.address().host(), health, entries);
+    }
+
+    private Host host(ClusterMember member, String address, CheckState health, NavigableMap<EntryId, Entry> entries) {
+        ServiceFact own = fact(member.name(), Services.WHOLE_MEMBER, entries);
+        return new Host(address, member.tags(), concat(List.of(health), own == null ? List.of() : own.checks()));
     }
 
     private static long process(String member, NavigableMap<EntryId, Entry> entries) {

@@ -9,7 +9,7 @@ import java.util.Collection;
  * {@link NodeServices#expectFormerMembers}.
  */
 public final class CatalogUnknown extends HearsayStateException {
-    static final String CAUSE = "the agent has not reached its cluster since its restart";
+    static final String CAUSE = "the agent has not reached its cluster, or half of it, since its start";
 
     private static final int NAMED = 5;
     private static final long serialVersionUID = 1L;

@@ -38,14 +38,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePSet;
 
 /** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
 public final class NodeServices implements Services, HandsOver {
@@ -54,10 +53,10 @@ public final class NodeServices implements Services, HandsOver {
     private final NodePresence presence;
 
     /** The {@linkplain #expectFormerMembers former members}, while this member lacks a catalog. */
-    private volatile TreePSet<String> awaited = TreePSet.empty();
+    private volatile Supplier<List<String>> former = List::of;
 
     private boolean fetchesCatalog;
-    private final AtomicBoolean reportedLack = new AtomicBoolean();
+    private volatile boolean hasRefused;
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final List<Consumer<Set<String>>> followers = new CopyOnWriteArrayList<>();
@@ -72,6 +71,8 @@ public final class NodeServices implements Services, HandsOver {
                 context.loop(),
                 context.name(),
                 context::factMillis,
+                name -> presence.silenceOf(name).toNanos()
+                        >= context.setup().state().leaseNanos() / 2,
                 names -> {
                     tellFollowers(names);
                     watches.forEach(watch -> watch.offer(names));
@@ -127,12 +128,14 @@ public final class NodeServices implements Services, HandsOver {
 
     /** Ends the lack of a catalog once another member's state is here. Its name arrives a moment before its services. */
     private void seekCatalog() {
-        if (awaited.isEmpty() || fetchesCatalog || context.loop().snapshot().live() <= 1) {
+        if (fetchesCatalog
+                || context.loop().snapshot().live() <= 1
+                || former.get().isEmpty()) {
             return;
         }
         if (context.lifecycle().phase().arriving() && !context.lifecycle().hasBootstrappedUnasked()) {
             // A member that has never been ready fetches the state before it is.
-            endLackOfCatalog();
+            former = List::of;
             return;
         }
         context.members().all().stream()
@@ -147,7 +150,7 @@ public final class NodeServices implements Services, HandsOver {
             fetchesCatalog = false;
             // With a live member it fails only for want of shared state or of room, and waiting would not help.
             if (failure == null || isLive(source)) {
-                endLackOfCatalog();
+                former = List::of;
             }
             seekCatalog();
         });
@@ -164,6 +167,10 @@ public final class NodeServices implements Services, HandsOver {
     public void onTurnEnd() {
         catalog.refresh(context.entries(), presence.doubt());
         registry.confirm(context.name());
+        if (hasRefused && awaited().isEmpty()) {
+            hasRefused = false;
+            context.loop().conditions().clear(ConditionKind.CATALOG_UNKNOWN);
+        }
     }
 
     @Override
@@ -250,60 +257,40 @@ public final class NodeServices implements Services, HandsOver {
     }
 
     /**
-     * Notes that this member had company before its restart, and so lacks a catalog until it has another member's
-     * state, has {@linkplain #giveUp given up} all those members, or would have forgotten failed ones. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do {@link #instancesWithFailed}
-     * and {@link #discover} if they find nothing. Any thread.
+     * Notes that this member had company before its restart, and so lacks a catalog until it has another member's state,
+     * or the supplier names nobody. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do
+     * {@link #instancesWithFailed} and {@link #discover} if they find nothing. Any thread calls this and the supplier.
      */
-    public void expectFormerMembers(List<String> names) {
-        context.loop().command(() -> {
-            awaited = TreePSet.from(names);
-            seekCatalog();
-            context.loop()
-                    .schedule(this::endLackOfCatalog, context.setup().config().reapFailedAfterNanos());
-        });
+    public void expectFormerMembers(Supplier<List<String>> names) {
+        former = names;
+        context.loop().command(this::seekCatalog);
     }
 
-    /** Stops expecting a former member. Any thread. */
-    public void giveUp(String member) {
-        context.loop().command(() -> {
-            awaited = awaited.minus(member);
-            reportLackOfCatalog();
-        });
+    /** Returns the members that may run, and whose services this member does not know. */
+    private List<String> awaited() {
+        Stream<String> unread = presence.doubt().unlisted().keySet().stream().filter(name -> !catalog.hasFailed(name));
+        return Stream.concat(former.get().stream(), unread).toList();
     }
 
     /** Throws {@link CatalogUnknown} while this member cannot tell what is absent from the cluster. Any thread. */
     public void requireCatalog() {
-        Set<String> names = awaited;
+        List<String> names = awaited();
         if (!names.isEmpty()) {
             // An answer of DNS has no room for the reason.
-            if (reportedLack.compareAndSet(false, true)) {
-                context.loop().command(this::reportLackOfCatalog);
-            }
-            throw new CatalogUnknown(names);
-        }
-    }
-
-    private void reportLackOfCatalog() {
-        if (awaited.isEmpty()) {
-            context.loop().conditions().clear(ConditionKind.CATALOG_UNKNOWN);
-        } else if (reportedLack.get()) {
             context.loop()
                     .conditions()
                     .raise(
                             ConditionKind.CATALOG_UNKNOWN,
                             "look-ups fail, because " + CatalogUnknown.CAUSE,
-                            CatalogUnknown.remedy(awaited));
+                            CatalogUnknown.remedy(names));
+            hasRefused = true;
+            throw new CatalogUnknown(names);
         }
-    }
-
-    private void endLackOfCatalog() {
-        awaited = TreePSet.empty();
-        reportLackOfCatalog();
     }
 
     /** Returns the instances. If none of them is wanted, that takes a {@linkplain #requireCatalog catalog}. Any thread. */
     public List<ServiceInstance> requireKnown(List<ServiceInstance> found, Predicate<ServiceInstance> wanted) {
-        if (!awaited.isEmpty() && found.stream().noneMatch(wanted)) {
+        if (found.stream().noneMatch(wanted)) {
             requireCatalog();
         }
         return found;

@@ -1,14 +1,17 @@
 package dev.hearsay.node.service;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.PoolReport;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
@@ -23,7 +26,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What n0 finds when it loses the members with the highest numbers. Each of those has a service of its own, named like
@@ -117,6 +122,115 @@ class LostMembersTest {
         pool.await(pool.terminate(2), ofMinutes(1));
         pool.run(ofMinutes(1));
         assertEquals(names(far), inJava("web"));
+    }
+
+    static Stream<Arguments> restarts() {
+        return Stream.of(Loss.values())
+                .flatMap(loss -> IntStream.of(2, 3, 10)
+                        .boxed()
+                        .flatMap(lost -> Stream.of(Arguments.of(lost, loss, true), Arguments.of(lost, loss, false))));
+    }
+
+    @ParameterizedTest(name = "2 stay, {0} are lost: {1}, with a goodbye: {2}")
+    @MethodSource("restarts")
+    void membersThatRestartOneAfterTheOtherKeepTheLastKnownInstances(int lost, Loss loss, boolean goodbye) {
+        start(2, lost);
+        pool.await(pool.cluster(2).tag("zone", "far"), ofSeconds(1));
+        List<ServiceInstance> before =
+                pool.run(ofSeconds(5)).cluster(0).services().instances("web");
+        lose(loss).run(ofMinutes(1));
+        for (int node : near) {
+            if (goodbye) {
+                pool.await(pool.terminate(node), ofMinutes(1));
+            } else {
+                pool.crash(node);
+            }
+            pool.run(ofSeconds(20));
+            restartBeside(node, 1 - node);
+            assertEquals(before, caller.services().instances("web"));
+            assertEquals(names(far), atAgent("web", any -> true));
+            assertEquals("split_suspected", conditions());
+        }
+        offer(1, "mixed");
+        pool.run(ofMinutes(10));
+        assertEquals(names(far), inJava("web"));
+        assertEquals(List.of("n1"), inJava("mixed"));
+
+        if (loss == Loss.DROPPED || loss == Loss.REJECTED) {
+            List<List<ServiceInstance>> heard = new ArrayList<>();
+            caller.services().watch("web", heard::add);
+            pool.heal().run(ofMinutes(3));
+            assertEquals(List.of(before), heard);
+        } else {
+            far.forEach(node -> pool.await(pool.cluster(0).forceLeave(pool.name(node), false), ofSeconds(30)));
+            pool.run(ofSeconds(30));
+            assertEquals(List.of(), inJava("web"));
+        }
+        assertEquals("", conditions());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5, 7, 9, 12, 15, 20})
+    void aMemberThatJoinsWhileTheVerdictsComeSharesTheDoubt(int seconds) {
+        start(5, 5);
+        pool.await(pool.terminate(1), ofMinutes(1));
+        pool.run(ofSeconds(20));
+        lose(Loss.DROPPED).run(ofSeconds(seconds));
+        restartBeside(1, 0);
+        pool.run(ofMinutes(1));
+        assertEquals(names(far), inJava("web"));
+    }
+
+    @Test
+    void aNewcomerOnTheSmallerSideGetsTheLastKnownInstances() {
+        start(2, 2);
+        lose(Loss.DROPPED).run(ofMinutes(1)).crash(0);
+        restartBeside(0, 1);
+        assertEquals(names(far), inJava("web"));
+        pool.run(ofHours(2));
+        assertEquals(names(far), inJava("web"));
+        assertEquals(List.of(), atAgent("nothing", any -> true));
+    }
+
+    @Test
+    void anAgentThatStartsAfterTheFactsHaveExpiredDeniesNothing() {
+        start(2, 2);
+        lose(Loss.DROPPED).run(ofHours(2)).crash(0);
+        restartBeside(0, 1);
+        assertEquals(List.of("n1"), atAgent("mixed", any -> true));
+        assertThrows(CatalogUnknown.class, () -> atAgent("web", any -> true));
+        assertEquals("split_suspected catalog_unknown", conditions());
+        pool.heal().run(ofMinutes(3));
+        assertEquals(names(far), atAgent("web", any -> true));
+        assertEquals("", conditions());
+    }
+
+    @Test
+    void aNewcomerOnTheLargerSideDropsTheOtherSide() {
+        start(3, 2);
+        lose(Loss.DROPPED).run(ofMinutes(1)).crash(0);
+        restartBeside(0, 1);
+        assertEquals(List.of(), atAgent("web", any -> true));
+        assertEquals("", conditions());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,2", "2,3", "3,3"})
+    void announcedStopsAreNoSplit(int staying, int stopping) {
+        start(staying, stopping);
+        far.forEach(node -> pool.await(pool.cluster(node).announceRestart(ofSeconds(20)), ofSeconds(30)));
+        lose(Loss.KILLED);
+        for (int second = 0; second < 90; second++) {
+            pool.run(ofSeconds(1));
+            assertEquals("", conditions());
+        }
+        assertEquals(staying, caller.liveMembers().size());
+    }
+
+    private void restartBeside(int node, int seed) {
+        caller = pool.restart(node);
+        caller.seeds(Seeds.of(pool.address(seed)));
+        pool.await(caller.ready(), ofMinutes(1));
     }
 
     @Test

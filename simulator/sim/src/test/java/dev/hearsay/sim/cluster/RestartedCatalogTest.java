@@ -22,7 +22,7 @@ class RestartedCatalogTest {
         Cluster restarted = clusters.cluster(0);
         Cluster other = clusters.cluster(1);
         NodeServices services = restarted.feature(NodeServices.class);
-        services.expectFormerMembers(List.of(clusters.name(1)));
+        services.expectFormerMembers(() -> List.of(clusters.name(1)));
         clusters.await(other.services().register(new Registration(Service.of("web", 80), List.of())), MINUTE);
         clusters.run(MINUTE);
         assertThrows(CatalogUnknown.class, services::namesWithFailed);

@@ -6,10 +6,13 @@ import dev.hearsay.agent.consul.http.Request;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.presence.Doubt;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.service.NodeServices;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The parameters that choose the entries of an answer: {@code filter}, {@code tag} and {@code node-meta}. */
 final class Selection {
@@ -32,7 +35,10 @@ final class Selection {
     /** Returns all members, or refuses while the agent cannot tell who they are. */
     static List<ClusterMember> allMembers(Cluster cluster) {
         cluster.feature(NodeServices.class).requireCatalog();
-        return cluster.members();
+        // Routers pick from these, so a newcomer adds the members whose last known instances it has.
+        Doubt doubt = cluster.feature(NodePresence.class).doubt();
+        return Stream.concat(cluster.members().stream(), doubt.unlisted().values().stream())
+                .toList();
     }
 
     /** Accepts the instances with all tags, in any letter case, on members with all node metadata. */
