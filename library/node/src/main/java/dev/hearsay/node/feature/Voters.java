@@ -121,11 +121,14 @@ public record Voters(List<String> names, String group, Duration maxTerm, int dig
 
     /** On the loop: returns whether there are voters, and no majority of them is live and names this list. */
     public boolean lackMajority(NodeLoop loop) {
+        if (names.isEmpty()) {
+            return false;
+        }
         long live = names.stream()
                 .map(loop::member)
                 .filter(member -> member != null && member.claimed().live() && digestOf(member.meta()) == digest)
                 .count();
-        return !names.isEmpty() && live < majority();
+        return live < majority();
     }
 
     /**

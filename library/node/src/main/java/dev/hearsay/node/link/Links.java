@@ -233,10 +233,11 @@ public final class Links {
             }
         }
         if (!changed.isEmpty()) {
-            all.stream()
-                    .filter(link -> changed.contains(link.member()))
-                    .toList()
-                    .forEach(Link::onMemberChanged);
+            for (Link link : new ArrayList<>(all)) {
+                if (changed.contains(link.member())) {
+                    link.onMemberChanged();
+                }
+            }
         }
     }
 

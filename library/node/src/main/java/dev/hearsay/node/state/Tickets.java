@@ -209,18 +209,22 @@ final class Tickets {
     /** Follows the member list. */
     @SuppressWarnings("ReferenceEquality") // Each version of the member list is one object.
     void onEvents() {
-        if (checked != context.members().all()) {
+        if (holdsTickets() && checked != context.members().all()) {
             checked = context.members().all();
             dropBesideEarlierRelease();
         }
     }
 
     private void dropBesideEarlierRelease() {
-        if ((core.shares().hasTicket() || !kept.isEmpty()) && listsEarlierRelease()) {
+        if (holdsTickets() && listsEarlierRelease()) {
             core.shares().dropTicket();
             kept.clear();
             context.loop().command(this::announce);
         }
+    }
+
+    private boolean holdsTickets() {
+        return core.shares().hasTicket() || !kept.isEmpty();
     }
 
     private boolean listsEarlierRelease() {
