@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.StateChange;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.Tunnels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -46,10 +47,9 @@ class CollectorsTest {
 
     @Test
     void an_instance_that_stays_stranded_costs_the_group_a_fixed_rate() {
-        Instances large = new Instances(20, 1);
+        Instances large =
+                new Instances(Tunnels.withheldFrom(SimulatedClusters.of(20).seed(1)));
         List<Integer> order = rank(20);
-        // Such tags leave no room to announce tunnels, so no third member helps.
-        large.sim.await(large.sim.cluster(order.get(19)).tag("padding", "x".repeat(400)), ofSeconds(10));
         large.sim
                 .cutLink(order.get(19), order.get(0))
                 .cutLink(order.get(19), order.get(1))

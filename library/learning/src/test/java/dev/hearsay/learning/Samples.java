@@ -3,10 +3,8 @@ package dev.hearsay.learning;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.time.Duration;
 import java.util.Arrays;
 
 /** Files and peers for tests. */
@@ -44,11 +42,5 @@ final class Samples {
         cluster.onRequest(Pull.TYPE, request -> versions.answer(request.payload()));
         var unused = Facts.announce(cluster.state(), "m", version, 1);
         return versions;
-    }
-
-    /** Cuts a link for good. The long tag leaves no room to announce tunnels, so no third member helps. */
-    static void cutWithoutRelay(SimulatedClusters sim, int one, int other) {
-        sim.await(sim.cluster(one).tag("padding", "x".repeat(400)), Duration.ofSeconds(10));
-        sim.run(Duration.ofSeconds(1)).cutLink(one, other);
     }
 }

@@ -16,6 +16,7 @@ import dev.hearsay.api.message.Request;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.Tunnels;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SharedModelTest {
-    private final SimulatedClusters sim = SimulatedClusters.of(4).together().start();
+    private SimulatedClusters sim = SimulatedClusters.of(4).together().start();
 
     private SharedModel model(int node) {
         return Models.of(sim.cluster(node)).model("m");
@@ -200,7 +201,7 @@ class SharedModelTest {
 
     @Test
     void aPeerThatOnlyThisMemberCannotReachDelaysFewCalls() {
-        Samples.cutWithoutRelay(sim, 0, 1);
+        sim = Tunnels.withheldFrom(SimulatedClusters.of(4)).together().start().cutLink(0, 1);
         int delayed = 0;
         for (int call = 0; call < 32; call++) {
             post(1, vector(call), 1);

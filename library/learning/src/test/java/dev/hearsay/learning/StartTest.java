@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.Tunnels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,7 @@ class StartTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Tensors FRESH = vector(0);
 
-    private final SimulatedClusters sim =
-            SimulatedClusters.of(3).durable().together().start();
+    private SimulatedClusters sim = SimulatedClusters.of(3).durable().together().start();
 
     private SharedModel model(int node) {
         return Models.of(sim.cluster(node)).model("m");
@@ -105,9 +105,10 @@ class StartTest {
 
     @Test
     void aPeerThatDoesNotDeliverIsPassedOver() {
+        sim = Tunnels.withheldFrom(SimulatedClusters.of(3)).together().start();
         train(0, 1, 10);
         train(1, 2, 1000);
-        Samples.cutWithoutRelay(sim, 1, 2);
+        sim.cutLink(1, 2);
         assertEquals(vector(1), await(start(2, 1)).tensors());
     }
 
