@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *   the deadline is ahead                                         reminds the suspect, if that is due
  *   refusals have brought the deadline forward                    gives its verdict
  *   this node has just resumed from a pause                       waits one more period
- *   a {@linkplain Suspicion#lastLook last look} is due            probes, and waits for that probe
+ *   a {@linkplain Suspicion#takeLastLook last look} is due            probes, and waits for that probe
  *   any other                                                     gives its verdict
  * </pre>
  *
@@ -103,7 +103,7 @@ final class Countdown {
         if (suspicion.takePlannedProbe(now)) {
             probeUnlessPaused(member, suspicion, now, out);
         }
-        long deadlineOfSilence = suspicion.deadline();
+        long deadlineOfSilence = suspicion.deadlineOfSilence();
         if (now < deadline(suspicion)) {
             remindIfDue(member, suspicion, now, out);
         } else if (now < deadlineOfSilence) {
@@ -112,7 +112,7 @@ final class Countdown {
             // The refutation may be among the packets that this node has not read yet.
             suspicion.repeatLastLook();
             postpone(suspicion, 1, now, out);
-        } else if (suspicion.lastLook()) {
+        } else if (suspicion.takeLastLook()) {
             prober.get().probe(member, now, out);
             // A probe takes one period, and one more for each point of poor health.
             postpone(suspicion, 1 + node.health().score(), now, out);
@@ -150,8 +150,8 @@ final class Countdown {
         Message.Dead verdict = new Message.Dead(suspicion.member(), suspicion.incarnation(), node.name());
         verdicts.onDead(verdict, now, out);
         if (doubts.suspicion(suspicion.member()) != null) {
-            // The verdict was ignored, because this node has been wrong too often or the member is restarting. Both
-            // pass.
+            // The verdict was ignored, because this node has been wrong too often or the member is restarting.
+            // Neither lasts, so try again.
             out.schedule(config.protocolPeriodNanos() * config.suspicionMult(), timer(suspicion));
         } else if (suspicion.gone(config.goneTimeoutNanos())) {
             // Few members have seen the refusals. The others would wait for their own, later deadlines.

@@ -367,8 +367,8 @@ public final class Membership {
     }
 
     /**
-     * Takes over what the other side of a push/pull believes of members (memberlist {@code mergeState}). DEAD is never taken at face
-     * value: it becomes a suspicion. An unknown suspect is added first, because it is still a member, and may hold
+     * Takes over what the other side of a push/pull believes of members (memberlist {@code mergeState}). For a suspect or dead
+     * member, see {@link Suspicions#onListed}. An unknown suspect is added first, because it is still a member, and may hold
      * partitions or subscribe to topics.
      */
     public void merge(List<Claim> claims, long now, Outbox out) {

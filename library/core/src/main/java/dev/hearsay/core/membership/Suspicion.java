@@ -17,7 +17,8 @@ import java.util.List;
  *   timeout = max - (max - min) × ln(c + 1) / ln(k + 1)   after c confirmations, at least min;   min if k = 0
  * </pre>
  *
- * <p>After an answer, the member has at least {@code min} again.
+ * <p>The deadline is the latest of three times: the end of that timeout, the last {@linkplain #notBefore postponement}, and the
+ * last evidence. An answer postpones it by {@code min}.
  *
  * <p>A process is <em>gone</em> if its machine refuses this node's connections for {@code goneTimeout}: at the start,
  * halfway and at the end. Its time is then over as soon as another member accuses it too, or none has to.
@@ -56,7 +57,7 @@ final class Suspicion {
     private boolean probeSkipped;
     private boolean reminded;
 
-    /** Whether the member has answered this node since the last call of {@link #lastLook}. */
+    /** Whether the member has answered this node since the last call of {@link #takeLastLook}. */
     private boolean answered;
 
     private boolean lastLookUsed;
@@ -111,19 +112,19 @@ final class Suspicion {
     }
 
     /** Returns the deadline of a member that is only silent. Refusals do not count here. */
-    long deadline() {
+    long deadlineOfSilence() {
         long byFormula = since + timeout(confirmations(), wanted, min, max);
         return Math.max(evidenceAt, Math.max(postponedTo, byFormula));
     }
 
     /**
-     * Returns the deadline that applies: the moment of the last evidence if the process is gone, otherwise {@link #deadline()}.
+     * Returns the deadline that applies: the moment of the last evidence if the process is gone, otherwise {@link #deadlineOfSilence()}.
      *
      * @param self the name of this node
      * @param alone whether there is no other member that could confirm
      */
     long deadline(long goneTimeout, String self, boolean alone) {
-        return gone(goneTimeout) && (accusedByAnother(self) || alone || waived) ? evidenceAt : deadline();
+        return gone(goneTimeout) && (accusedByAnother(self) || alone || waived) ? evidenceAt : deadlineOfSilence();
     }
 
     /** Postpones the deadline to at least that time, and discards the refusals, which would cut it short again. */
@@ -135,7 +136,7 @@ final class Suspicion {
 
     /** A deadline that has already passed stays where it is. */
     private void noteEvidence(long now) {
-        evidenceAt = Math.min(now, deadline());
+        evidenceAt = Math.min(now, deadlineOfSilence());
     }
 
     // ---- accusers
@@ -255,7 +256,7 @@ final class Suspicion {
      * Returns whether to probe the member once more at the deadline, and uses that chance up until the member answers or
      * this node pauses. Without that probe, one pause of 2 s in a hundred ends with a live member declared dead.
      */
-    boolean lastLook() {
+    boolean takeLastLook() {
         boolean mayHaveMissedRefutation = answered;
         boolean lacksConfirmations = confirmations() < wanted || (probeSkipped && confirmations() == 0);
         boolean look = !lastLookUsed && (mayHaveMissedRefutation || lacksConfirmations);
@@ -264,7 +265,7 @@ final class Suspicion {
         return look;
     }
 
-    /** Allows another {@link #lastLook}, because this node has paused and may have missed the answer. */
+    /** Allows another {@link #takeLastLook}, because this node has paused and may have missed the answer. */
     void repeatLastLook() {
         lastLookUsed = false;
     }

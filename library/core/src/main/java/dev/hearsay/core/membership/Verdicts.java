@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  *   any other                                                     lists the member as dead
  * </pre>
  *
- * <p>A held verdict takes effect only if the probe fails: see {@link Suspicions#onSilence} and
+ * <p>A held verdict takes effect only if a probe fails while it is held ({@link Doubts}): see {@link Suspicions#onSilence} and
  * {@link Suspicions#onRefusal}. Otherwise a member that was cut off, and has declared everybody dead, would get them all
  * removed when it returns. A message is gossiped on when it takes effect.
  */

@@ -39,7 +39,7 @@ class SuspicionTest {
         assertFalse(suspicion.confirm("b", 0));
         assertTrue(suspicion.confirm("c", 0));
         assertFalse(suspicion.confirm("d", 0));
-        assertEquals(4 * SECOND, suspicion.deadline());
+        assertEquals(4 * SECOND, suspicion.deadlineOfSilence());
     }
 
     @Test
@@ -63,24 +63,24 @@ class SuspicionTest {
     @Test
     void thisNodeLooksOnceMoreIfNobodyConfirmedOrTheMemberAnswered() {
         Suspicion unconfirmed = new Suspicion("suspect", 1, "a", 0, 4 * SECOND, 24 * SECOND, 1);
-        assertTrue(unconfirmed.lastLook());
-        assertFalse(unconfirmed.lastLook());
+        assertTrue(unconfirmed.takeLastLook());
+        assertFalse(unconfirmed.takeLastLook());
         unconfirmed.answered(SECOND);
-        assertTrue(unconfirmed.lastLook());
+        assertTrue(unconfirmed.takeLastLook());
 
         Suspicion confirmed = new Suspicion("suspect", 1, "a", 0, 4 * SECOND, 24 * SECOND, 1);
         confirmed.confirm("b", 0);
-        assertFalse(confirmed.lastLook());
+        assertFalse(confirmed.takeLastLook());
         confirmed.answered(SECOND);
-        assertTrue(confirmed.lastLook());
+        assertTrue(confirmed.takeLastLook());
     }
 
     @Test
     void anExtensionMovesTheDeadlineAndNeverBack() {
         Suspicion suspicion = new Suspicion("suspect", 1, "a", 0, 4 * SECOND, 24 * SECOND, 0);
         suspicion.notBefore(9 * SECOND);
-        assertEquals(9 * SECOND, suspicion.deadline());
+        assertEquals(9 * SECOND, suspicion.deadlineOfSilence());
         suspicion.notBefore(5 * SECOND);
-        assertEquals(9 * SECOND, suspicion.deadline());
+        assertEquals(9 * SECOND, suspicion.deadlineOfSilence());
     }
 }

@@ -265,7 +265,7 @@ final class WriteQueue {
                 : new Write(batch, deletions, refusal);
     }
 
-    /** Takes the time at which a round has done its writes and reported their failure. Its cost decides the rest. */
+    /** Takes the time at which a round has done its writes and reported their failure. The longer that took, the longer the pause before the next round. */
     void onFailureReported(Batch batch, long now) {
         attemptNanos = now - batch.began;
     }
