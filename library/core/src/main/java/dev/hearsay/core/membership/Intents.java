@@ -67,7 +67,7 @@ public final class Intents {
     /** An intent about a member that is not known yet, with the incarnation that leaves or {@link #UNBOUND}. */
     private record Waiting(long time, long leaver, boolean leaves) {}
 
-    /** The newest intents of some members, and which of them have left. */
+    /** The newest intents of some members, and which of them have left or are leaving. */
     public record Known(List<StatusTime> times, List<String> left) {}
 
     /**
@@ -188,10 +188,12 @@ public final class Intents {
                 continue;
             }
             Long at = statusTimes.get(member.name());
+            boolean leaves = member.claimed().live() && isNamed(member.name(), member.incarnation());
             if (at != null) {
-                times.add(new StatusTime(member.name(), at));
+                // The reader adds one, and must arrive at the intent's time: Serf passes a later one on as a join.
+                times.add(new StatusTime(member.name(), leaves ? at - 1 : at));
             }
-            if (member.claimed() == MemberState.LEFT) {
+            if (leaves || member.claimed() == MemberState.LEFT) {
                 left.add(member.name());
             }
         }
@@ -210,9 +212,10 @@ public final class Intents {
             times.put(status.node(), status.time());
         }
         Map<String, Long> left = new HashMap<>();
+        Map<String, Long> live = new HashMap<>();
         for (Claim claim : claims) {
-            if (claim.state() == MemberState.LEFT) {
-                left.put(claim.node(), claim.incarnation());
+            if (claim.state() != MemberState.DEAD) {
+                (claim.state().live() ? live : left).put(claim.node(), claim.incarnation());
             }
         }
         for (String name : remote.left()) {
@@ -221,12 +224,12 @@ public final class Intents {
             boolean joined = member != null && member.claimed() != MemberState.LEFT;
             long at = times.getOrDefault(name, 0L) + (joined ? 1 : 0);
             times.remove(name);
-            // The claims were merged before: if the member is live now, it has come back since, and only its own join
-            // intent may be late. Marking it would leave it marked for good.
-            if (member == null || node.isSelf(member) || !member.claimed().live()) {
+            // The claims were merged before: if only this node lists the member as live, it has come back since, and
+            // its own join intent may be late. Marking it would leave it marked for good.
+            if (member == null || node.isSelf(member) || !member.claimed().live() || live.containsKey(name)) {
                 Message.LeaveIntent intent = new Message.LeaveIntent(at, name, false);
-                acceptLeave(
-                        new BoundLeaveIntent(intent, left.getOrDefault(name, UNBOUND), false), membership, now, out);
+                long incarnation = live.getOrDefault(name, left.getOrDefault(name, UNBOUND));
+                acceptLeave(new BoundLeaveIntent(intent, incarnation, false), membership, now, out);
             }
         }
         String self = membership.self().name();

@@ -132,6 +132,20 @@ class LargeClusterJoinTest {
         }
     }
 
+    /** In a wave, nobody repeats the messages of a leaver, so a list is the newcomer's only source. */
+    @Test
+    void a_newcomer_learns_from_its_seed_who_is_leaving() {
+        try (SimulatedClusters sim = cluster(3, 4, false)) {
+            sim.simulation().leave(2).run(Duration.ofMillis(5));
+            sim.pause(2);
+            sim.run(ofSeconds(1));
+
+            sim.await(sim.restart(3).join(List.of(sim.address(0))), ofSeconds(1));
+
+            assertTrue(sim.simulation().node(3).sees(sim.name(2)).leaving());
+        }
+    }
+
     @Test
     void over_tcp_an_arrival_connects_no_member_to_most_others() {
         try (SimulatedClusters sim = cluster(140, 141, true)) {
