@@ -62,6 +62,7 @@ final class Search {
     /** What the rule had left to wait at the last step. */
     private long remainingNanos;
 
+    private long tickedAt;
     private long askingAt;
     private long waitingAt;
     private long logAfterNanos = SLOW_NANOS;
@@ -84,6 +85,7 @@ final class Search {
         this.nameCheck = new NameCheck(loop, joins, survey, () -> loop.command(this::step));
         this.waiting = EarlierReleases.announceWaiting(context);
         this.began = loop.nanoTime();
+        this.tickedAt = began;
         this.askingAt = began;
         this.waitingAt = began;
         loop.schedule(this::tick, MIN_PAUSE_NANOS);
@@ -99,6 +101,7 @@ final class Search {
 
     /** Other members do not announce their status, so they are asked again. */
     private void tick() {
+        allowForOverload();
         step();
         if (over) {
             return;
@@ -122,6 +125,20 @@ final class Search {
             pause = Math.min(pause, remainingNanos);
         }
         loop.schedule(this::tick, pause);
+    }
+
+    /**
+     * An overloaded member gets late answers from everybody. If it asked more members for that, or merged with them all, it
+     * would overload them too. So its patience runs out at a quarter of the speed.
+     */
+    private void allowForOverload() {
+        long now = loop.nanoTime();
+        if (loop.isOverloaded()) {
+            long lost = (now - tickedAt) / 4 * 3;
+            askingAt = Math.min(askingAt + lost, now);
+            survey.postpone(lost);
+        }
+        tickedAt = now;
     }
 
     /** Decides anew from all that is known. */

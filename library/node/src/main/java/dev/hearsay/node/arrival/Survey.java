@@ -131,6 +131,11 @@ final class Survey {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Puts off the widening by that time. */
+    void postpone(long nanos) {
+        metAt = Math.min(metAt + nanos, loop.nanoTime());
+    }
+
     private long doublings() {
         return Math.min((loop.nanoTime() - metAt) / DOUBLING_NANOS, MAX_MEMBERS);
     }
@@ -213,7 +218,7 @@ final class Survey {
         }
     }
 
-    /** Returns whether this is a latecomer that has found the cluster starting, and has enough members to wait for. */
+    /** Returns whether this is a latecomer that has found the cluster starting or slow, and has enough members to wait for. */
     private boolean awaitsEnough() {
         if (!latecomer) {
             return false;
@@ -222,7 +227,8 @@ final class Survey {
         long awaited = known.stream()
                 .filter(answer -> answer.isStarting() || answer.timedOut() || pending.contains(answer.name()))
                 .count();
-        return awaited >= (long) AWAITED << doublings() && known.stream().anyMatch(Evidence.Answer::isStarting);
+        return awaited >= (long) AWAITED << doublings()
+                && known.stream().anyMatch(answer -> answer.isStarting() || answer.timedOut());
     }
 
     /** Asks all members that have not answered. */

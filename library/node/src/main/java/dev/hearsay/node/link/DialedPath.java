@@ -3,8 +3,6 @@ package dev.hearsay.node.link;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.core.Address;
-import dev.hearsay.core.Health;
-import dev.hearsay.core.Vitals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,22 +66,10 @@ final class DialedPath extends Path {
         if (needsRelay()) {
             links.paths.await(this);
             // A known relay gets as long as the direct dial.
-            if ((relayed != null || !dialThroughRelay()) && !mayBeOwnDelay(now)) {
+            if (relayed != null || !dialThroughRelay()) {
                 links.paths.search(link);
             }
         }
-    }
-
-    /**
-     * An overloaded member reads answers late, and each search would add to its load. So its patience grows with its
-     * measured health score, as that of its probes does.
-     */
-    private boolean mayBeOwnDelay(long now) {
-        Vitals own = links.loop.snapshot().figures().vitals();
-        return reading == null
-                && own.local().reason() != Health.Reason.PROBES
-                && own.health() > 0
-                && now - dialedAt < (1 + own.health()) * PATIENCE_NANOS;
     }
 
     private boolean needsRelay() {

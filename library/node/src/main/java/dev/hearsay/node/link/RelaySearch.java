@@ -70,6 +70,10 @@ final class RelaySearch {
         return barred;
     }
 
+    int probes() {
+        return witness == null ? probes.size() : 0;
+    }
+
     void step() {
         Member target = links.loop.member(member);
         long now = links.loop.nanoTime();
@@ -84,7 +88,11 @@ final class RelaySearch {
             limit = STEP;
             asked = 0;
         }
-        List<String> candidates = candidates();
+        if (links.loop.isOverloaded()) {
+            // All its links look silent, and each probe would add to its load.
+            limit = probes.size() + STEP - links.paths.probes();
+        }
+        List<String> candidates = probes.size() < limit ? candidates() : List.of();
         for (int left = candidates.size(); left > 0 && probes.size() < limit; left--) {
             String candidate = candidates.get(Math.floorMod(asked++, candidates.size()));
             if (!probes.containsKey(candidate)) {

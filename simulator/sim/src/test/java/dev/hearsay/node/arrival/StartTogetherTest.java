@@ -62,6 +62,18 @@ class StartTogetherTest {
         assertTrue(questions(latecomer) <= 200, "the latecomer has asked " + questions(latecomer));
     }
 
+    @SimulatedTest(nodes = 41, seeds = 1)
+    void overloadedLatecomerKeepsWaitingForFewMembers(SimulatedClustersBuilder builder) {
+        Deployment pool = new Deployment(builder, Bootstrap.NEVER);
+        IntStream.range(0, 40).forEach(node -> pool.start(node, "n0,n1,n2"));
+        SimulatedClusters clusters = pool.after(2).start(40, "n0,n1,n2").clusters;
+        for (int second = 0; second < 20; second++) {
+            clusters.run(ofMillis(700)).pause(40).run(ofMillis(300)).resume(40);
+        }
+        String links = clusters.cluster(40).stats().get("hearsay.links_opened");
+        assertTrue(Integer.parseInt(links) <= 10, "it has opened " + links + " links");
+    }
+
     private static int questions(Cluster member) {
         return Integer.parseInt(member.stats().get("hearsay.requests_out"));
     }

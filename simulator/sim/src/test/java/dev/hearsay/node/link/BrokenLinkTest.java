@@ -15,6 +15,7 @@ import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -99,19 +100,23 @@ class BrokenLinkTest {
     }
 
     @Test
-    void overloadedMemberWaitsLongerBeforeItAsksRelays() {
-        start(5, 1);
-        pool.cutLink(0, 1);
+    void overloadedMemberAsksFewRelaysAtATimeAndFindsOneForEachMember() {
+        start(30, 1);
+        IntStream.range(1, 7).forEach(member -> pool.cutLink(0, member));
+        pool.network(Network.lan().withLatency(Latency.uniform(ofMillis(20), ofMillis(30))));
         for (int second = 0; second < 15; second++) {
             pool.after(ofSeconds(second), () -> pool.pause(0));
-            pool.after(ofSeconds(second).plusMillis(600), () -> pool.resume(0));
+            pool.after(ofSeconds(second).plusMillis(300), () -> pool.resume(0));
         }
-        pool.run(ofMillis(700));
+        pool.run(ofMillis(400));
         long before = figure(0, "links_opened");
-        var call = pool.cluster(0).request("n1", RequestType.ECHO.withTimeout(ofSeconds(10)), new byte[1]);
-        pool.run(ofSeconds(3));
-        assertEquals(before + 1, figure(0, "links_opened"));
-        pool.await(call, ofSeconds(5));
+        var type = RequestType.ECHO.withTimeout(ofSeconds(12));
+        var calls = IntStream.range(1, 7)
+                .mapToObj(member -> pool.cluster(0).request(pool.name(member), type, new byte[1]))
+                .toList();
+        pool.run(ofMillis(1500));
+        assertTrue(figure(0, "links_opened") - before <= 6 + 3, figure(0, "links_opened") - before + " links");
+        calls.forEach(call -> pool.await(call, ofSeconds(10)));
     }
 
     @Test
