@@ -18,6 +18,8 @@ const NUMBERS_MOST = 60;
 const MARGIN = 30;
 const MARGIN_BARE = 14;
 const RADIUS_MOST = 11;
+/** The least radius of the server, in pixels of the page: it must be found among a thousand nodes. */
+const SERVER_LEAST = 6;
 /** Pixels of the page that the ground of a node which is cut off is wider than the node, at most. */
 const GROUND = 10;
 
@@ -94,6 +96,7 @@ export class Stage {
     context.drawImage(this.#layer, 0, 0);
     this.#drawNumbers(context);
     drawFlights(context, playback.flights, ms, this);
+    this.#drawServer(context, playback);
     this.#drawSelected(context);
   }
 
@@ -236,6 +239,17 @@ export class Stage {
       this.#sprites.set(code, sprite);
     }
     return sprite;
+  }
+
+  #drawServer(context, playback) {
+    const node = this.#options.server;
+    const radius = SERVER_LEAST * this.ratio;
+    if (node >= 0 && radius > this.radius) {
+      const ground = radius + 2 * this.ratio;
+      context.fillStyle = this.#palette.card;
+      context.fillRect(this.x[node] - ground, this.y[node] - ground, 2 * ground, 2 * ground);
+      drawNode(context, this.x[node], this.y[node], radius, SHAPES[this.#shapeOf(playback, node, -1)], null, this.#palette);
+    }
   }
 
   #drawSelected(context) {

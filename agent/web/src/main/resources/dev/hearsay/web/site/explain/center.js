@@ -9,18 +9,20 @@ const FIRST = 0;
 const N = 1000;
 /** The same for both: size, latency, loss and seed. The runs are those of the README and of the lab's example. */
 const NETWORK = { n: N, interval: 200, latency: 50, loss: 0, seed: 1 };
+/** Both sides mark their first sender, so that its crash can be seen. */
+const STAGE = { layout: "disc", plain: true, server: FIRST };
 /** When the sender crashes on request, virtual ms: few have heard by then. */
 const CRASH = 600;
 
 export const center = {
   id: "center",
   figures: ["informed", "took", "served", "longer"],
-  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"], ["server", "legend.server"], ["payload", "legend.news"]],
+  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"], ["server", "legend.first"], ["payload", "legend.news"]],
   captions: ["center.gossip", "center.server"],
   begin: () => ({
     runs: [
-      { settings: { protocol: "push", fanout: 3, ...NETWORK }, stage: { layout: "disc", plain: true } },
-      { settings: { protocol: "broadcast", uplink: 10, ...NETWORK }, stage: { layout: "disc", plain: true, server: FIRST } },
+      { settings: { protocol: "push", fanout: 3, ...NETWORK }, stage: STAGE },
+      { settings: { protocol: "broadcast", uplink: 10, ...NETWORK }, stage: STAGE },
     ],
     pace: 0.9,
   }),

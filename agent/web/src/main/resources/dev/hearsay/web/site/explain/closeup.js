@@ -11,6 +11,17 @@ export function letter(place) {
   return String.fromCharCode("A".charCodeAt(0) + place);
 }
 
+/** The legend's marks of a message on its way, and of one that has told somebody the news. */
+export const MESSAGE = (context, middle, palette) => markArrow(context, middle, palette.packets[0]);
+export const TOLD = (context, middle, palette) => markArrow(context, middle, palette.alive);
+
+function markArrow(context, middle, colour) {
+  context.fillStyle = colour;
+  context.fillRect(0, middle * 0.9, middle * 1.2, middle * 0.2);
+  [[1.9, 1], [1, 0.55], [1, 1.45]].forEach(([x, y]) => context.lineTo(x * middle, y * middle));
+  context.fill();
+}
+
 /** A stage that only clears its canvas. The scene paints it, with these methods. */
 export class Closeup extends Stage {
   #context;
@@ -47,17 +58,18 @@ export class Closeup extends Stage {
     context.fillText(label, this.x[node], this.y[node] + size * 0.05);
   }
 
-  /** Draws a sign on a member's shoulder, so that its colour is not all that tells. */
-  badge(node, sign) {
+  /** Draws what a member thinks beside it, towards the middle of the picture, in a colour of the palette. */
+  badge(node, words, colour) {
     const context = this.#context;
-    const [x, y] = [this.x[node] + this.size * 0.8, this.y[node] - this.size * 0.8];
+    const { size } = this;
+    const [x, y] = [this.x[node] - this.layout.x[node] * size * 1.7, this.y[node] - this.layout.y[node] * size * 1.45];
     context.beginPath();
-    context.arc(x, y, this.size * 0.45, 0, 7);
-    context.fillStyle = this.palette.text;
+    context.roundRect(x - size * 0.85, y - size * 0.55, size * 1.7, size * 1.1, size * 0.4);
+    context.fillStyle = this.palette[colour];
     context.fill();
     context.fillStyle = this.palette.card;
-    context.font = `700 ${this.size * 0.65}px system-ui, sans-serif`;
-    context.fillText(sign, x, y + this.size * 0.04);
+    context.font = `700 ${size * 0.75}px system-ui, sans-serif`;
+    context.fillText(words, x, y + size * 0.04);
   }
 
   /** Draws an arrow from one member towards another, as far as `part` (0 to 1) of the way. `width` is in pixels of the page. */

@@ -1,6 +1,6 @@
 /** Step 1: whoever hears it tells two others. Few enough members to follow each message. */
 import { RUMOR } from "../common/playback.js";
-import { Closeup, letter } from "./closeup.js";
+import { Closeup, letter, MESSAGE, TOLD } from "./closeup.js";
 import { button } from "./controls.js";
 import { text } from "./language.js";
 
@@ -23,7 +23,7 @@ let followed = null;
 export const few = {
   id: "few",
   figures: ["informed", "messages", "wasted"],
-  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"], ["payload", "legend.news"]],
+  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"], [MESSAGE, "legend.news"], [TOLD, "legend.told"]],
   note: "few.note",
   Stage: Closeup,
   begin() {

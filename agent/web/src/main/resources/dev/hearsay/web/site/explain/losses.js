@@ -2,7 +2,7 @@
 import { RUMOR } from "../common/playback.js";
 import { slider } from "./controls.js";
 import { number, text } from "./language.js";
-import { ringStragglers, STRAGGLER } from "./stragglers.js";
+import { markStragglers, STRAGGLER } from "./stragglers.js";
 
 const N = 300;
 /** How often each member compares its data with another's, virtual ms. */
@@ -16,7 +16,8 @@ const chosen = { loss: 30, seed: 1 };
 export const losses = {
   id: "losses",
   figures: ["alone", "repaired"],
-  legend: [["tells", "legend.heard"], [STRAGGLER, "legend.missed"], ["lost", "legend.lost"], ["digest", "legend.compare"]],
+  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"], [STRAGGLER, "legend.missed"],
+    ["payload", "legend.news"], ["lost", "legend.lost"], ["digest", "legend.compare"]],
   captions: ["losses.rumor", "losses.repair"],
   begin: () => ({
     runs: [0, EXCHANGE].map((exchange) => ({
@@ -32,10 +33,10 @@ export const losses = {
       step.restart();
     },
   })],
-  paint: (context, stage, { playback }) => playback.informed > N * 0.8 && ringStragglers(context, stage, playback),
+  paint: (context, stage, { playback, first }) => hasDiedOut(first.playback) && markStragglers(context, stage, playback),
   tell(show) {
     const [alone, repaired] = show.all.map(({ playback }) => N - playback.informed);
-    const dead = !show.playback.rumor.includes(RUMOR.tells) && show.playback.flights.inFlight === 0;
+    const dead = hasDiedOut(show.playback);
     show.pace = dead ? PACE_OF_REPAIR : PACE;
     const over = dead && repaired === 0;
     return {
@@ -45,3 +46,7 @@ export const losses = {
     };
   },
 };
+
+function hasDiedOut(playback) {
+  return playback !== null && !playback.rumor.includes(RUMOR.tells) && playback.flights.inFlight === 0;
+}

@@ -31,8 +31,8 @@ const PHASES = {
   failed: { key: "membership.failed", word: "verdict.failed", colour: "failed", over: true },
 };
 
-/** A member shows what it thinks of the victim. */
-const OPINIONS = { [BELIEF.suspect]: { colour: "suspect", sign: "?" }, [BELIEF.failed]: { colour: "failed", sign: "!" } };
+/** A member's badge shows what it thinks of the victim. */
+const OPINIONS = { [BELIEF.suspect]: { colour: "suspect", sign: "?" }, [BELIEF.failed]: { colour: "failed", sign: "×" } };
 
 let victims = 0;
 /** The worst that others have thought of the victim of each incident: {suspected, failed}. */
@@ -61,10 +61,10 @@ export const membership = {
     drawFlights(context, playback.flights, now, stage);
     playback.process.forEach((process, member) => {
       const opinion = process === PROCESS.up && victim !== undefined ? OPINIONS[playback.belief(member, victim)] : undefined;
-      const colour = member === victim ? "text" : process === PROCESS.up ? opinion?.colour ?? "alive" : "blank";
+      const colour = member === victim ? phase.colour : process === PROCESS.up ? "alive" : "blank";
       stage.member(member, letter(member), colour, process === PROCESS.up);
       if (opinion) {
-        stage.badge(member, opinion.sign);
+        stage.badge(member, letter(victim) + opinion.sign, opinion.colour);
       }
     });
     context.lineJoin = "round";

@@ -2,7 +2,7 @@
 import { el, setText } from "../common/dom.js";
 import { slider } from "./controls.js";
 import { number, text } from "./language.js";
-import { ringStragglers, STRAGGLER } from "./stragglers.js";
+import { markStragglers, STRAGGLER } from "./stragglers.js";
 import { arrivalOf } from "./tally.js";
 
 const N = 300;
@@ -29,11 +29,12 @@ let rewind = null;
 export const modes = {
   id: "modes",
   figures: ["push", "pull", "both"],
-  legend: [["tells", "legend.heard"], [STRAGGLER, "legend.straggler"], ["payload", "legend.news"], ["digest", "legend.question"]],
+  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"], [STRAGGLER, "legend.straggler"],
+    ["payload", "legend.news"], ["digest", "legend.question"]],
   note: "modes.note",
   captions: MODES.map(({ caption }) => caption),
   below: el("div", { class: "bars" },
-    el("p", { class: "quiet" }, text("modes.bars"), " ", el("span", { class: "key" }, text("modes.tenth"))),
+    el("p", { class: "quiet" }, text("modes.bars"), " ", el("span", { class: "key" }, text("legend.straggler"))),
     MODES.flatMap(({ caption }, i) => [el("span", {}, text(caption)), el("div", {}, Object.values(bars[i]))])),
   begin: () => ({
     runs: MODES.map(({ protocol }) => ({ settings: { protocol, ...SHARED }, stage: { layout: "disc", plain: true } })),
@@ -46,7 +47,7 @@ export const modes = {
     });
     return [rewind];
   },
-  paint: (context, stage, { playback }) => playback.informed >= MOST && ringStragglers(context, stage, playback),
+  paint: (context, stage, { playback }) => playback.informed >= MOST && markStragglers(context, stage, playback),
   tell(show) {
     const sides = show.all.map(({ playback }) => {
       const [most, all] = [MOST, N].map((count) => (arrivalOf(playback, count) ?? show.now) / INTERVAL);

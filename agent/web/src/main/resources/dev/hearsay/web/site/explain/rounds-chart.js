@@ -42,7 +42,8 @@ export class RoundsChart {
   #draw() {
     const line = SIZES.map((n) => `${x(n)},${y(this.#expected(n, this.#fanout))}`).join(" ");
     const marks = this.#marks.filter(({ fanout }) => fanout === this.#fanout);
-    this.element.setAttribute("aria-label", text("rounds.chart", { formula: text(`rounds.formula${this.#fanout}`) }));
+    const formula = text(`rounds.formula${this.#fanout}`);
+    this.element.setAttribute("aria-label", text("rounds.chart", { formula }));
     this.element.replaceChildren(
       ...[0, 10, 20].flatMap((rounds) => [
         svg("line", { class: "grid", x1: LEFT, x2: WIDTH - RIGHT, y1: y(rounds), y2: y(rounds) }),
@@ -50,7 +51,9 @@ export class RoundsChart {
       ]),
       ...SIZES.map((n) => svg("text", { x: x(n), y: HEIGHT - 6, "text-anchor": n === 10_000 ? "end" : "middle" }, number(n))),
       svg("polyline", { class: "theory", points: line }),
-      svg("text", { class: "formula", x: x(14), y: y(23) }, text(`rounds.formula${this.#fanout}`)),
+      svg("text", { x: 0, y: TOP + 4 }, text("rounds.axis")),
+      svg("text", { x: WIDTH - RIGHT, y: y(0) - 5, "text-anchor": "end" }, text("rounds.size")),
+      svg("text", { class: "formula", x: WIDTH - RIGHT, y: TOP + 4, "text-anchor": "end" }, text("rounds.line", { formula })),
       ...marks.map(({ n, rounds }, i) =>
         svg("circle", { class: i === marks.length - 1 ? "mark latest" : "mark", cx: x(n), cy: y(rounds), r: 4.5 })),
     );

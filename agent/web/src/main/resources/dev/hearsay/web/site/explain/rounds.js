@@ -22,7 +22,7 @@ let chart = null;
 export const rounds = {
   id: "rounds",
   figures: ["informed", "measured", "theory"],
-  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"]],
+  legend: [["tells", "legend.heard"], ["blank", "legend.unheard"], ["payload", "legend.news"]],
   below: sequence,
   begin: () => ({
     runs: [{

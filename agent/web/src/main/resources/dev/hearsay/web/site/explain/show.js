@@ -39,14 +39,16 @@ export class Show {
    * @param onFrame called after each picture
    * @param onError called with a message when the engine refuses or fails; the show has stopped then
    */
-  constructor({ engine, canvases: [canvas, ...more], scene, onFrame, onError }) {
+  constructor({ engine, canvases: [canvas, ...more], scene, onFrame, onError, first }) {
     this.#engine = engine;
     this.#canvas = canvas;
     this.#scene = scene;
     this.#onFrame = onFrame;
     this.#onError = onError;
     /** This show, and those beside it. */
-    this.all = [this, ...more.map((other) => new Show({ engine, canvases: [other], scene, onFrame() {}, onError }))];
+    this.all = [this, ...more.map((other) => new Show({ engine, canvases: [other], scene, onFrame() {}, onError, first: this }))];
+    /** The show that this one goes beside, or itself. */
+    this.first = first ?? this;
     this.playback = null;
     this.settings = null;
     this.actions = [];

@@ -1,6 +1,6 @@
 /** Step 7: the network splits, both sides go on counting, and their counts merge. */
 import { setText } from "../common/dom.js";
-import { Closeup } from "./closeup.js";
+import { Closeup, MESSAGE } from "./closeup.js";
 import { button } from "./controls.js";
 import { number, text } from "./language.js";
 
@@ -13,7 +13,7 @@ let toggle = null;
 export const split = {
   id: "split",
   figures: ["left", "added", "right"],
-  legend: [["tells", "legend.current"], [behind, "legend.behind"], ["payload", "legend.share"]],
+  legend: [["tells", "legend.current"], [behind, "legend.behind"], [MESSAGE, "legend.share"]],
   elsewhere: "counter.html",
   Stage: Closeup,
   create: (engine) => engine.counterRun(1),
