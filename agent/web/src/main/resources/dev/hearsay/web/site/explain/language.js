@@ -51,21 +51,6 @@ export function fill(root) {
   }
 }
 
-/** The address of this page in that language, at that place (an id, or ""). */
-export function address(lang, place) {
-  return `?lang=${lang}${place ? `#${place}` : ""}`;
-}
-
-/** Points the links of the language switch to where the reader is. */
-export function pointLanguages(links, place) {
-  for (const link of links) {
-    link.setAttribute("href", address(link.dataset.language, place));
-    if (link.dataset.language === language) {
-      link.setAttribute("aria-current", "true");
-    }
-  }
-}
-
 function choose() {
   const asked = new URLSearchParams(location.search).get("lang");
   if (asked in TEXTS) {

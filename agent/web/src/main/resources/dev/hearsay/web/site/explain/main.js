@@ -1,11 +1,11 @@
 /** The explainer: seven steps on one page, of which the one in view runs. */
 import { byId, el } from "../common/dom.js";
 import { Engine } from "../common/engine.js";
-import { chooseTheme, chosenTheme } from "../common/theme.js";
+import { fillBar, pointLanguages } from "./bar.js";
 import { center } from "./center.js";
 import { few } from "./few.js";
 import { progress } from "./frame.js";
-import { fill, pointLanguages, text } from "./language.js";
+import { fill, text } from "./language.js";
 import { losses } from "./losses.js";
 import { membership } from "./membership.js";
 import { modes } from "./modes.js";
@@ -19,11 +19,11 @@ const DOORS = "doors";
 const SEEN = 0.8;
 
 const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
-const languages = [...document.querySelectorAll("[data-language]")];
 
 let current = null;
 let inView = null;
 
+fillBar("tour.html");
 fill(document);
 document.title = text("page.document");
 const engine = startEngine();
@@ -37,9 +37,7 @@ const steps = SCENES.map((scene, i) => {
 steps[0].section.prepend(byId("opening"));
 byId("steps").append(...steps.map((step) => step.section));
 byId("progress").append(progress(SCENES));
-prepareTheme();
-pointLanguages(languages, location.hash.slice(1));
-for (const id of ["places", "choices", "progress", "story"]) {
+for (const id of ["progress", "story"]) {
   byId(id).hidden = false;
 }
 // What the address names was not there yet when the browser looked for it.
@@ -120,7 +118,7 @@ function claim(step) {
         dot.removeAttribute("aria-current");
       }
     }
-    pointLanguages(languages, step === steps[0] ? "" : step.id);
+    pointLanguages(step === steps[0] ? "" : step.id);
   }
 }
 
@@ -137,10 +135,4 @@ function turn(event) {
     to.section.scrollIntoView({ behavior: still ? "auto" : "smooth" });
     byId(`${to.id}-title`).focus({ preventScroll: true });
   }
-}
-
-function prepareTheme() {
-  const select = byId("theme");
-  select.value = chosenTheme();
-  select.addEventListener("change", () => chooseTheme(select.value));
 }

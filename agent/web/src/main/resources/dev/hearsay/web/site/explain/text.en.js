@@ -6,7 +6,7 @@ export default {
   "page.lab": "Lab",
   "page.docs": "Manual",
   "page.languages": "Language",
-  "page.theme": "Colours",
+  "page.theme": "Theme",
   "page.steps": "Steps",
   "page.document": "Hearsay: how a rumor reaches a thousand machines",
   "page.title": "How a rumor reaches a thousand machines",

@@ -1,8 +1,8 @@
 /** What the pages of single scenes share: settings in a form and in the address, and a new run after each change. */
 import { byId, setText } from "../common/dom.js";
 import { Engine } from "../common/engine.js";
-import "../common/theme.js";
-import { fill, pointLanguages, text } from "../explain/language.js";
+import { fillBar, pointLanguages } from "../explain/bar.js";
+import { fill, text } from "../explain/language.js";
 
 /**
  * Turns samples into the points of a plot. A negative sample stands for no value.
@@ -52,7 +52,7 @@ export function showScene(name, draw) {
 
   async function run() {
     let problem = "";
-    pointLanguages(byId("languages").children, location.hash.slice(1));
+    pointLanguages(location.hash.slice(1));
     countRuns(1);
     try {
       const settings = readLink();
@@ -67,6 +67,7 @@ export function showScene(name, draw) {
     byId("problem").hidden = !problem;
   }
 
+  fillBar();
   fill(document);
   document.title = text("scene.document", { title: document.querySelector("h1").textContent });
   form.addEventListener("change", () => location.replace(`#${new URLSearchParams(new FormData(form))}`));
