@@ -33,7 +33,7 @@ export const losses = {
       step.restart();
     },
   })],
-  paint: (context, stage, { playback, first }) => hasDiedOut(first.playback) && markStragglers(context, stage, playback),
+  paint: (context, stage, { playback, first }) => playback.informed > 1 && hasDiedOut(first.playback) && markStragglers(context, stage, playback),
   tell(show) {
     const [alone, repaired] = show.all.map(({ playback }) => N - playback.informed);
     const dead = hasDiedOut(show.playback);
@@ -48,5 +48,5 @@ export const losses = {
 };
 
 function hasDiedOut(playback) {
-  return playback !== null && !playback.rumor.includes(RUMOR.tells) && playback.flights.inFlight === 0;
+  return !playback.rumor.includes(RUMOR.tells) && playback.flights.inFlight === 0;
 }

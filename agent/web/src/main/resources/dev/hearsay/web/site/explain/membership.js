@@ -77,7 +77,7 @@ export const membership = {
       context.fillText(words, width / 2, y);
     };
     write(victim === undefined ? text("verdict.all") : text("verdict.member", { member: letter(victim) }), height / 26, height * 0.46, "text");
-    write(text(phase.word), height / 17, height * 0.54, phase.colour);
+    write(text(phase.word), height / Math.max(17, 1.4 * text(phase.word).length), height * 0.54, phase.colour);
   },
   tell(show) {
     const { phase, victim = 0, others, suspecting, failing } = incident(show);

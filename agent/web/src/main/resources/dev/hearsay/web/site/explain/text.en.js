@@ -70,7 +70,7 @@ export default {
   "few.done": "All {n} have heard, and nobody was in charge.",
 
   "center.title": "Faster than a server",
-  "center.text": "Now 1,000 members. A server sends every copy itself, at 10 ms each. With gossip, each member that hears becomes another sender. Here it tells three in each round of 200 ms.",
+  "center.text": "Now 1,000 members. A server sends every copy itself, at 10 ms each. With gossip, each member that hears becomes another sender. Here it waits 200 ms, and tells three.",
   "center.text2": "The wasted messages buy safety: a rumor outlives the member that started it.",
   "center.crash": "Crash the first sender",
   "center.gossip": "Gossip",
@@ -104,7 +104,7 @@ export default {
   "rounds.chart": "Rounds until all have heard, against the number of members. The line is the theory of Pittel (1987), {formula}; each mark is one of your runs.",
 
   "modes.title": "To reach the last few, pull",
-  "modes.text": "So far, members have pushed: those who know tell someone at random. That ends slowly. When nine in ten know, the rest can only wait to be picked, and each round misses over a third of them.",
+  "modes.text": "So far, members have pushed: those who know tell others at random. That ends slowly. When nine in ten know and tell one each, the rest can only wait to be picked, and a round misses over a third of them.",
   "modes.text2": "With pull, each member asks someone at random. When nine in ten know, nine in ten questions find the news, and the odds keep rising. The price is asking when nothing is new. Push-pull does both.",
   "modes.note": "Compare the red ends of the bars. Pull’s early lead has another cause: a member answers as soon as it knows, but pushes only in its next round.",
   "modes.ofpush": "Push",
