@@ -304,6 +304,10 @@ class LabPageTest {
                 .says("[data-side=a] .finish", "Wins in " + parts[1])
                 .says("[data-side=b] .finish", parts[3])
                 .picture("lab-winner");
+        browser.size(390, 844)
+                .until(
+                        "a phone shows both times and the controls at once",
+                        "return document.querySelector('#play').getBoundingClientRect().bottom + scrollY <= innerHeight");
     }
 
     @ParameterizedTest
