@@ -4,7 +4,7 @@ import { clock } from "./format.js";
 
 const HEIGHT = 132;
 const LEFT = 58;
-const RIGHT = 18;
+const RIGHT = 26;
 const TOP = 6;
 const BOTTOM = 20;
 /** Between samples that are farther apart, no line is drawn: nothing is known of that time. */

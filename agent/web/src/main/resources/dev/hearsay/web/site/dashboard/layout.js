@@ -69,7 +69,7 @@ export function groupsOf(members, tag) {
 export function inGroups(groups, pack) {
   const circles = groups
     .filter((group) => group.names.length > 0)
-    .map((group) => ({ ...group, r: radiusOf(group.names.length) + (groups.length > 1 ? 1.3 : 0.6), x: 0, y: 0 }));
+    .map((group) => ({ ...group, r: radiusOf(group.names.length) + (groups.length > 1 ? 1.3 : Math.min(0.6, 0.2 + group.names.length / 50)), x: 0, y: 0 }));
   if (circles.length > 1) {
     pack(circles);
   }

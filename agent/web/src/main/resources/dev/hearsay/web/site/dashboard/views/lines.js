@@ -71,9 +71,7 @@ function sentence(event) {
         " ",
         memberLink(news.member.name),
         ` ${happened(news)}`,
-        news.by === "" ? null : news.kind === "suspected" ? " by " : " (",
-        news.by === "" ? null : news.kind === "suspected" ? memberLink(news.by) : shown(news.by),
-        news.by === "" || news.kind === "suspected" ? null : ")",
+        news.by === "" ? null : cause(news),
       ];
     case "user":
       return [badge("event"), shown(news.name), payload(news)];
@@ -95,6 +93,12 @@ function sentence(event) {
     default:
       return [badge(event.kind)];
   }
+}
+
+/** Who accused the member, or the address that claims its name. */
+function cause({ kind, by }) {
+  const words = { suspected: " by ", failed: ", according to " }[kind];
+  return words === undefined ? [" (", shown(by), ")"] : [words, memberLink(by)];
 }
 
 function badge(text) {

@@ -255,7 +255,7 @@ export class MemberMap {
     const state = this.#app.state;
     const member = this.marked === null ? undefined : state.members.get(this.marked);
     if (member === undefined) {
-      setText(this.detail, state.members.size > 0 ? "Hover over a member to see its name; click for details." : "");
+      setText(this.detail, state.members.size > 0 ? "Choose a member to see its details." : "");
     } else {
       const rtt = roundTrip(state, ownName(state), member.name);
       const words = [

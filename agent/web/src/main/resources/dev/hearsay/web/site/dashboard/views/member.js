@@ -223,7 +223,7 @@ function drawRoundTrips(state, parts, name) {
     parts.rttNote,
     error === undefined
       ? "Its coordinate is not known yet."
-      : `${fromHere}Estimated from coordinates; the member puts the error of its own at ${Math.round(error * 100)} %.`,
+      : `${fromHere}Estimated from network coordinates. This member’s coordinate has an error of about ${Math.round(error * 100)} %.`,
   );
 }
 

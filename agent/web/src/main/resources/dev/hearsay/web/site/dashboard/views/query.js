@@ -168,7 +168,7 @@ function resultsCard() {
       el(
         "tr",
         {},
-        ["After", "Member", "Answer"].map((title) => el("th", { scope: "col" }, title)),
+        ["Shown after", "Member", "Answer"].map((title) => el("th", { scope: "col" }, title)),
       ),
     ),
     rows,

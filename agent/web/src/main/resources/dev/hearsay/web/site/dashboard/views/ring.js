@@ -85,7 +85,7 @@ export class Ring {
     this.#detail.textContent =
       this.#moves.changes[0]?.moved > 0
         ? "Raised parts moved in the latest change. The inner band shows their former owners."
-        : "Each colour is an owner. Hover over the ring to see a partition.";
+        : "Each color is an owner. Hover over the ring to see a partition.";
   }
 
   #point(event) {

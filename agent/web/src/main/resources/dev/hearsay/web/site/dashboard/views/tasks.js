@@ -94,7 +94,7 @@ function draw(parts, view) {
   if (board === null) {
     return;
   }
-  const nobody = el("li", { class: "quiet", "data-key": "" }, "None is here. An assistant joins through ", el("code", {}, "hearsay mcp"), ", or through an agent with ", el("code", {}, "-mcp=on"), ".");
+  const nobody = el("li", { class: "quiet", "data-key": "" }, "None is here. An assistant joins through ", el("code", {}, "hearsay mcp"), ", or through an agent with ", el("code", { class: "flag" }, "-mcp=on"), ".");
   showRows(parts.assistants, board.assistants.length > 0 ? board.assistants.map((one) => assistantRow(one, board, view.search !== "")) : [nobody]);
   parts.texts.forEach((one) => one.draw());
   for (const { name, none } of STAGES) {
