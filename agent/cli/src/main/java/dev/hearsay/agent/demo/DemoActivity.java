@@ -21,6 +21,10 @@ final class DemoActivity {
 
     private final List<DemoAgent> agents;
     private final DemoAgent leaver;
+    private boolean registered;
+
+    /** The last version that was deployed. A gap in the dashboard's list would look like a lost event. */
+    private int version = 2;
 
     DemoActivity(List<DemoAgent> agents) {
         this.agents = agents;
@@ -50,9 +54,14 @@ final class DemoActivity {
         } else if (beat % BEATS == 0) {
             leaver.freeze(FREEZE_SECONDS.get((beat / BEATS - 1) % FREEZE_SECONDS.size()));
         } else if (beat % 3 == 0) {
-            actor.fire("deploy", "v" + (2 + beat / 3));
+            actor.fire("deploy", "v" + ++version);
         } else {
             DemoApplication.count(actor);
+        }
+        if (beat > RETURN && !registered) {
+            // This fails until the agent has started.
+            DemoApplication.register(leaver);
+            registered = true;
         }
     }
 }

@@ -150,6 +150,12 @@ class DemoTest {
                             () -> !assertDoesNotThrow(() -> n2.members("n3", status, Map.of()))
                                     .isEmpty());
                 }
+                Await.until(
+                        "n3 offers its instance again",
+                        BOUND,
+                        () -> assertDoesNotThrow(() -> n2.services().instances("web"))
+                                        .size()
+                                == 3);
             }
         } finally {
             demo.destroy();
