@@ -39,7 +39,7 @@ final class Markdown {
             .sanitizeUrls(true)
             .attributeProviderFactory(context -> (node, tag, attributes) -> reachable(node, tag, attributes))
             .attributeProviderFactory(context -> new StackedTables())
-            .attributeProviderFactory(context -> (node, tag, attributes) -> markFlag(node, attributes))
+            .nodeRendererFactory(context -> new InlineCode(context.getWriter()))
             .build();
 
     private Markdown() {}
@@ -120,13 +120,6 @@ final class Markdown {
         boolean code = tag.equals("pre") && (node instanceof FencedCodeBlock || node instanceof IndentedCodeBlock);
         if (code || node instanceof TableBlock) {
             attributes.put("tabindex", "0");
-        }
-    }
-
-    /** A browser would otherwise break the line after a flag's dash. */
-    private static void markFlag(Node node, Map<String, String> attributes) {
-        if (node instanceof Code code && code.getLiteral().matches("-\\S{1,30}")) {
-            attributes.put("class", "flag");
         }
     }
 

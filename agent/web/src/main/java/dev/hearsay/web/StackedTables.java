@@ -30,7 +30,8 @@ final class StackedTables implements AttributeProvider {
         } else if (node instanceof TableCell && column < headings.size()) {
             String heading = headings.get(column++);
             if (!heading.isEmpty()) {
-                attributes.put("data-label", heading);
+                // A heading such as "hearsay." is the beginning of each name below it.
+                attributes.put("data-label", heading.endsWith(".") ? heading : heading + ":");
             }
         }
     }

@@ -27,8 +27,21 @@ class ManualTest {
     @Test
     void onlyATableOfSentencesIsStackedAndLabelled() {
         String table = "| key | meaning |\n|---|---|\n| a | ";
-        assertHas(guide(table + "word ".repeat(20) + "|\n"), "class=\"stacked\"", "<td data-label=\"meaning\">word");
+        assertHas(guide(table + "word ".repeat(20) + "|\n"), "class=\"stacked\"", "<td data-label=\"meaning:\">word");
         assertHas(guide(table + "1 |\n"), "<table tabindex=\"0\">", "<td>1</td>");
+    }
+
+    @Test
+    void aHeadingThatBeginsTheNamesBelowItGetsNoColon() {
+        assertHas(guide("| `hearsay.` |\n|---|\n| " + "word ".repeat(20) + "|\n"), "<td data-label=\"hearsay.\">word");
+    }
+
+    @Test
+    void inlineCodeWrapsAtSpacesAndOnlyALongNameAtItsJoints() {
+        assertHas(
+                guide("`run -set a.b<c` `management.endpoint.health.someProbes=false`"),
+                "<code>run <span class=\"whole\">-set</span> a.b&lt;c</code>",
+                "<code>management.<wbr>endpoint.<wbr>health.<wbr>some<wbr>Probes=<wbr>false</code>");
     }
 
     @Test

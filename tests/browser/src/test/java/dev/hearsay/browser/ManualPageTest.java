@@ -99,6 +99,26 @@ class ManualPageTest {
         browser.accessible("a guide").fits().picture("manual");
     }
 
+    @ParameterizedTest
+    @CsvSource({"docs/build/spring.html", "docs/reference/settings.html", "docs/reference/configuration.html"})
+    void aPhoneBreaksNamesOnlyAtTheirJoints(String page) {
+        browser.size(360, 740).open(server.page(page)).fits();
+        assertEquals(List.of(), browser.run("""
+                const broken = [];
+                for (const code of document.querySelectorAll(":not(pre) > code")) {
+                  const texts = document.createTreeWalker(code, NodeFilter.SHOW_TEXT);
+                  while (texts.nextNode()) {
+                    for (const { 0: word, index } of texts.currentNode.data.matchAll(/-?\\w+/g)) {
+                      const range = new Range();
+                      range.setStart(texts.currentNode, index + (word[0] === "-" && index > 0 ? 1 : 0));
+                      range.setEnd(texts.currentNode, index + word.length);
+                      if (range.getClientRects().length > 1) broken.push(code.textContent);
+                    }
+                  }
+                }
+                return broken"""));
+    }
+
     private Chromium search(String words) {
         return browser.type("#search-field", words).says("#search-status", words);
     }
