@@ -83,7 +83,7 @@ class LabPageTest {
     @Test
     void aRumorReachesAllAndTimeCanBeTurnedBack() throws IOException {
         ready("#protocol=push&n=1000&fanout=3&interval=200&latency=50&seed=5");
-        browser.run("const s = document.querySelector('#speed'); s.value = 60; s.dispatchEvent(new Event('input'))");
+        speedUp();
         browser.click("#play").until("all have heard", ALL_HEARD).until("it is over", OVER);
         String hash = figure("hash");
         browser.picture("lab-push").click("#rewind").says("#status", "1 of 1,000");
@@ -295,8 +295,9 @@ class LabPageTest {
                 .orElseThrow();
         String[] parts = row.split("\\*\\*", -1);
         ready("");
-        browser.click("#example-server")
-                .says("[data-figure=all] td:first-of-type", parts[1])
+        browser.click("#example-server").says("[data-side=a] .finish", parts[1]);
+        speedUp();
+        browser.says("[data-figure=all] td:first-of-type", parts[1])
                 .says("[data-figure=all] td:last-of-type", parts[3])
                 .says(
                         "#status",
@@ -350,6 +351,10 @@ class LabPageTest {
         browser.accessible("the strangers").fits();
         browser.click("[data-control=another]").says("[data-role=status]", "strangers connect");
         browser.size(390, 844).fits().size(1280, 900);
+    }
+
+    private void speedUp() {
+        browser.run("const s = document.querySelector('#speed'); s.value = 60; s.dispatchEvent(new Event('input'))");
     }
 
     private void ready(String link) {
