@@ -1,5 +1,6 @@
 package dev.hearsay.boot;
 
+import static dev.hearsay.api.partition.Partitions.HOLDS_TAG;
 import static dev.hearsay.boot.Fixtures.eventually;
 import static dev.hearsay.boot.Fixtures.node;
 import static dev.hearsay.boot.Fixtures.port;
@@ -13,7 +14,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
@@ -49,6 +55,31 @@ class BootProbesTest {
             eventually(() ->
                     assertThat(status(context, "/actuator/health/readiness")).isEqualTo(200));
             assertThat(status(context, "/actuator/health")).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/actuator/health/readiness", "/readyz"})
+    void a_probe_that_fails_makes_the_member_unready_before_the_next_check(
+            String path, Applications applications, @TempDir Path folder) throws Exception {
+        Path disk = Files.createDirectory(folder.resolve("disk"));
+        try (var context = applications.start(
+                "management.health.diskspace.path=" + disk,
+                "management.endpoint.health.group.readiness.include=diskSpace",
+                "management.endpoint.health.group.readiness.additional-path=server:/readyz",
+                "hearsay.registration.readiness-interval=10m")) {
+            var unused = node(context)
+                    .entities("lot", key -> key)
+                    .onRequest(Fixtures.text("read"), (lot, nothing) -> lot)
+                    .build();
+            assertThat(status(context, path)).isEqualTo(200);
+            eventually(() -> assertThat(node(context).self().tags()).containsEntry(HOLDS_TAG, "entity.lot"));
+
+            Files.delete(disk);
+
+            assertThat(status(context, path)).isEqualTo(503);
+            eventually(
+                    () -> assertThat(node(context).self().tags().get(HOLDS_TAG)).startsWith("!unready"));
         }
     }
 

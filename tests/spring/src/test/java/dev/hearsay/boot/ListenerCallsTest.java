@@ -51,12 +51,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.ParameterizedTypeReference;
-import org.springframework.integration.transaction.PseudoTransactionManager;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
-import org.springframework.transaction.annotation.EnableTransactionManagement;
-import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -81,8 +77,7 @@ class ListenerCallsTest {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableAsync
-    @EnableTransactionManagement
-    @Import({Results.class, Advised.class, Inheriting.class, Stopped.class, PseudoTransactionManager.class})
+    @Import({Results.class, Advised.class, Inheriting.class, Stopped.class})
     static class App {
         @Bean
         Partitions partitions(Cluster cluster) {
@@ -211,14 +206,6 @@ class ListenerCallsTest {
             assertThat(Thread.currentThread().getName()).doesNotStartWith("hearsay");
             return CompletableFuture.completedFuture(request.payload());
         }
-
-        @Transactional
-        @HearsayListener("transactional")
-        Price transactional(Request<Price> request) {
-            assertThat(TransactionSynchronizationManager.isActualTransactionActive())
-                    .isTrue();
-            return request.payload();
-        }
     }
 
     abstract static class Generic<T> {
@@ -264,7 +251,7 @@ class ListenerCallsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"value", "optional", "mono", "stage", "future", "async", "transactional"})
+    @ValueSource(strings = {"value", "optional", "mono", "stage", "future", "async"})
     void each_kind_of_result_becomes_the_reply(String name) {
         assertThat(ask(caller.getBean(HearsayCodecs.class).request(name, Price.class, Price.class), TEA))
                 .isEqualTo(TEA);

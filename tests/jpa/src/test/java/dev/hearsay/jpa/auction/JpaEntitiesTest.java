@@ -7,10 +7,15 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.entity.StaleEntityException;
+import dev.hearsay.api.message.Refusal;
+import dev.hearsay.api.message.RefusedException;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestInterceptor;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.jpa.Database;
+import dev.hearsay.spring.HearsayListener;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -39,6 +44,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
+import org.springframework.transaction.annotation.Transactional;
 
 /** What the guide of entities shows for JPA and Spring Security. */
 @Tag("slow")
@@ -64,6 +70,23 @@ class JpaEntitiesTest {
         @PreAuthorize("hasRole('AUDITOR')")
         public String auditor() {
             return SecurityContextHolder.getContext().getAuthentication().getName();
+        }
+    }
+
+    static class Clerk {
+        @PersistenceContext
+        EntityManager rows;
+
+        @Transactional
+        @HearsayListener("reprice")
+        String reprice(Request<String> request) {
+            Lot lot = rows.find(Lot.class, "d");
+            lot.price = Long.parseLong(request.payload());
+            rows.flush();
+            if (lot.price < 0) {
+                throw new Refusal("negative", "a price must not be negative");
+            }
+            return "";
         }
     }
 
@@ -98,7 +121,7 @@ class JpaEntitiesTest {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableMethodSecurity
-    @Import({PassUser.class, Office.class})
+    @Import({PassUser.class, Office.class, Clerk.class})
     static class App {
         @Bean
         Entities<Auction> lots(Cluster cluster, LotRepository rows, Office office) {
@@ -127,7 +150,7 @@ class JpaEntitiesTest {
     static void start(Database database) {
         sql = database.sql();
         sql.execute("CREATE TABLE lot (id text PRIMARY KEY, version bigint DEFAULT 0, price bigint DEFAULT 0)");
-        sql.execute("INSERT INTO lot VALUES ('a'), ('b'), ('c')");
+        sql.execute("INSERT INTO lot VALUES ('a'), ('b'), ('c'), ('d')");
         instance = SpringApplication.run(
                 App.class,
                 "--spring.main.web-application-type=none",
@@ -161,6 +184,20 @@ class JpaEntitiesTest {
         sql.update("UPDATE lot SET price = 100 WHERE id = 'b'");
         lots.drop("b").join();
         assertThat(ask("b", READ)).isEqualTo("100");
+    }
+
+    @Test
+    void aTransactionalListenerCommitsBeforeItsReplyAndRollsBackARefusal() {
+        Cluster cluster = instance.getBean(Cluster.class);
+        Function<String, String> reprice =
+                price -> cluster.request(cluster.self().name(), request("reprice"), price)
+                        .join();
+
+        assertThat(reprice.apply("7")).isEmpty();
+        assertThatThrownBy(() -> reprice.apply("-1")).hasCauseInstanceOf(RefusedException.class);
+
+        assertThat(sql.queryForObject("SELECT price FROM lot WHERE id = 'd'", Long.class))
+                .isEqualTo(7);
     }
 
     @Test

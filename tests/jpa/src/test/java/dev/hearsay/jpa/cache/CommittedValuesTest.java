@@ -6,14 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.cache.spring.HearsayCacheManager;
 import dev.hearsay.jpa.Database;
 import dev.hearsay.jpa.cache.Shop.Annotated;
 import dev.hearsay.jpa.cache.Shop.AnnotatedAndTransactional;
 import dev.hearsay.jpa.cache.Shop.Transaction;
+import jakarta.persistence.EntityManager;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.sql.Connection;
@@ -41,12 +47,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -399,6 +407,29 @@ class CommittedValuesTest {
         assertThat(inWebRequest(() -> row.read(0))).isEqualTo(String.valueOf(NEW));
         // The eviction comes twice: for the writer's confirmation, and in its heartbeat.
         patiently().until(() -> inWebRequest(() -> row.read(0)).equals(String.valueOf(NEW)) && row.isCached(0));
+    }
+
+    /** Stands for another provider, or a Hibernate whose methods have changed. */
+    @Test
+    void aSessionThatCannotBeReadIsReportedOnceAndStillCaches() {
+        Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.cache.spring.HibernateSessions");
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.WARN);
+        var session = (EntityManager) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {EntityManager.class}, (proxy, method, arguments) -> proxy);
+        List<Row> rows = List.of(new Row(), new Row());
+
+        TransactionSynchronizationManager.bindResource(this, new EntityManagerHolder(session));
+        try {
+            rows.forEach(row -> annotated(0).load(row.cache, row.id, row::stored));
+        } finally {
+            TransactionSynchronizationManager.unbindResource(this);
+        }
+
+        assertThat(lines.list).singleElement().asString().contains("cannot read this JPA session");
+        assertThat(rows).allMatch(row -> row.isCached(0));
     }
 
     /** A call that stores the price which the thread's session has. */
