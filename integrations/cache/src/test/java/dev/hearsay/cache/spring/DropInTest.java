@@ -44,9 +44,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Sort;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.MimeType;
 import reactor.core.publisher.Mono;
@@ -57,7 +55,7 @@ class DropInTest {
     private final SimulatedClusters sim =
             SimulatedClusters.of(2).seed(1).together().start();
     private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
-    private final TransactionTemplate transaction = new TransactionTemplate(new EmptyTransactions());
+    private final TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(new Database()));
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -76,22 +74,6 @@ class DropInTest {
 
         @CacheEvict("orders")
         public void changed(String customer, Pageable page) {}
-    }
-
-    private static class EmptyTransactions extends AbstractPlatformTransactionManager {
-        @Override
-        protected Object doGetTransaction() {
-            return new Object();
-        }
-
-        @Override
-        protected void doBegin(Object transaction, TransactionDefinition definition) {}
-
-        @Override
-        protected void doCommit(DefaultTransactionStatus status) {}
-
-        @Override
-        protected void doRollback(DefaultTransactionStatus status) {}
     }
 
     private CacheManager start(Map<String, Object> properties, Class<?>... beans) {

@@ -11,7 +11,6 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionSystemException;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Snapshots, failed commits and shutdowns, on two simulated instances. Instance 0 runs the transactions. */
@@ -33,31 +32,8 @@ class TransactionsTest {
     private final GenericApplicationContext context = new GenericApplicationContext();
     private final List<HearsayCacheManager> managers = new ArrayList<>();
     private final Database database = new Database();
-    private final TransactionTemplate transaction = new TransactionTemplate(database);
-
-    private static final class Database extends AbstractPlatformTransactionManager {
-        private static final long serialVersionUID = 1;
-
-        private @Nullable RuntimeException commitFailure;
-
-        @Override
-        protected Object doGetTransaction() {
-            return new Object();
-        }
-
-        @Override
-        protected void doBegin(Object transaction, TransactionDefinition definition) {}
-
-        @Override
-        protected void doCommit(DefaultTransactionStatus status) {
-            if (commitFailure != null) {
-                throw commitFailure;
-            }
-        }
-
-        @Override
-        protected void doRollback(DefaultTransactionStatus status) {}
-    }
+    private final JdbcTransactionManager manager = new JdbcTransactionManager(database);
+    private final TransactionTemplate transaction = new TransactionTemplate(manager);
 
     @BeforeEach
     void start() {
@@ -66,7 +42,8 @@ class TransactionsTest {
                     .scheduler(sim.scheduler(node), () -> sim.now().toNanos())));
         }
         context.registerBean(HearsayCacheManager.class, () -> managers.get(0));
-        context.registerBean(Database.class, () -> database);
+        context.registerBean(JdbcTransactionManager.class, () -> manager);
+        transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         context.refresh();
         sim.run(ofSeconds(3));
     }
@@ -88,7 +65,6 @@ class TransactionsTest {
     @CsvSource({"0,evict,put", "0,clear,get", "1,evict,get", "1,evict,retrieve", "1,clear,putIfAbsent"})
     void aSnapshotFromBeforeAnInvalidationFillsNothing(int writer, String write, String fill) {
         transaction.executeWithoutResult(reader -> {
-            // A manager that finds no transaction of its own suspends the running one.
             transaction.executeWithoutResult(other -> {
                 if (write.equals("evict")) {
                     prices(writer).evict("tea");
@@ -133,10 +109,15 @@ class TransactionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFailedCommitIsEvictedAgainForAMinute(boolean reportedAsRollback) {
-        database.commitFailure =
-                reportedAsRollback ? new IllegalStateException("timeout") : new TransactionSystemException("timeout");
+        database.commitsTimeOut = true;
+        if (!reportedAsRollback) {
+            // Spring rolls back after an exception that it can translate, and otherwise reports an unknown outcome.
+            manager.setExceptionTranslator((task, sql, cause) -> null);
+        }
+        Class<? extends RuntimeException> failure =
+                reportedAsRollback ? QueryTimeoutException.class : TransactionSystemException.class;
         assertThrows(
-                RuntimeException.class,
+                failure,
                 () -> transaction.executeWithoutResult(status -> prices(0).evict("tea")));
         for (int seconds = 0; seconds <= 70; seconds += 5) {
             sim.run(ofMillis(50));
