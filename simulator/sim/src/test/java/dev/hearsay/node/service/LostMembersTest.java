@@ -206,6 +206,17 @@ class LostMembersTest {
     }
 
     @Test
+    void aMemberThatJoinsBeforeTheLossReachesHalfIsToldAgain() {
+        start(5, 5);
+        pool.await(pool.terminate(1), ofMinutes(1));
+        pool.run(ofSeconds(20)).crash(5).crash(6).crash(7);
+        pool.await(() -> caller.liveMembers().size() == 6, ofMinutes(1));
+        restartBeside(1, 0);
+        pool.crash(8).crash(9).run(ofMinutes(1));
+        assertEquals(names(far), inJava("web"));
+    }
+
+    @Test
     void aNewcomerOnTheLargerSideDropsTheOtherSide() {
         start(3, 2);
         lose(Loss.DROPPED).run(ofMinutes(1)).crash(0);
