@@ -8,7 +8,7 @@ package dev.hearsay.bench.scale;
 enum Figure {
     START_SECONDS("cold start: all list all, s"),
     START_CPU("cold start: CPU, ms"),
-    START_PAYLOAD("cold start: payload, kB", 250),
+    START_PAYLOAD("cold start: payload, kB", 150),
     REST_CPU("at rest: CPU, millicores"),
     REST_PAYLOAD("at rest: payload, B/s", 150),
     REST_BYTES("at rest: with headers, B/s", 250),
@@ -23,7 +23,7 @@ enum Figure {
     UPDATE_SECONDS("update: duration, s"),
     UPDATE_SHUTDOWN_SECONDS("update: longest shutdown, s"),
     UPDATE_CPU("update: CPU, ms"),
-    UPDATE_PAYLOAD("update: payload, kB"),
+    UPDATE_PAYLOAD("update: payload, kB", 180),
     FALSE_FAILURES("members that declared a healthy one failed", 0),
     PAUSES("pauses of 250 ms or more");
 
