@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * One member's silence. {@link Absences} states the rule.
  *
  * <p>A replacement may have any name, so the rule counts members. The <i>former size</i> is that of the cluster when the
- * silence began. Later signs of the same silence can only lower it, because whoever has joined in between is a
+ * silence began, including the members that were missing then. Later signs of the same silence can only lower it, because whoever has joined in between is a
  * replacement.
  *
  * @param sign the latest sign of the silence

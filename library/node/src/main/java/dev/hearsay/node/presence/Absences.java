@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A failed member is <i>missing</i> until the cluster has its former size again, and <i>replaced</i> once that size has
  * lasted for 30 s. Members that fall silent within a margin of each other, without having announced a stop, are one
  * <i>loss</i>. A loss is <i>in doubt</i> while its missing and suspected members are at least half of the cluster that
- * it began in, or while nobody answers. A member that is given up counts towards neither size.
+ * it began in. If nobody answers at all, so is a loss that is still going on. A member that is given up counts towards neither size.
  */
 final class Absences {
     /** How long before a failure a rollout may have started the replacement: a start and a grace period. A guess. */
