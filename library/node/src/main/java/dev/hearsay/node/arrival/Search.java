@@ -30,7 +30,7 @@ final class Search {
     /** After so long without progress, a merge is given up. A guess that leaves room to resume it several times. */
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /** The pause between surveys is a thirty-second of the search so far, within these bounds. */
+    /** The pause between surveys is a share of the search so far, within these bounds. */
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -116,7 +116,9 @@ final class Search {
                     TimeUnit.NANOSECONDS.toSeconds(age),
                     readiness.reason().replaceAll("\\p{Cc}+", " "));
         }
-        long pause = Math.max(Math.max(MIN_PAUSE_NANOS, asked * QUESTION_NANOS), Math.min(age / 32, MAX_PAUSE_NANOS));
+        // Latecomers are many, and no bootstrap waits for them.
+        long share = age / (survey.isLatecomer() ? 32 : 64);
+        long pause = Math.max(Math.max(MIN_PAUSE_NANOS, asked * QUESTION_NANOS), Math.min(share, MAX_PAUSE_NANOS));
         if (remainingNanos > 0) {
             joins.askBetweenRounds();
             if (survey.answers().stream().allMatch(answer -> answer.status() == Kind.FOUNDING) && apart) {

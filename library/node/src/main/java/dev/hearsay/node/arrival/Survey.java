@@ -131,6 +131,10 @@ final class Survey {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    boolean isLatecomer() {
+        return latecomer;
+    }
+
     /** Puts off the widening by that time. */
     void postpone(long nanos) {
         metAt = Math.min(metAt + nanos, loop.nanoTime());
