@@ -70,7 +70,7 @@ export default {
   "few.done": "All {n} have heard, and nobody was in charge.",
 
   "center.title": "Faster than a server",
-  "center.text": "Now 1,000 members. A server sends every copy itself, at 10 ms each. With gossip, each member that hears becomes another sender. Here it waits 200 ms, and tells three.",
+  "center.text": "Now 1,000 members. A server sends every copy itself, at 10 ms each. With gossip, each member that hears becomes another sender. Here each tells three others, in rounds of 200 ms.",
   "center.text2": "The wasted messages buy safety: a rumor outlives the member that started it.",
   "center.crash": "Crash the first sender",
   "center.gossip": "Gossip",
@@ -106,7 +106,7 @@ export default {
   "modes.title": "To reach the last few, pull",
   "modes.text": "So far, members have pushed: those who know tell others at random. That ends slowly. When nine in ten know and tell one each, the rest can only wait to be picked, and a round misses over a third of them.",
   "modes.text2": "With pull, each member asks someone at random. When nine in ten know, nine in ten questions find the news, and the odds keep rising. The price is asking when nothing is new. Push-pull does both.",
-  "modes.note": "Compare the red ends of the bars. Pull’s early lead has another cause: a member answers as soon as it knows, but pushes only in its next round.",
+  "modes.note": "When all are done, compare the red ends of the bars. Pull also starts faster here, because a member answers as soon as it knows, but pushes only in its next round.",
   "modes.ofpush": "Push",
   "modes.ofpull": "Pull",
   "modes.ofboth": "Push-pull",
@@ -165,7 +165,7 @@ export default {
 
   "split.title": "Split, and merge again",
   "split.text": "Each member has its own copy of a counter. When the network splits, both sides keep counting, and they disagree.",
-  "split.text2": "A member raises only its own share, and reads the sum of all shares. So when the sides meet, anti-entropy merges them, and no addition is lost or counted twice. This is a conflict-free replicated data type (CRDT).",
+  "split.text2": "Each member counts its own additions, its share, and shows the sum of all shares that it knows. So when the sides meet, anti-entropy merges them, and no addition is lost or counted twice. This is a conflict-free replicated data type (CRDT).",
   "split.cut": "Split the network",
   "split.heal": "Heal the network",
   "split.addleft": "+1 left",
