@@ -5,6 +5,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.Timer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,9 +50,10 @@ public final class Suspicions {
         this.node = node;
         this.membership = membership;
         this.catchUp = new CatchUp(node, doubts);
-        this.verdicts = new Verdicts(node, membership, rumors, doubts, () -> prober);
-        this.countdown = new Countdown(node, rumors, doubts, verdicts, () -> prober);
-        SecondOpinions opinions = new SecondOpinions(node, doubts, countdown, () -> prober);
+        Supplier<Prober> detector = () -> prober;
+        this.verdicts = new Verdicts(node, membership, rumors, doubts, detector);
+        this.countdown = new Countdown(node, rumors, doubts, verdicts, detector);
+        SecondOpinions opinions = new SecondOpinions(node, doubts, countdown, detector);
         this.accusations = new Accusations(node, membership, rumors, doubts, countdown, opinions, catchUp);
     }
 

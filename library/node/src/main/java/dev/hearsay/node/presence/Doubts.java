@@ -5,6 +5,7 @@ import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -16,7 +17,7 @@ final class Doubts {
     private final long marginNanos;
     private final Runnable onChange;
     private volatile Doubt present = Doubt.NONE;
-    private Runnable cancelReview = () -> {};
+    private @Nullable Runnable cancelReview;
     private boolean holds;
     private boolean nobodyAnswers;
 
@@ -55,7 +56,9 @@ final class Doubts {
                 holds && (nobodyAnswers || suspects.size() >= loop.snapshot().live() - 1);
         boolean several = present.fromSeveral() || doubted.values().stream().anyMatch(size -> size > 2);
         set(new Doubt(members, unlisted, alone, several));
-        cancelReview.run();
+        if (cancelReview != null) {
+            cancelReview.run();
+        }
         cancelReview = loop.schedule(this::onMargin, marginNanos);
         // A member that is alone reports cut_off instead.
         if (holds && !alone) {
