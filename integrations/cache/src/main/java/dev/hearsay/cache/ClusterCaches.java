@@ -11,9 +11,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.StateChange;
-import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
-import dev.hearsay.api.internal.DeferredJoin.Unheld;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -114,8 +112,8 @@ public final class ClusterCaches implements AutoCloseable {
         }
         onClose.push(() -> open.put(group.name(), false));
         startReporter();
-        onClose.push(cluster.state().watch((StateListener & Unheld) this::onChange)::close);
-        onClose.push(cluster.listen((Cluster.Listener & Unheld) this::onMember)::close);
+        onClose.push(cluster.state().watch(this::onChange)::close);
+        onClose.push(cluster.listen(this::onMember)::close);
         onClose.push(cluster.beforeLeave(publisher::retire)::close);
         onClose.push(local::close);
         onClose.push(publisher::close);

@@ -9,7 +9,6 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.UserEvent;
-import dev.hearsay.api.internal.DeferredJoin.Unheld;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.topic.Gap;
@@ -30,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The subscription of one {@link HearsayListener} method. It may begin before the bean exists. */
-final class ListenerMethod implements Cluster.Listener, StateListener, Unheld {
+final class ListenerMethod implements Cluster.Listener, StateListener {
     private static final Logger log = LoggerFactory.getLogger(ListenerMethod.class);
     private static final Set<Class<?>> EVENTS = Set.of(
             MemberEvent.class,
@@ -240,7 +239,7 @@ final class ListenerMethod implements Cluster.Listener, StateListener, Unheld {
         return requireNonNull(target);
     }
 
-    private final class Subscriber implements TopicListener<byte[]>, Unheld {
+    private final class Subscriber implements TopicListener<byte[]> {
         private final String topic;
 
         Subscriber(String topic) {

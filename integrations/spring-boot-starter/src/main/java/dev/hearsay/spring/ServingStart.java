@@ -94,7 +94,7 @@ final class ServingStart extends LifecycleStep implements InstantiationAwareBean
     public void onEarlyWork() {
         if (!warned.getAndSet(true)) {
             log.warn(
-                    "A handler, listener or job runs before all beans exist, because a constructor here or at another instance waits for it."
+                    "A handler, job or leader runs before all beans exist, because a constructor here or at another instance waits for it."
                             + " Spring ignores its events and cache annotations. Move the wait into an ApplicationRunner");
         }
     }

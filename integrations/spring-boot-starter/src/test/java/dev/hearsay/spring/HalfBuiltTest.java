@@ -73,9 +73,6 @@ class HalfBuiltTest {
                     .onRequest(WORK, request -> reply(ran, "partition"))
                     .build();
             cluster.onRequest(WORK, request -> reply(ran, "request"));
-            cluster.topic("news").subscribe(message -> ran.accept("subscribe"));
-            cluster.listen(event -> ran.accept("listen"));
-            cluster.lifecycle().watch(phase -> ran.accept("watch"));
             String own = cluster.self().name();
             cluster.leases().withClaims().every("job of " + own, Duration.ofHours(1), claim -> ran.accept("job"));
             cluster.leases().withClaims().lead("lead of " + own, claim -> ran.accept("leader"));
@@ -235,9 +232,6 @@ class HalfBuiltTest {
                             "request",
                             "job",
                             "leader",
-                            "subscribe",
-                            "listen",
-                            "watch",
                             "topic listener",
                             "request listener");
         });
@@ -245,11 +239,11 @@ class HalfBuiltTest {
 
     /** The constructor holds its lock for a while, and waits for the member to grant it again. */
     @Test
-    void a_constructor_that_waits_for_its_member_gets_no_callbacks() {
+    void a_constructor_that_waits_for_its_member_starts_no_leader() {
         Effects effects = new Effects();
         Consumer<Work> constructor = work -> {
             var lock = work.cluster.leases().claim("migration").join();
-            work.cluster.lifecycle().watch(phase -> effects.run("own watch"));
+            work.cluster.leases().withClaims().lead("own lead", claim -> effects.run("own leader"));
             CompletableFuture.delayedExecutor(2, SECONDS).execute(lock::close);
             work.cluster.leases().claim("migration").join().close();
         };
@@ -257,7 +251,28 @@ class HalfBuiltTest {
         start("app", Ports.free(), "", new Script(effects, constructor, work -> {}))
                 .join();
 
-        await().atMost(PATIENCE).until(() -> effects.heard.contains("own watch"));
+        await().atMost(PATIENCE).until(() -> effects.heard.contains("own leader"));
+    }
+
+    /** The constructor stays busy, so nothing suggests that it waits for them. */
+    @Test
+    void listeners_that_a_bean_registers_itself_run_at_once() {
+        Consumer<Work> constructor = work -> {
+            Set<String> ran = ConcurrentHashMap.newKeySet();
+            var news = work.cluster.topic("own news", Codec.TEXT);
+            work.cluster.listen(event -> ran.add("listen"));
+            work.cluster.lifecycle().watch(phase -> ran.add("watch"));
+            news.subscribe(message -> ran.add("subscribe"));
+            news.publish("hello").join();
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            while (ran.size() < 3 && System.nanoTime() - deadline < 0) {
+                Thread.onSpinWait();
+            }
+            assertThat(ran).containsOnly("listen", "watch", "subscribe");
+        };
+
+        start("app", Ports.free(), "", new Script(new Effects(), constructor, work -> {}))
+                .join();
     }
 
     @ParameterizedTest
@@ -275,14 +290,13 @@ class HalfBuiltTest {
             var leases = work.cluster.leases().withClaims();
             leases.every("own job", Duration.ofHours(1), claim -> ran.add("job"));
             leases.lead("own lead", claim -> ran.add("leader"));
-            work.cluster.lifecycle().watch(phase -> ran.add("watch"));
             var unusedRooms = work.cluster
                     .partitions()
                     .name("rooms")
                     .onAcquireWithoutData(partition -> ran.add("onAcquire"))
                     .build();
             work.cluster.ready().join();
-            await().atMost(PATIENCE).until(() -> ran.size() == 4);
+            await().atMost(PATIENCE).until(() -> ran.size() == 3);
             assertThat(effects.ran).as("the callbacks of other beans").isEmpty();
         };
         String seeds = hasPeer ? "127.0.0.1:" + peer.self().address().getPort() : "";

@@ -245,11 +245,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     @Override
     public Subscription listen(Listener listener) {
         return ListenerEvent.subscribe(
-                requireNonNull(listener, "listener is null"),
-                listeners,
-                context.callbacksFor(listener),
-                listenerDropped,
-                driver);
+                requireNonNull(listener, "listener is null"), listeners, callbacks, listenerDropped, driver);
     }
 
     @Override

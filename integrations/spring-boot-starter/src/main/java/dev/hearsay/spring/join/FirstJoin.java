@@ -9,12 +9,10 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.internal.BootstrapWaits;
-import dev.hearsay.api.internal.DeferredJoin.Unheld;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -182,8 +180,16 @@ public final class FirstJoin {
         sources.onBegun(true);
         follow(searched);
         progressNanos = System.nanoTime();
-        Cluster.Subscription progress = cluster.state().watch(new Progress());
-        Cluster.Subscription company = cluster.listen((Cluster.Listener & Unheld) event -> {
+        Cluster.Subscription progress = cluster.state().watch(new StateListener() {
+            @Override
+            public void onChange(StateChange change) {}
+
+            @Override
+            public void onProgress(int entries, int total, boolean all) {
+                progressNanos = System.nanoTime();
+            }
+        });
+        Cluster.Subscription company = cluster.listen(event -> {
             if (liveMembers() > 1) {
                 searched.complete(null);
             }
@@ -201,16 +207,6 @@ public final class FirstJoin {
                     liveMembers());
         });
         checkPatience(searched, all);
-    }
-
-    private final class Progress implements StateListener, Unheld {
-        @Override
-        public void onChange(StateChange change) {}
-
-        @Override
-        public void onProgress(int entries, int total, boolean all) {
-            progressNanos = System.nanoTime();
-        }
     }
 
     private void setWaits() {
@@ -231,7 +227,7 @@ public final class FirstJoin {
                     .runAfterEither(waited, () -> ready.complete(null));
             return;
         }
-        lifecycle.watch((Consumer<Lifecycle.Phase> & Unheld) phase -> {
+        lifecycle.watch(phase -> {
             if (phase == Lifecycle.Phase.READY) {
                 ready.complete(null);
             }

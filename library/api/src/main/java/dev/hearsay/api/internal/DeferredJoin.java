@@ -11,7 +11,7 @@ public interface DeferredJoin {
     /** Tells the framework of such calls until the result is closed. */
     Cluster.Subscription defer(Framework framework);
 
-    /** Keeps all work from the application, which is being built, until the result is closed or the start waits for that work. */
+    /** Keeps requests, partitions, entities and jobs from the application until the result is closed, or the start waits for them. */
     Cluster.Subscription deferServing(Start start);
 
     /**
@@ -31,9 +31,6 @@ public interface DeferredJoin {
         /** Work runs before the end of the start. */
         void onEarlyWork();
     }
-
-    /** Marks a listener that runs none of the application's code, and so does not wait for the end of a start. */
-    interface Unheld {}
 
     /** Is called on the application's threads, and never on the member's loop. */
     interface Framework {

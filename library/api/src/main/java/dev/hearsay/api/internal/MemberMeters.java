@@ -31,7 +31,7 @@ public final class MemberMeters {
                             .register(registry));
         }
         // Lasts as long as the node.
-        cluster.listen((Cluster.Listener & DeferredJoin.Unheld) event -> {
+        cluster.listen(event -> {
             Counter counter = events.get(event.kind());
             if (counter != null) {
                 counter.increment();

@@ -14,7 +14,6 @@ import org.slf4j.LoggerFactory;
  * @param failures gets the exceptions of listeners
  * @param rejections gets the calls that the executor rejects
  * @param work what a leave waits for
- * @param gate holds the events of a listener's queue
  */
 public record Callbacks(
         Executor executor,
@@ -22,11 +21,10 @@ public record Callbacks(
         Executor following,
         Failures failures,
         Rejections rejections,
-        RunningWork work,
-        Gate gate) {
+        RunningWork work) {
     /** Starts with no running work. */
     public Callbacks(Executor executor, Executor following, Failures failures, Rejections rejections) {
-        this(executor, executor, following, failures, rejections, new RunningWork(), Gate.OPEN);
+        this(executor, executor, following, failures, rejections, new RunningWork());
     }
 
     /** For executors that reject tasks only when their node has ended. */
@@ -66,22 +64,17 @@ public record Callbacks(
 
     /** Returns a copy with another executor. */
     public Callbacks withExecutor(Executor other) {
-        return new Callbacks(other, other, other, failures, rejections, work, gate);
+        return new Callbacks(other, other, other, failures, rejections, work);
     }
 
     /** Returns a copy with another executor for request handlers. */
     public Callbacks withHandlers(Executor other) {
-        return new Callbacks(executor, other, following, failures, rejections, work, gate);
+        return new Callbacks(executor, other, following, failures, rejections, work);
     }
 
     /** Returns a copy whose listeners a leave does not wait for, because their feature does. */
     public Callbacks untracked() {
-        return new Callbacks(executor, handlers, following, failures, rejections, new RunningWork(), gate);
-    }
-
-    /** Returns a copy with another gate. */
-    public Callbacks withGate(Gate other) {
-        return new Callbacks(executor, handlers, following, failures, rejections, work, other);
+        return new Callbacks(executor, handlers, following, failures, rejections, new RunningWork());
     }
 
     /** Uses one executor, and logs the exceptions of listeners. */

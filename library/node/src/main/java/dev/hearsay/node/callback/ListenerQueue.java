@@ -148,12 +148,6 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
             E event;
             long gap;
             synchronized (pending) {
-                if (pending.size() > 0 && !callbacks.gate().isOpen()) {
-                    // A leave must not wait for the end of a start that has failed.
-                    task.close();
-                    callbacks.gate().whenOpen(this::resume);
-                    return false;
-                }
                 event = pending.poll();
                 if (event == null) {
                     // The next offer starts another task.
@@ -175,11 +169,6 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
         }
         task.exit();
         return true;
-    }
-
-    private void resume() {
-        task.open();
-        schedule(callbacks.executor());
     }
 
     private long takeGap() {

@@ -2,7 +2,6 @@ package dev.hearsay.node.feature;
 
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle.Phase;
-import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.Entry;
@@ -36,13 +35,6 @@ public interface FeatureContext {
 
     /** Returns where the application's listeners run. */
     Callbacks callbacks();
-
-    /** Like {@link #callbacks}, for a listener that the application registers at this moment. It waits for {@link Serving}. */
-    default Callbacks callbacksFor(Object listener) {
-        return listener instanceof DeferredJoin.Unheld
-                ? callbacks()
-                : callbacks().withGate(lifecycle().serving().newGate());
-    }
 
     /** Returns the maker of the futures that the application gets. */
     Promises promises();

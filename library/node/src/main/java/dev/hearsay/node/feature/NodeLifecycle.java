@@ -94,7 +94,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     @Override
     public synchronized Subscription watch(Consumer<? super Phase> listener) {
         ListenerQueue<Phase> queue = new ListenerQueue<>(
-                requireNonNull(listener, "listener is null"), MAX_WAITING, context.callbacksFor(listener), () -> {});
+                requireNonNull(listener, "listener is null"), MAX_WAITING, context.callbacks(), () -> {});
         watchers.add(queue);
         queue.offer(phase);
         return () -> {

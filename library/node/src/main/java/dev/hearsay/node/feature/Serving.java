@@ -3,12 +3,12 @@ package dev.hearsay.node.feature;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.internal.DeferredJoin.Start;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.node.callback.Gate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Whether the application can take work. This is independent of the member's phase: a member may have its cluster's data
  * long before a framework has built the application. Any thread, unless stated otherwise.
  *
- * <p><b>A starting application gets only the work that a start waits for.</b> Nobody can see what a thread waits for, so the
- * evidence is the step of the start in which it stands still: the one that has registered a callback, or has sent a call.
+ * <p><b>A starting application gets only the calls, jobs and partitions that a start waits for.</b> Nobody can see what a thread waits for, so the
+ * evidence is the step of the start in which it stands still: the one that has registered a job, or has sent a call.
  * Without that evidence, the work runs only after a long wait, so that no start hangs.
+ *
+ * <p>Listeners are never held, because later beans and runners read what they write.
  */
 public final class Serving {
     /** The request that asks a caller whether its application is starting. Releases up to 0.8 have no handler, which counts as no. */
@@ -28,10 +30,10 @@ public final class Serving {
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** How long a start stands still before a callback of that step runs. A guess at the longest unrelated wait. */
+    /** How long a start stands still before a job of that step runs. A guess at the longest unrelated wait. */
     private static final long OWN_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** The same for a callback of an earlier step. A guess between a slow part of the application and a supervisor's patience. */
+    /** The same for a job of an earlier step. A guess between a slow part of the application and a supervisor's patience. */
     private static final long LATER_STEP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     /** How long a call that a start may need waits for the end of this start: half of the default timeout of a request. */
@@ -50,19 +52,16 @@ public final class Serving {
         STARTING
     }
 
-    /** How long the start has waited within one step. */
-    private record Standstill(long step, long nanos) {
-        long nanosAt(long current) {
-            return current == step ? nanos : 0;
-        }
-    }
-
     private final FeatureContext context;
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private final List<Start> starts = new CopyOnWriteArrayList<>();
-    private volatile Standstill standstill = new Standstill(0, 0);
 
-    /** The last step in which a starting member has held a call of this one. On the loop, like the next field. */
+    /** The last step in which the start has stood still, and for how long. On the loop, like the fields about calls. */
+    private long stillAt;
+
+    private long stillNanos;
+
+    /** The last step in which a starting member has held a call of this one. */
     private long callHeldAt = -1;
 
     private boolean callerHasWaited;
@@ -112,7 +111,8 @@ public final class Serving {
         if (starts.contains(start)) {
             long step = step();
             if (start.isWaiting() && step == step()) {
-                standstill = new Standstill(step, standstill.nanosAt(step) + TICK_NANOS);
+                stillNanos = (step == stillAt ? stillNanos : 0) + TICK_NANOS;
+                stillAt = step;
             }
             context.lifecycle().notifySubscribers();
             context.loop().schedule(() -> watch(start), TICK_NANOS);
@@ -131,31 +131,12 @@ public final class Serving {
         return runs;
     }
 
-    /** Returns the gate of a callback that the application registers at this moment. */
-    public Gate newGate() {
-        return isStarting() ? new StartGate(step()) : Gate.OPEN;
-    }
-
-    private final class StartGate implements Gate {
-        private final long registeredAt;
-
-        StartGate(long registeredAt) {
-            this.registeredAt = registeredAt;
-        }
-
-        @Override
-        public boolean isOpen() {
-            if (!isStarting()) {
-                return true;
-            }
-            long step = step();
-            return runsEarly(standstill.nanosAt(step) >= (step == registeredAt ? OWN_STEP_NANOS : LATER_STEP_NANOS));
-        }
-
-        @Override
-        public void whenOpen(Runnable action) {
-            context.loop().command(() -> context.lifecycle().when(this::isOpen, action));
-        }
+    /** Returns the condition, to be tested on the loop, on which a job, leader or {@code onAcquire} that is registered now may run. */
+    public BooleanSupplier mayRun() {
+        long registeredAt = step();
+        return () -> !isStarting()
+                || runsEarly(stillAt == step()
+                        && stillNanos >= (stillAt == registeredAt ? OWN_STEP_NANOS : LATER_STEP_NANOS));
     }
 
     /** On the loop: returns the answer to {@link #IS_STARTING}. Whoever asks holds a call of this member. */

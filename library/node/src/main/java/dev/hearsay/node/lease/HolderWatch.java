@@ -22,7 +22,7 @@ final class HolderWatch implements Subscription {
     HolderWatch(FeatureContext context, Consumer<Consumer<LeaseStatus>> survey, Consumer<Optional<Holder>> listener) {
         this.loop = context.loop();
         this.survey = survey;
-        this.queue = new ListenerQueue<>(listener, 1, context.callbacksFor(listener), () -> {});
+        this.queue = new ListenerQueue<>(listener, 1, context.callbacks(), () -> {});
     }
 
     void ask() {

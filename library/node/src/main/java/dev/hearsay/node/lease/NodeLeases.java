@@ -15,7 +15,6 @@ import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.node.callback.Gate;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
@@ -140,10 +139,10 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     private Subscription enter(Contender contender) {
-        Gate gate = context.lifecycle().serving().newGate();
+        var mayRun = context.lifecycle().serving().mayRun();
         loop.command(() -> {
             contenders.add(contender);
-            gate.whenOpen(contender::compete);
+            context.lifecycle().when(mayRun, contender::compete);
         });
         return () -> loop.command(() -> dismiss(contender));
     }
@@ -413,8 +412,7 @@ public final class NodeLeases implements Leases, HandsOver {
     @Override
     public Subscription onClaimsChanged(Runnable listener) {
         requireNonNull(listener, "listener is null");
-        ListenerQueue<String> queue =
-                new ListenerQueue<>(change -> listener.run(), 1, context.callbacksFor(listener), () -> {});
+        ListenerQueue<String> queue = new ListenerQueue<>(change -> listener.run(), 1, context.callbacks(), () -> {});
         listeners.add(queue);
         return () -> {
             listeners.remove(queue);

@@ -410,9 +410,8 @@ final class LivePartitions implements Partitions {
         private PartitionMap told = map;
 
         Watch(Consumer<? super PartitionChange> listener) {
-            var callbacks = host.callbacks()
-                    .withGate(host.context().lifecycle().serving().newGate());
-            this.queue = new ListenerQueue<>(next -> tell(listener, next), 1, callbacks, () -> watches.remove(this));
+            this.queue =
+                    new ListenerQueue<>(next -> tell(listener, next), 1, host.callbacks(), () -> watches.remove(this));
         }
 
         private void tell(Consumer<? super PartitionChange> listener, PartitionMap next) {

@@ -76,11 +76,13 @@ final class Participation {
     /** Takes part for a while, even beside better members, if the start seems to wait for {@code onAcquire}. Any thread. */
     void acquireIfAwaited(Runnable onChange) {
         if (!entities && serving.isStarting()) {
-            serving.newGate().whenOpen(() -> {
-                needed = true;
-                visit(true, onChange);
-                host.loop().schedule(() -> visit(false, onChange), VISIT_NANOS);
-            });
+            var mayRun = serving.mayRun();
+            host.loop()
+                    .command(() -> host.context().lifecycle().when(mayRun, () -> {
+                        needed = true;
+                        visit(true, onChange);
+                        host.loop().schedule(() -> visit(false, onChange), VISIT_NANOS);
+                    }));
         }
     }
 

@@ -502,7 +502,7 @@ public final class NodeServices implements Services, HandsOver {
         Watch(@Nullable String only, Consumer<? super Set<String>> listener) {
             this.only = only;
             this.queue = new ListenerQueue<>(
-                    cause -> take().ifPresent(listener), 1, context.callbacksFor(listener), () -> watches.remove(this));
+                    cause -> take().ifPresent(listener), 1, context.callbacks(), () -> watches.remove(this));
         }
 
         void offer(Set<String> names) {

@@ -129,8 +129,7 @@ final class LiveFacts {
         Watcher(Keys keys, Consumer<List<MemberFact>> listener) {
             this.keys = keys;
             this.listener = listener;
-            this.queue = new ListenerQueue<>(
-                    any -> deliver(), 1, context.callbacksFor(listener), () -> watchers.remove(this));
+            this.queue = new ListenerQueue<>(any -> deliver(), 1, context.callbacks(), () -> watchers.remove(this));
         }
 
         void wake() {

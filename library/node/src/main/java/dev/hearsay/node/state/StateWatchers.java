@@ -55,7 +55,7 @@ final class StateWatchers {
                             Cluster.Listener.MAX_PENDING,
                             context.setup().state().maxBytes() / TRANSIENT_DIVISOR,
                             backlog),
-                    context.callbacksFor(listener),
+                    context.callbacks(),
                     skipped,
                     this::onClose);
         }

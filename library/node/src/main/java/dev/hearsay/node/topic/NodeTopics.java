@@ -184,8 +184,7 @@ public final class NodeTopics implements HandsOver {
         @Override
         public Cluster.Subscription subscribe(int last, TopicListener<T> listener) {
             Bounds.range("last", last, 0, MAX_HISTORY);
-            Inbox inbox = topics.inbox(
-                    decoding(requireNonNull(listener, "listener is null")), context.callbacksFor(listener));
+            Inbox inbox = topics.inbox(decoding(requireNonNull(listener, "listener is null")), context.callbacks());
             if (context.closed()) {
                 throw context.promises().closedFailure("");
             }

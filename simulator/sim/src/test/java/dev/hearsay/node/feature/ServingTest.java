@@ -356,11 +356,11 @@ class ServingTest {
     enum Callback {
         JOB((member, ran) -> member.leases().withClaims().every("report", Duration.ofHours(1), claim -> ran.run())),
         LEADER((member, ran) -> member.leases().withClaims().lead("billing", claim -> ran.run())),
-        CLAIMS((member, ran) -> member.leases().onClaimsChanged(ran)),
         ON_ACQUIRE((member, ran) -> member.partitions()
                 .name("rooms")
                 .onAcquireWithoutData(partition -> ran.run())
                 .build()),
+        CLAIMS((member, ran) -> member.leases().onClaimsChanged(ran)),
         MAP_OF_PARTITIONS((member, ran) -> member.partitions().build().listen(change -> ran.run())),
         MEMBERS((member, ran) -> member.listen(event -> ran.run())),
         PHASE((member, ran) -> member.lifecycle().watch(phase -> ran.run())),
@@ -374,6 +374,10 @@ class ServingTest {
 
         Callback(BiConsumer<Cluster, Runnable> register) {
             this.register = register;
+        }
+
+        boolean isListener() {
+            return this != JOB && this != LEADER && this != ON_ACQUIRE;
         }
     }
 
@@ -392,7 +396,7 @@ class ServingTest {
 
     @ParameterizedTest
     @MethodSource("callbacks")
-    void callbackRunsEarlyOnlyIfTheStartWaitsForIt(Callback callback, Next next) {
+    void listenerRunsAtOnceAndOtherWorkOnlyIfTheStartWaitsForIt(Callback callback, Next next) {
         try (SimulatedClusters clusters = together(3)) {
             Cluster member = clusters.cluster(0);
             Cluster finished = clusters.cluster(1);
@@ -409,6 +413,11 @@ class ServingTest {
                     finished.leases().claim("import"),
                     clusters.cluster(2).leave());
 
+            if (callback.isListener()) {
+                clusters.await(() -> !ran.isEmpty(), ofSeconds(3));
+                assertFalse(start.warned);
+                return;
+            }
             if (next != Next.WAITS) {
                 clusters.run(SLOW_BEAN);
                 assertEquals(Set.of(), ran);
@@ -424,26 +433,6 @@ class ServingTest {
             clusters.await(() -> !ran.isEmpty(), ofSeconds(next == Next.WAITS_IN_A_LATER_STEP ? 8 : 3));
             assertEquals(next != Next.WORKS, start.warned);
         }
-    }
-
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void listenerWaitsAgainOnceTheStartGoesOnAndMissesNothing(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.start();
-        Start start = beginStart(clusters.cluster(0));
-        var news = clusters.cluster(0).topic("news", Codec.TEXT);
-        List<String> heard = new ArrayList<>();
-        news.subscribe(message -> heard.add(message.payload()));
-        start.waiting = true;
-        clusters.await(news.publish("awaited"), ofSeconds(1));
-        clusters.run(ofSeconds(1));
-
-        start.step++;
-        clusters.await(news.publish("later"), ofSeconds(1));
-        clusters.run(SLOW_BEAN);
-        assertEquals(List.of("awaited"), heard);
-
-        start.close();
-        clusters.await(() -> heard.equals(List.of("awaited", "later")), ofSeconds(1));
     }
 
     @ParameterizedTest
