@@ -16,6 +16,7 @@ import dev.hearsay.net.Ports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -264,6 +265,7 @@ class HalfBuiltTest {
             work.cluster.lifecycle().watch(phase -> ran.add("watch"));
             news.subscribe(message -> ran.add("subscribe"));
             news.publish("hello").join();
+            work.cluster.tags(Map.of("color", "red")).join();
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (ran.size() < 3 && System.nanoTime() - deadline < 0) {
                 Thread.onSpinWait();
