@@ -35,6 +35,9 @@ public final class ClusterCache<K, V> {
     private final @Nullable CacheTransaction transaction;
     private final BooleanSupplier keepsLoad;
 
+    /** Writes with the same writer do not race each other. */
+    private final @Nullable Object writer;
+
     ClusterCache(
             Entries<K, V> entries,
             KeyDigest digest,
@@ -43,7 +46,8 @@ public final class ClusterCache<K, V> {
             RecentInvalidations recent,
             long mark,
             @Nullable CacheTransaction transaction,
-            BooleanSupplier keepsLoad) {
+            BooleanSupplier keepsLoad,
+            @Nullable Object writer) {
         this.entries = entries;
         this.digest = digest;
         this.freshness = freshness;
@@ -52,14 +56,19 @@ public final class ClusterCache<K, V> {
         this.mark = mark;
         this.transaction = transaction;
         this.keepsLoad = keepsLoad;
+        this.writer = writer;
     }
 
     ClusterCache<K, V> view(long since, @Nullable CacheTransaction user) {
-        return new ClusterCache<>(entries, digest, freshness, publisher, recent, since, user, keepsLoad);
+        return new ClusterCache<>(entries, digest, freshness, publisher, recent, since, user, keepsLoad, writer);
     }
 
     ClusterCache<K, V> keepingLoadsIf(BooleanSupplier condition) {
-        return new ClusterCache<>(entries, digest, freshness, publisher, recent, mark, transaction, condition);
+        return new ClusterCache<>(entries, digest, freshness, publisher, recent, mark, transaction, condition, writer);
+    }
+
+    ClusterCache<K, V> writingAs(@Nullable Object other) {
+        return new ClusterCache<>(entries, digest, freshness, publisher, recent, mark, transaction, keepsLoad, other);
     }
 
     /** Returns the cached value, or null if there is none or it is still loading. */
@@ -135,7 +144,7 @@ public final class ClusterCache<K, V> {
     /** Of two racing writers, each sees the other's invalidation either here, or afterwards as an eviction. */
     void putUnlessWrittenSince(long since, K key, V value) {
         long identity = digest.of(key);
-        long written = recent.addOwn(new Invalidation(entries.nameDigest(), identity), since);
+        long written = recent.addOwn(new Invalidation(entries.nameDigest(), identity), since, writer);
         entries.invalidate(key, identity);
         publish(identity);
         view(since == RecentInvalidations.NO_MARK ? since : written, null)
@@ -175,7 +184,7 @@ public final class ClusterCache<K, V> {
     private void note(long key, Consumer<ClusterCache<K, V>> write) {
         Invalidation invalidation = new Invalidation(entries.nameDigest(), key);
         if (transaction == null) {
-            recent.add(invalidation);
+            recent.add(invalidation, writer);
         } else {
             transaction.onWrite(invalidation, () -> write.accept(view(RecentInvalidations.NO_MARK, null)));
         }

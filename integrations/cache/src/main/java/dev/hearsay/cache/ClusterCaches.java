@@ -217,7 +217,15 @@ public final class ClusterCaches implements AutoCloseable {
         Entries<Object, Object> entries = new Entries<>((int) digest.of(name), policy);
         local.add(entries);
         return new ClusterCache<>(
-                entries, digest, freshness, publisher, local.recent(), RecentInvalidations.NO_MARK, null, () -> true);
+                entries,
+                digest,
+                freshness,
+                publisher,
+                local.recent(),
+                RecentInvalidations.NO_MARK,
+                null,
+                () -> true,
+                null);
     }
 
     /** Begins to follow a transaction of the source. Spring's transactions need no call. */

@@ -42,7 +42,7 @@ final class LocalCaches {
     }
 
     void apply(Invalidation invalidation) {
-        recent.add(invalidation);
+        recent.add(invalidation, null);
         byDigest.getOrDefault(invalidation.cache(), List.of())
                 .forEach(entries -> entries.invalidate(invalidation.key()));
     }

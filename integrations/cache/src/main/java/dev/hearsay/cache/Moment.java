@@ -1,6 +1,7 @@
 package dev.hearsay.cache;
 
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A point in the order of the invalidations that an instance has seen. What was read from the source at that point is
@@ -27,6 +28,11 @@ public final class Moment {
         return cache.keepingLoadsIf(condition);
     }
 
+    /** Returns a view whose writes do not keep a {@link #put} of the same writer from storing. Null counts as another writer each time. */
+    public static <K, V> ClusterCache<K, V> writingAs(@Nullable Object writer, ClusterCache<K, V> cache) {
+        return cache.writingAs(writer);
+    }
+
     /** Returns whether this is a moment of those caches. */
     public boolean isOf(ClusterCaches other) {
         return caches == other;
@@ -44,6 +50,11 @@ public final class Moment {
 
     /** Puts a value that was committed after this moment. If anybody else has written the key since, it only invalidates. */
     public <K, V> void put(String cache, K key, V value) {
-        caches.<K, V>cache(cache).putUnlessWrittenSince(mark, key, value);
+        put(cache, key, value, null);
+    }
+
+    /** Like {@link #put(String, Object, Object)}, but overlooks the writes of that {@linkplain #writingAs writer}. */
+    public <K, V> void put(String cache, K key, V value, @Nullable Object writer) {
+        caches.<K, V>cache(cache).writingAs(writer).putUnlessWrittenSince(mark, key, value);
     }
 }

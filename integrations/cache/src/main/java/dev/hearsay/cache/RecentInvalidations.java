@@ -2,6 +2,7 @@ package dev.hearsay.cache;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a key may have been invalidated since a mark was taken, also in a cache that did not exist then. Keys
@@ -17,20 +18,34 @@ final class RecentInvalidations {
     private final AtomicLongArray latest = new AtomicLongArray(1 << SLOT_BITS);
     private final AtomicLong latestClear = new AtomicLong();
 
+    /** For each slot, who has made its latest invalidation, and the last one that anybody else has made. Guarded by this. */
+    private final @Nullable Object[] writers = new Object[1 << SLOT_BITS];
+
+    private final long[] beforeWriter = new long[1 << SLOT_BITS];
+
     long mark() {
         return count.get();
     }
 
     /** Call it before revoking leases. A load takes its lease first and asks afterwards, so it cannot miss both. */
-    synchronized void add(Invalidation invalidation) {
-        latest.set(slot(invalidation.cache(), invalidation.key()), count.incrementAndGet());
+    synchronized void add(Invalidation invalidation, @Nullable Object writer) {
+        int slot = slot(invalidation.cache(), invalidation.key());
+        beforeWriter[slot] = latestOfOthers(slot, writer);
+        writers[slot] = writer;
+        latest.set(slot, count.incrementAndGet());
     }
 
-    /** Like {@link #add}. Returns a mark that overlooks this invalidation, but no other of its key since the given mark. */
-    synchronized long addOwn(Invalidation invalidation, long mark) {
-        boolean raced = hasSince(mark, invalidation.cache(), invalidation.key());
-        add(invalidation);
+    /** Like {@link #add}. Returns a mark that overlooks this invalidation and the writer's earlier ones, but no other of its key since the given mark. */
+    synchronized long addOwn(Invalidation invalidation, long mark, @Nullable Object writer) {
+        boolean raced = latestClear.get() > mark
+                || latestOfOthers(slot(invalidation.cache(), Invalidation.ALL_KEYS), writer) > mark
+                || latestOfOthers(slot(invalidation.cache(), invalidation.key()), writer) > mark;
+        add(invalidation, writer);
         return raced ? mark : mark();
+    }
+
+    private long latestOfOthers(int slot, @Nullable Object writer) {
+        return writer != null && writer.equals(writers[slot]) ? beforeWriter[slot] : latest.get(slot);
     }
 
     /** Like {@link #add}, for all keys of all caches. */

@@ -26,6 +26,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     private final ClusterCaches caches;
     private final ClusterCache<Object, Object> cache;
     private final @Nullable ConfirmationWait confirmation;
+    private final @Nullable Object writer = CachedCall.writer();
     private volatile boolean used;
     private volatile @Nullable Miss miss;
 
@@ -121,7 +122,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
             return;
         }
         if (since == null) {
-            view().put(key, toStoreValue(value));
+            forWrites().put(key, toStoreValue(value));
         } else {
             putResult(key, toStoreValue(value), since, ended);
         }
@@ -136,7 +137,9 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         if (isUncommitted(ended) || !Transactions.canTrustReads(caches)) {
             view().invalidate(key);
         } else if (Transactions.current(caches) == null) {
-            since.put(name, key, stored);
+            // The call's own writes are no race, unless its result may be older: from a session, or before a commit's
+            // callbacks.
+            since.put(name, key, stored, since.equals(call) && ended == Outcome.NONE ? writer : null);
         } else {
             view().put(key, stored);
         }
@@ -168,7 +171,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
             evictedEarly = outcome == Outcome.NONE;
         }
         use(write);
-        write.accept(view());
+        write.accept(forWrites());
         confirm();
     }
 
@@ -213,6 +216,11 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         }
         Moment opened = OpenSessions.opened(caches);
         return opened == null ? cache : opened.cache(name);
+    }
+
+    /** Asks for the writer anew, because the application may keep a handle beyond its call. */
+    private ClusterCache<Object, Object> forWrites() {
+        return Moment.writingAs(CachedCall.writer(), view());
     }
 
     private ClusterCache<Object, Object> forLoads(ClusterCache<Object, Object> view) {

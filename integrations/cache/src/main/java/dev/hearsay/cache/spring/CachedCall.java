@@ -24,9 +24,11 @@ final class CachedCall {
 
     private final @Nullable CachedCall outer;
     private final List<CacheHandle> handles = new ArrayList<>(2);
+    private final Object writer;
 
     private CachedCall(@Nullable CachedCall outer) {
         this.outer = outer;
+        this.writer = outer == null ? new Object() : outer.writer;
     }
 
     /** Returns the advisor that surrounds Spring's own. */
@@ -52,6 +54,12 @@ final class CachedCall {
     static boolean add(CacheHandle handle) {
         CachedCall call = CURRENT.get();
         return call != null && call.handles.size() < MAX_HANDLES && call.handles.add(handle);
+    }
+
+    /** Returns what identifies this thread's outermost call, with all calls within it; null if there is none. */
+    static @Nullable Object writer() {
+        CachedCall call = CURRENT.get();
+        return call == null ? null : call.writer;
     }
 
     /** Takes the end of a transaction of this thread that could write. */

@@ -32,6 +32,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.Caching;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -89,6 +90,23 @@ class SpringCacheTest {
             beforeReturn.run();
             return price;
         }
+
+        @Caching(
+                evict = @CacheEvict(cacheNames = "prices", key = "#item", beforeInvocation = true),
+                put = @CachePut(cacheNames = "prices", key = "#item"))
+        public int evictAndSave(String item, int price, Runnable beforeReturn) {
+            return save(item, price, beforeReturn);
+        }
+
+        @Caching(
+                evict = @CacheEvict(cacheNames = "prices", allEntries = true, beforeInvocation = true),
+                put = @CachePut(cacheNames = "prices", key = "#item"))
+        public int clearAndSave(String item, int price, Runnable beforeReturn) {
+            return save(item, price, beforeReturn);
+        }
+
+        @CacheEvict("prices")
+        public void changed(String item) {}
 
         @Cacheable(cacheNames = "rents", sync = true)
         public Integer rent(String item, TimeUnit per) {
@@ -153,6 +171,32 @@ class SpringCacheTest {
             exchange();
         });
         assertEquals(List.of(2, 2), List.of(one.find("salt"), two.find("salt")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"evict before", "clear before", "nested put", "nested evict"})
+    void only_the_write_of_another_call_keeps_a_put_from_storing(String own) {
+        for (boolean raced : List.of(false, true)) {
+            Runnable body = () -> {
+                if (raced) {
+                    CompletableFuture.runAsync(() -> one.changed(own)).join();
+                }
+                if (own.equals("nested put")) {
+                    one.save(own, 1);
+                } else if (own.equals("nested evict")) {
+                    one.changed(own);
+                }
+            };
+            exchange();
+            switch (own) {
+                case "evict before" -> one.evictAndSave(own, 1, body);
+                case "clear before" -> one.clearAndSave(own, 1, body);
+                default -> one.save(own, 1, body);
+            }
+            int loads = LOADS.get();
+            assertEquals(1, one.find(own));
+            assertEquals(raced ? 1 : 0, LOADS.get() - loads);
+        }
     }
 
     @Test
