@@ -199,7 +199,7 @@ class SharedCollectionsTest {
 
     @Test
     void closeSaysThatOnlyAPendingWriteMayHaveBeenApplied() {
-        start(SimulatedClusters.of(2).seed(1));
+        start(SimulatedClusters.of(2).seed(1).state(StateConfig.DEFAULTS.withRate(8 << 20)));
         var pending = map(0).putAll(values(2500, 20_000));
         pool.await(() -> map(0).size() > 0, ofSeconds(1));
         pool.cluster(0).gracefulLeave().timeout(ofSeconds(1));
