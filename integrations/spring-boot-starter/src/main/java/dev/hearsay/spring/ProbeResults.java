@@ -20,10 +20,12 @@ final class ProbeResults implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        boolean groups = name.equals("healthEndpointGroups")
+        boolean groups = name.equals(ReadinessGroup.GROUPS)
                 && Arrays.stream(ClassUtils.getAllInterfaces(bean))
                         .anyMatch(type -> type.getSimpleName().equals("HealthEndpointGroups"));
-        return groups ? after(bean, "get", group -> ReadinessGroup.is(group, bean) ? watch(group) : group) : bean;
+        return groups
+                ? after(bean, "get", group -> group.equals(ReadinessGroup.among(bean)) ? watch(group) : group)
+                : bean;
     }
 
     private Object watch(Object group) {
@@ -31,7 +33,7 @@ final class ProbeResults implements BeanPostProcessor {
                 group,
                 "getStatusAggregator",
                 aggregator -> after(aggregator, "getAggregateStatus", status -> {
-                    if (!ReadinessGroup.isUp(status)) {
+                    if (!ReadinessGroup.passes(group, status)) {
                         onDown.run();
                     }
                     return status;

@@ -14,14 +14,25 @@ import org.springframework.util.ReflectionUtils;
 final class ReadinessGroup {
     private static final Logger log = LoggerFactory.getLogger(ReadinessGroup.class);
     private static final String ENDPOINT = "healthEndpoint";
+    static final String GROUPS = "healthEndpointGroups";
 
     /** The statuses that Boot answers with 503 by default. */
     private static final Set<String> NOT_READY = Set.of("DOWN", "OUT_OF_SERVICE");
 
+    /** A mapping of statuses to HTTP codes can make the two differ. */
+    record Result(boolean statusIsUp, boolean probePasses) {
+        static final Result UP = new Result(true, true);
+        static final Result DOWN = new Result(false, false);
+    }
+
     private final Object endpoint;
 
-    private ReadinessGroup(Object endpoint) {
-        this.endpoint = endpoint;
+    /** Null if the application has its own groups under another name. */
+    private final @Nullable Object groups;
+
+    private ReadinessGroup(ApplicationContext context) {
+        this.endpoint = context.getBean(ENDPOINT);
+        this.groups = context.containsBean(GROUPS) ? context.getBean(GROUPS) : null;
     }
 
     /** Returns null unless the application has configured the group. Boot's own group has only the readiness state. */
@@ -29,29 +40,37 @@ final class ReadinessGroup {
         boolean configured = Binder.get(context.getEnvironment())
                 .bind("management.endpoint.health.group.readiness", Bindable.mapOf(String.class, Object.class))
                 .isBound();
-        return configured && context.containsBean(ENDPOINT) ? new ReadinessGroup(context.getBean(ENDPOINT)) : null;
+        return configured && context.containsBean(ENDPOINT) ? new ReadinessGroup(context) : null;
     }
 
     /** Runs the group's indicators, which may block. */
-    boolean isUp() {
+    Result check() {
         try {
             Object health = call(endpoint, "healthForPath", (Object) new String[] {"readiness"});
-            return health == null || isUp(call(health, "getStatus"));
+            if (health == null) {
+                return Result.UP;
+            }
+            Object status = Objects.requireNonNull(call(health, "getStatus"));
+            boolean up = !NOT_READY.contains(status.toString());
+            Object group = groups == null ? null : among(groups);
+            return new Result(up, group == null ? up : passes(group, status));
         } catch (RuntimeException e) {
             log.warn("An indicator of the readiness group has failed: {}", e.toString());
-            return false;
+            return Result.DOWN;
         }
     }
 
-    static boolean isUp(@Nullable Object status) {
-        return !NOT_READY.contains(String.valueOf(status));
+    /** Returns whether the group answers that status with a code that Kubernetes counts as a success. */
+    static boolean passes(Object group, Object status) {
+        Object mapper = Objects.requireNonNull(call(group, "getHttpCodeStatusMapper"));
+        return call(mapper, "getStatusCode", status) instanceof Integer code && code < 400;
     }
 
-    /** Returns whether that is the readiness group among Boot's groups. */
-    static boolean is(Object group, Object groups) {
+    /** Returns the readiness group among Boot's groups. */
+    static @Nullable Object among(Object groups) {
         var get = Objects.requireNonNull(ReflectionUtils.findMethod(groups.getClass(), "get", String.class));
         ReflectionUtils.makeAccessible(get);
-        return group.equals(ReflectionUtils.invokeMethod(get, groups, "readiness"));
+        return ReflectionUtils.invokeMethod(get, groups, "readiness");
     }
 
     private static @Nullable Object call(Object target, String name, Object... arguments) {

@@ -4,6 +4,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.spring.ReadinessGroup.Result;
 import dev.hearsay.spring.join.Waiting;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -23,8 +24,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * Tells the cluster what the readiness probe says. While the application is ready and its readiness group is up, it offers
- * the service, and the member accepts traffic. At shutdown it withdraws the service, and gives callers time to notice.
+ * Tells the cluster what the readiness probe says. While the application is ready, it offers the service if the readiness
+ * group is up, and the member accepts traffic if the probe passes. At shutdown it withdraws the service, and gives
+ * callers time to notice.
  */
 final class ServiceRegistration extends LifecycleStep
         implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
@@ -41,7 +43,7 @@ final class ServiceRegistration extends LifecycleStep
 
     private volatile @Nullable ReadinessGroup group;
     private @Nullable ScheduledExecutorService checks;
-    private boolean groupUp = true;
+    private Result health = Result.UP;
     private boolean registered;
     private @Nullable Service service;
     private boolean ready;
@@ -93,7 +95,7 @@ final class ServiceRegistration extends LifecycleStep
             ifMemberHasLifecycle(() ->
                     cluster.feature(DeferredJoin.class).checkReadinessWith(() -> executor.execute(this::checkGroup)));
         }
-        publish(ready && groupUp);
+        publish(ready);
     }
 
     /** Holds no lock while the indicators run, so that one that hangs cannot delay the shutdown. */
@@ -108,12 +110,12 @@ final class ServiceRegistration extends LifecycleStep
                     acceptTraffic(false);
                     return null;
                 });
-        boolean up = checked == null || checked.isUp();
+        Result result = checked == null ? Result.UP : checked.check();
         answered.complete(null);
         synchronized (this) {
-            groupUp = up;
+            health = result;
             try {
-                publish(ready && up && isRunning());
+                publish(ready && isRunning());
             } catch (RuntimeException e) {
                 log.warn("The service's registration has failed, and is tried again: {}", e.toString());
             }
@@ -128,19 +130,20 @@ final class ServiceRegistration extends LifecycleStep
         }
         boolean accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
         ReadinessGroup checked = group;
-        boolean up = accepting && (checked == null || checked.isUp());
+        Result result = accepting && checked != null ? checked.check() : Result.UP;
         synchronized (this) {
             ready = accepting;
-            groupUp = up;
+            health = result;
             if (accepting) {
                 wasReady = true;
             }
-            publish(up && isRunning());
+            publish(accepting && isRunning());
         }
     }
 
-    private synchronized void publish(boolean offered) {
-        acceptTraffic(offered);
+    private synchronized void publish(boolean serves) {
+        acceptTraffic(serves && health.probePasses());
+        boolean offered = serves && health.statusIsUp();
         if (service == null || offered == registered || cluster.closed().isDone()) {
             return;
         }

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -80,6 +81,28 @@ class BootProbesTest {
             assertThat(status(context, path)).isEqualTo(503);
             eventually(
                     () -> assertThat(node(context).self().tags().get(HOLDS_TAG)).startsWith("!unready"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"down, 200", "up, 503"})
+    void entities_follow_the_code_of_the_probe_and_the_service_follows_its_status(
+            String status, int code, Applications applications, @TempDir Path folder) throws Exception {
+        try (var context = applications.start(
+                "spring.application.name=orders",
+                "management.health.diskspace.path=" + (status.equals("up") ? folder : folder.resolve("missing")),
+                "management.endpoint.health.group.readiness.include=diskSpace",
+                "management.endpoint.health.status.http-mapping." + status + "=" + code,
+                "hearsay.registration.readiness-interval=10m")) {
+            var unused = node(context)
+                    .entities("lot", key -> key)
+                    .onRequest(Fixtures.text("read"), (lot, nothing) -> lot)
+                    .build();
+
+            assertThat(status(context, "/actuator/health/readiness")).isEqualTo(code);
+            eventually(() -> assertThat(node(context).self().tags().get(HOLDS_TAG))
+                    .startsWith(code == 200 ? "entity.lot" : "!unready"));
+            assertThat(node(context).services().names()).hasSize(status.equals("up") ? 1 : 0);
         }
     }
 
