@@ -10,7 +10,6 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -45,8 +44,8 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    static JoinHold hearsayJoinHold(ConfigurableListableBeanFactory beans) {
-        return new JoinHold(beans);
+    static JoinHold hearsayJoinHold(ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
+        return new JoinHold(beans, environment);
     }
 
     @Bean
@@ -70,17 +69,8 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    FirstJoin hearsayFirstJoin(
-            Cluster cluster, HearsayProperties properties, JoinHold hold, ConfigurableEnvironment environment) {
-        FirstJoin join = new FirstJoin(
-                cluster,
-                properties.checkedSeeds(),
-                hold,
-                InvalidPropertyException.requireWait("hearsay.join-timeout", properties.joinTimeout()));
-        boolean timeoutIsSet = Binder.get(environment)
-                .bind("hearsay.join-timeout", String.class)
-                .isBound();
-        return TestContexts.isTest(environment) && !timeoutIsSet ? join.forTest() : join;
+    FirstJoin hearsayFirstJoin(Cluster cluster, JoinHold hold) {
+        return hold.join(cluster);
     }
 
     @Bean

@@ -9,6 +9,7 @@ import dev.hearsay.spring.join.Waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,8 @@ import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Keeps a member with seeds or seed sources unready until its join, and begins the join early for a bean that needs the
@@ -27,7 +30,9 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     private static final Logger log = LoggerFactory.getLogger(JoinHold.class);
 
     private final ConfigurableListableBeanFactory beans;
+    private final ConfigurableEnvironment environment;
     private final Thread starting = Thread.currentThread();
+    private final AtomicReference<@Nullable FirstJoin> join = new AtomicReference<>();
     private volatile @Nullable Lifecycle held;
     private volatile Cluster.Subscription hold = () -> {};
     private volatile Cluster.@Nullable Subscription deferral;
@@ -48,8 +53,25 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
         }
     }
 
-    JoinHold(ConfigurableListableBeanFactory beans) {
+    JoinHold(ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
         this.beans = beans;
+        this.environment = environment;
+    }
+
+    /** Returns the member's one join. It may be needed before its bean exists, which a background bean must not create. */
+    FirstJoin join(Cluster cluster) {
+        HearsayProperties properties = beans.getBean(HearsayProperties.class);
+        FirstJoin made = new FirstJoin(
+                cluster,
+                properties.checkedSeeds(),
+                this,
+                InvalidPropertyException.requireWait("hearsay.join-timeout", properties.joinTimeout()));
+        boolean timeoutIsSet = Binder.get(environment)
+                .bind("hearsay.join-timeout", String.class)
+                .isBound();
+        FirstJoin first = join.compareAndExchange(
+                null, TestContexts.isTest(environment) && !timeoutIsSet ? made.forTest() : made);
+        return first == null ? made : first;
     }
 
     @Override
@@ -133,7 +155,8 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     public Optional<String> beginJoin() {
         try {
             if (!begun) {
-                var unused = InvalidPropertyException.naming("hearsay.seeds", beans.getBean(FirstJoin.class)::begin);
+                var unused =
+                        InvalidPropertyException.naming("hearsay.seeds", join(beans.getBean(Cluster.class))::begin);
             }
             return Optional.empty();
         } catch (SourceInCreation e) {
@@ -150,7 +173,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     public void beforeRead() {
         if (Thread.currentThread().equals(starting) && !waited && beginJoin().isEmpty()) {
             waited = true;
-            Waiting.join(beans.getBean(FirstJoin.class).start());
+            Waiting.join(join(beans.getBean(Cluster.class)).start());
             Lifecycle lifecycle = held;
             if (lifecycle != null && lifecycle.phase().arriving()) {
                 log.warn(

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -40,6 +41,7 @@ import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -305,6 +307,49 @@ class HalfBuiltTest {
 
         start("app", Ports.free(), seeds, new Script(effects, constructor, work -> {}))
                 .join();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ImportAutoConfiguration(HearsayAutoConfiguration.class)
+    static class BackgroundApp {
+        private final CompletableFuture<Void> asked = new CompletableFuture<>();
+
+        @Bean
+        static Executor bootstrapExecutor() {
+            return task -> new Thread(task).start();
+        }
+
+        @Bean(bootstrap = Bean.Bootstrap.BACKGROUND)
+        @DependsOn("hearsayCluster")
+        Integer membersWhenReady(Cluster cluster) {
+            try {
+                cluster.ready().join();
+                return cluster.members().size();
+            } finally {
+                asked.complete(null);
+            }
+        }
+
+        /** Keeps the starting thread from the starter's other beans. */
+        @Bean
+        String slowBean() {
+            asked.join();
+            return "";
+        }
+    }
+
+    @Test
+    void a_background_bean_can_wait_for_the_join() {
+        Cluster peer = Hearsay.builder().name("peer").bind("127.0.0.1", 0).start();
+        started.add(peer);
+
+        try (var context = SpringApplication.run(
+                BackgroundApp.class,
+                "--spring.main.web-application-type=none",
+                "--hearsay.bind=127.0.0.1:0",
+                "--hearsay.seeds=127.0.0.1:" + peer.self().address().getPort())) {
+            assertThat(context.getBean("membersWhenReady")).isEqualTo(2);
+        }
     }
 
     private static List<CompletableFuture<?>> callByName(Cluster peer) {
