@@ -94,8 +94,9 @@ final class ServingStart extends LifecycleStep implements InstantiationAwareBean
     public void onEarlyWork() {
         if (!warned.getAndSet(true)) {
             log.warn(
-                    "A handler, job or leader runs before all beans exist, because a constructor here or at another instance waits for it."
-                            + " Spring ignores its events and cache annotations. Move the wait into an ApplicationRunner");
+                    "A constructor here or at another instance seems to wait for a handler, job, leader or onAcquire, which may therefore run before all beans exist."
+                            + " Spring then ignores its events and cache annotations. Move the wait into an ApplicationRunner."
+                            + " A constructor that must wait calls cluster.ready().join() first, or the member may never join");
         }
     }
 
