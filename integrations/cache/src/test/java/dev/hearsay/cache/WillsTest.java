@@ -33,6 +33,7 @@ class WillsTest {
 
     private ClusterCaches open(int node) {
         return ClusterCaches.builder(sim.cluster(node))
+                .spec("maximumSize=10000")
                 .scheduler(sim.scheduler(node), () -> sim.now().toNanos())
                 .start();
     }
