@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters with the same key and label stay apart when an address is reused, or a seed is wrong. */
 @Tag("slow")
@@ -110,6 +112,34 @@ class ForeignClusterTest {
         awaitCondition(prod, "foreign_cluster");
         awaitCondition(moved, "foreign_cluster");
         assertAlone(moved);
+    }
+
+    @ParameterizedTest(name = "a {0}, then {1} with eu")
+    @CsvSource({"left, a", "left, b", "failed, a", "restarts, a"})
+    void departedOrReplacedRecordIsNotTheClustersDatacenter(String end, String next) throws Exception {
+        Cluster plain = nodes.start(builder("plain"));
+        Cluster typo = joined(atPort("a").datacenter("ue"), plain);
+        switch (end) {
+            case "left" -> {
+                typo.leave().join();
+                Nodes.awaitStatus(plain, "a", ClusterMember.Status.LEFT);
+            }
+            case "failed" -> fail(plain, typo);
+            default -> typo.announceRestart(Duration.ofMinutes(1)).join();
+        }
+        typo.close();
+        Cluster corrected = nodes.start(atPort(next).datacenter("eu"));
+        assertEquals("", corrected.join(Nodes.address(plain)).join().failures());
+        Nodes.awaitAlive(List.of(plain, corrected), 2);
+    }
+
+    @Test
+    void failedMemberStillNamesTheDatacenterAgainstAnotherCluster() throws Exception {
+        Cluster plain = nodes.start(builder("plain"));
+        fail(plain, joined(atPort("a").datacenter("prod"), plain));
+        Cluster staging = nodes.start(builder("staging-1").datacenter("staging"));
+        String failures = staging.join(Nodes.address(plain)).join().failures();
+        assertTrue(failures.contains("wrong datacenter 'staging', not of 'prod'"), failures);
     }
 
     @Test

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Two sides that both name datacenters, and have none in common, never merge. Releases before 0.4 announce no
  * datacenter, so their pools may be mixed. A member that is known from such a release therefore stays.
+ *
+ * <p>A member that has left names no datacenter, but a failed one does, because it may run beyond a split. A member's
+ * own earlier record does not keep it out, unless it brings other members of its new datacenter.
  */
 public final class ClusterBoundary {
     private final NodeContext node;
@@ -77,10 +80,20 @@ public final class ClusterBoundary {
     private Event.@Nullable MergeRefused compareDatacenters(List<Claim> claims) {
         Set<String> theirs = new HashSet<>();
         Claim foreign = null;
+        int naming = 0;
         for (Claim claim : claims) {
             String datacenter = peers.datacenter(claim.meta());
-            if (!datacenter.isEmpty() && theirs.add(datacenter)) {
-                foreign = claim;
+            if (datacenter.isEmpty()) {
+                continue;
+            }
+            Member known = table.find(claim.node());
+            if (known != null && datacenter.equals(peers.datacenter(known.meta()))) {
+                return null;
+            }
+            boolean aboutSelf = known != null && node.isSelf(known) && isAbout(claim, known);
+            if (claim.state() != MemberState.LEFT && !aboutSelf) {
+                naming++;
+                foreign = theirs.add(datacenter) ? claim : foreign;
             }
         }
         if (foreign == null) {
@@ -88,7 +101,11 @@ public final class ClusterBoundary {
         }
         String ours = "";
         for (int i = 0; i < table.size(); i++) {
-            String datacenter = peers.datacenter(table.at(i).meta());
+            Member member = table.at(i);
+            if (member.state() == MemberState.LEFT || (naming == 1 && isAbout(foreign, member))) {
+                continue;
+            }
+            String datacenter = peers.datacenter(member.meta());
             if (theirs.contains(datacenter)) {
                 return null;
             }
@@ -102,6 +119,10 @@ public final class ClusterBoundary {
                 foreign.address(),
                 "member '" + foreign.node() + "' is part of the wrong datacenter '" + peers.datacenter(foreign.meta())
                         + "', not of '" + ours + "'");
+    }
+
+    private static boolean isAbout(Claim claim, Member member) {
+        return claim.node().equals(member.name()) && claim.address().equals(member.address());
     }
 
     /** Returns whether one side knows the member from a release before 0.4, and the other with a datacenter. */
