@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whether systemd may take the start of a cluster's only seed for complete. No seed can refuse that agent. */
@@ -104,12 +105,7 @@ class SoleSeedTest {
         running.seeds(Seeds.of("127.0.0.1:" + port));
         running.ready().join();
         Await.until("they have met", () -> first.liveMembers().size() == 2);
-        switch (stop) {
-            case LEAVE -> first.leave().join();
-            case ANNOUNCED_RESTART -> first.announceRestart(MINUTE).join();
-            case CRASH -> {}
-        }
-        first.close();
+        stop(first, stop);
 
         Cluster restarted = start(after);
         JoinGate gate = gate(restarted);
@@ -147,13 +143,47 @@ class SoleSeedTest {
     }
 
     @Test
+    void aCallerWithAWrongKeyDoesNotHoldASeedWhoseSnapshotNamesNobody() {
+        start(member("wrong").encrypt(OTHER_KEY).bootstrap(Bootstrap.MAJORITY)).seeds(Seeds.of("127.0.0.1:" + port));
+        for (Stop stop : List.of(Stop.CRASH, Stop.LEAVE, Stop.CRASH)) {
+            Cluster seed = start(seed(Keeps.STATE_AND_SNAPSHOT));
+            JoinGate gate = gate(seed);
+            start(member("stray").encrypt(OTHER_KEY)).join("127.0.0.1:" + port).join();
+            Await.until("it has decided", MINUTE, () -> gate.isOpen() || gate.isShutOut());
+            assertTrue(gate.completesStart(false), gate::notReady);
+            stop(seed, stop);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Stop.class)
+    void aWrongKeyStillStopsTheRolloutWhenSystemdTriesAgain(Stop stop) throws IOException {
+        aRestartCompletesOnlyInTheRunningCluster(Mistake.KEY, stop, Keeps.STATE_AND_SNAPSHOT);
+        stop(started.get(started.size() - 1), stop);
+        JoinGate gate = gate(start(seed(Keeps.STATE_AND_SNAPSHOT).encrypt(OTHER_KEY)));
+        Await.until("it has decided", MINUTE, () -> gate.isOpen() || gate.isShutOut());
+        assertFalse(gate.completesStart(true));
+    }
+
+    @Test
     void aStrayCallOnlyDelaysIt() {
-        JoinGate gate = gate(start(seed(Keeps.NOTHING)));
+        Cluster seed = start(seed(Keeps.NOTHING));
+        JoinGate gate = gate(seed);
         start(member("stray").encrypt(OTHER_KEY)).join("127.0.0.1:" + port).join();
         Await.until("it waits", MINUTE, gate::isShutOut);
         assertFalse(gate.completesStart(true));
-        assertTrue(gate.notReady().contains("refuses this agent's key"), gate::notReady);
+        assertEquals("this agent and a caller differ in key or settings", gate.notReady());
+        assertTrue(seed.lifecycle().reason().contains("from 127.0.0.1:"), seed.lifecycle()::reason);
         Await.until("it is ready", MINUTE, () -> gate.completesStart(false));
+    }
+
+    private static void stop(Cluster member, Stop stop) {
+        switch (stop) {
+            case LEAVE -> member.leave().join();
+            case ANNOUNCED_RESTART -> member.announceRestart(MINUTE).join();
+            case CRASH -> {}
+        }
+        member.close();
     }
 
     private Hearsay.Builder member(String name) {

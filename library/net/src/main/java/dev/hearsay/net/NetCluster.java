@@ -17,6 +17,7 @@ import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.InterruptibleTask;
 import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
@@ -175,6 +176,9 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();
+        if (snapshot.namesNobody()) {
+            feature(NodeLifecycle.class).onEmptySnapshot();
+        }
         snapshot.rejoin(this, loop, resources.settings().config);
     }
 

@@ -86,6 +86,11 @@ public final class SnapshotKeeper {
         }
     }
 
+    /** Returns whether there is a file, and it names no other member. */
+    boolean namesNobody() {
+        return file != null && company.isEmpty();
+    }
+
     /** Returns whether the node tries to rejoin any member. Any thread. */
     public boolean rejoins() {
         return !rejoinable.isEmpty();

@@ -1,6 +1,7 @@
 package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Condition;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -12,28 +13,29 @@ import java.util.concurrent.TimeUnit;
 /**
  * Counts a call with another key, label, transport or datacenter as a seed's refusal. A sole seed has no other sign of
  * its cluster, which calls a missing seed twice a second. The caller may be the misconfigured one, so only a member that
- * is alone heeds it, and only while the calls go on. On the loop.
+ * is alone heeds it, and only while the calls go on. One that was alone before its start has no cluster to miss it. On the
+ * loop.
  */
 final class RefusedCalls {
     /** Far longer than a cluster's pauses, and shorter than those of a stranger that reconnects to a reused address. */
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final List<ConditionKind> KINDS = List.of(
+            ConditionKind.KEY_MISMATCH,
+            ConditionKind.LABEL_MISMATCH,
+            ConditionKind.TRANSPORT_MISMATCH,
+            ConditionKind.TLS_REFUSED,
+            ConditionKind.FOREIGN_CLUSTER);
+
     private RefusedCalls() {}
 
     /** Returns the seeds' outcomes, and those refusals. */
-    static List<SeedOutcome> beside(List<SeedOutcome> seeds, NodeLoop loop) {
+    static List<SeedOutcome> beside(List<SeedOutcome> seeds, NodeLoop loop, NodeLifecycle lifecycle) {
         List<SeedOutcome> all = new ArrayList<>(seeds);
-        for (ConditionKind kind : ConditionKind.values()) {
-            SeedAnswer answer = switch (kind) {
-                case KEY_MISMATCH, LABEL_MISMATCH -> SeedAnswer.REFUSED_KEY;
-                case TRANSPORT_MISMATCH -> SeedAnswer.REFUSED_TRANSPORT;
-                case TLS_REFUSED -> SeedAnswer.REFUSED_CERTIFICATE;
-                case FOREIGN_CLUSTER -> SeedAnswer.REFUSED_POLICY;
-                default -> null;
-            };
+        for (ConditionKind kind : KINDS) {
             Condition call = loop.conditions().findWithin(kind, RECENT_NANOS);
-            if (answer != null && call != null && loop.snapshot().live() <= 1) {
-                all.add(SeedOutcome.unresolved(call.name(), call.detail()).withKind(answer));
+            if (call != null && loop.snapshot().live() <= 1 && !lifecycle.wasAlone()) {
+                all.add(SeedOutcome.unresolved(call.name(), call.detail()).withKind(SeedAnswer.REFUSED_CALLER));
             }
         }
         return all;

@@ -178,7 +178,7 @@ final class Search {
         Fetch merged = merge.slowest(survey.members());
         return new Evidence(
                 rule,
-                RefusedCalls.beside(seeds, loop),
+                RefusedCalls.beside(seeds, loop, lifecycle),
                 asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),
                 fromReady.furthest(),

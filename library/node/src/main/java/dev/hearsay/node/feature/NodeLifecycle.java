@@ -70,6 +70,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private @Nullable Obstacle obstacle;
     private Outcome outcome = Outcome.NEVER_SEARCHED;
     private Bootstrap mode = Bootstrap.AUTO;
+    private volatile boolean wasAlone;
     private int holds;
     private boolean bootstrappedUnasked;
 
@@ -263,6 +264,16 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         AtomicBoolean closed = new AtomicBoolean();
         // On the loop, so that seeds which were given just before count.
         return () -> loop.command(() -> change(() -> holds -= closed.getAndSet(true) ? 0 : 1));
+    }
+
+    /** Notes that the member's snapshot names no other member. Any thread. */
+    public void onEmptySnapshot() {
+        wasAlone = true;
+    }
+
+    /** Returns whether the member is known to have had no cluster before this start. Any thread. */
+    public boolean wasAlone() {
+        return wasAlone;
     }
 
     @Override

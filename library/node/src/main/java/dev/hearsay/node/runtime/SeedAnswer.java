@@ -22,7 +22,11 @@ public enum SeedAnswer {
     REFUSED_TRANSPORT(
             "the cluster refuses this member's transport", "give it the cluster's transport and TLS settings"),
     /** It has sent a refusal, such as for another datacenter. */
-    REFUSED_POLICY("the cluster refuses this member's settings", "give it the cluster's settings");
+    REFUSED_POLICY("the cluster refuses this member's settings", "give it the cluster's settings"),
+    /** This member has refused a call. Either side may be the misconfigured one. */
+    REFUSED_CALLER(
+            "this member and a caller differ in key or settings",
+            "stop that caller, or correct the key, label, transport, certificate or datacenter of the side that is wrong");
 
     private final String problem;
     private final String remedy;
