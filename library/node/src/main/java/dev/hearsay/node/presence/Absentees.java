@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,11 +67,14 @@ final class Absentees {
             }
         }
         absences.count(loop.snapshot().live(), loop.nanoTime());
-        absentees.stream()
-                .filter(each -> each.lossSize() > 0)
-                .collect(Collectors.groupingBy(
-                        Absentee::lossSize, TreeMap::new, Collectors.mapping(Absentee::name, Collectors.toList())))
-                .forEach((size, names) -> absences.adoptLoss(names, size));
+        Map<Integer, List<String>> losses = new TreeMap<>();
+        for (Absentee each : absentees) {
+            if (each.lossSize() > 0) {
+                losses.computeIfAbsent(each.lossSize(), size -> new ArrayList<>())
+                        .add(each.name());
+            }
+        }
+        losses.forEach((size, names) -> absences.adoptLoss(names, size));
     }
 
     /** An expected member takes precedence over replaced ones, also if there is no room for both. */

@@ -59,7 +59,7 @@ final class IncomingCalls {
 
         @Override
         public int hashCode() {
-            return 31 * link.hashCode() + Long.hashCode(id);
+            return 31 * link.member().hashCode() + Long.hashCode(id);
         }
     }
 
