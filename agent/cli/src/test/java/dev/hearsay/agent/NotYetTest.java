@@ -154,6 +154,43 @@ class NotYetTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "leave\n"})
+    void agentsThatRestartOnOneSideOfASplitDenyNoService(String lastLine, @TempDir Path folder) throws Exception {
+        String lost = "# failed: far-1\n# failed: far-2\n" + lastLine;
+        Path own = Files.writeString(folder.resolve("own"), "alive: peer " + PEER + ":7946\n" + lost);
+        Path peers = Files.writeString(folder.resolve("peers"), "alive: agent " + HOST + ":7946\n" + lost);
+        try (AgentProcess peer =
+                AgentProcess.startHearsay("peer", PEER, "-snapshot=" + peers, "-join-wait=1s", "-retry-join=" + HOST)) {
+            for (int life = 0; life < 2; life++) {
+                try (AgentProcess agent = start("-snapshot=" + own, "-join-wait=1s", "-retry-join=" + PEER)) {
+                    Await.until("they have met", BOUND, () -> agent.view("peer").startsWith("alive"));
+                    Await.until(
+                            "it is ready",
+                            BOUND,
+                            () -> send("GET 7474 /readyz").join().statusCode() == 200);
+                    String said = send("GET 7474 /v1/services").join().body();
+                    assertTrue(said.contains("force-leave each: far-1, far-2"), said);
+                    assertEquals(SERVFAIL, dnsCode());
+                    if (life == 1) {
+                        type(peer, "force-leave", "far-1");
+                        type(peer, "force-leave", "far-2");
+                        Await.until("it knows that there is no such service", BOUND, () -> dnsCode() == NXDOMAIN);
+                    }
+                    agent.signal("TERM");
+                    agent.exitCode();
+                }
+            }
+        }
+        try (AgentProcess agent = start("-snapshot=" + own, "-join-wait=1s", "-retry-join=" + PEER)) {
+            Await.until(
+                    "it misses only its peer",
+                    BOUND,
+                    () -> send("GET 7474 /v1/services").join().body().contains(WAY_OUT));
+            assertFalse(send("GET 7474 /v1/services").join().body().contains("far-"), agent.log());
+        }
+    }
+
     @Test
     void anAgentWhoseVisitorHasLeftIsAlone(@TempDir Path folder) throws Exception {
         Path snapshot = Files.writeString(folder.resolve("snapshot"), "# failed: long-ago\n");

@@ -134,18 +134,21 @@ public final class Agent {
                     .expectOthers(
                             "it has discovered no other member", "check that multicast gets through, or give it seeds");
         }
+        // Before the gate begins the search, or this agent would claim a catalog meanwhile.
+        Supplier<List<String>> former = () -> cluster.snapshot().formerCompany(joining.seeksOthers());
+        if (!former.get().isEmpty()
+                && settings.on(Setting.STATE)
+                && !settings.time(Setting.JOIN_WAIT).isZero()) {
+            cluster.feature(NodeServices.class).expectFormerMembers(former, cluster.snapshot()::releaseUnmet);
+        } else {
+            cluster.snapshot().releaseUnmet();
+        }
         JoinGate gate = new JoinGate(
                 cluster,
                 Bootstrap.parse(settings.text(Setting.BOOTSTRAP)),
                 joining.seeksOthers() || cluster.snapshot().rejoins(),
                 settings.time(Setting.JOIN_WAIT),
                 cluster::certificateExpired);
-        Supplier<List<String>> former = () -> cluster.snapshot().formerCompany(joining.seeksOthers());
-        if (!former.get().isEmpty()
-                && settings.on(Setting.STATE)
-                && !settings.time(Setting.JOIN_WAIT).isZero()) {
-            cluster.feature(NodeServices.class).expectFormerMembers(former);
-        }
         cluster.startServices();
         if (settings.has(Setting.A2A_CARD)) {
             A2aCards.publish(cluster, settings.file(Setting.A2A_CARD));

@@ -176,9 +176,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();
-        if (snapshot.namesNobody()) {
-            feature(NodeLifecycle.class).onEmptySnapshot();
-        }
+        snapshot.report(feature(NodeLifecycle.class));
         snapshot.rejoin(this, loop, resources.settings().config);
     }
 

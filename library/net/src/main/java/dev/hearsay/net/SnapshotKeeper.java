@@ -7,6 +7,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.net.snapshot.SnapshotContent;
 import dev.hearsay.net.snapshot.SnapshotFile;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.ConditionKind;
 import io.netty.channel.EventLoop;
 import java.nio.file.Path;
@@ -48,8 +49,12 @@ public final class SnapshotKeeper {
     /** All members that the file named at the start, until they are forgotten. */
     private final Set<String> company = new ConcurrentSkipListSet<>();
 
+    /** Those of them that the node does not rejoin, and has not met. No event would remove them from the file. */
+    private final Set<String> unmet = new ConcurrentSkipListSet<>();
+
     private String self = "";
-    private boolean hasMetOthers;
+    private volatile boolean hasMetOthers;
+    private volatile boolean needsUnmet = true;
     private long eventTime;
     private long queryTime;
 
@@ -72,8 +77,9 @@ public final class SnapshotKeeper {
         if (file != null) {
             self = node.self().name();
             node.restore(remembered.clock(), remembered.eventClock(), remembered.queryClock());
-            company.addAll(file.rememberedFailures());
-            company.addAll(file.rememberedBeforeLeave());
+            unmet.addAll(file.rememberedFailures());
+            unmet.addAll(file.rememberedBeforeLeave());
+            company.addAll(unmet);
             for (SnapshotContent.Known known : remembered.alive()) {
                 node.remember(known.name(), known.address());
                 company.add(known.name());
@@ -86,9 +92,11 @@ public final class SnapshotKeeper {
         }
     }
 
-    /** Returns whether there is a file, and it names no other member. */
-    boolean namesNobody() {
-        return file != null && company.isEmpty();
+    /** Tells the node whether it had company, if there is a file. */
+    void report(NodeLifecycle lifecycle) {
+        if (file != null) {
+            lifecycle.onSnapshot(!company.isEmpty());
+        }
     }
 
     /** Returns whether the node tries to rejoin any member. Any thread. */
@@ -110,6 +118,19 @@ public final class SnapshotKeeper {
         return company.stream()
                 .filter(name -> proven && !file.rememberedBeforeLeave().contains(name))
                 .toList();
+    }
+
+    /** Lets the file forget the members that had failed or were left behind, once the node has company. Any thread. */
+    public void releaseUnmet() {
+        needsUnmet = false;
+        dropUnmet();
+    }
+
+    private synchronized void dropUnmet() {
+        if (file != null && hasMetOthers && !needsUnmet) {
+            unmet.forEach(file::notAlive);
+            unmet.clear();
+        }
     }
 
     /** Forgets a member that the node knows only from the file, and returns whether there was one. Any thread. */
@@ -202,14 +223,11 @@ public final class SnapshotKeeper {
         }
     }
 
-    private void record(SnapshotFile file, Event.MemberEvent event) {
+    private synchronized void record(SnapshotFile file, Event.MemberEvent event) {
         String name = event.member().name();
-        if (!hasMetOthers) {
-            hasMetOthers = true;
-            // The node does not list those members, so no event would ever remove them.
-            file.rememberedFailures().forEach(file::notAlive);
-            file.rememberedBeforeLeave().forEach(file::notAlive);
-        }
+        unmet.remove(name);
+        hasMetOthers = true;
+        dropUnmet();
         if (event instanceof Event.MemberJoined || event instanceof Event.MemberUpdated) {
             file.alive(name, event.member().address());
         } else if (event instanceof Event.MemberFailed) {

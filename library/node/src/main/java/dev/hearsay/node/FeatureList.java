@@ -115,6 +115,7 @@ record FeatureList(
         context.feature(NodePresence.class).answer(requests::register);
         NodeSharedState.answer(context, requests);
         NodePartitions.assist(context, requests);
+        NodeServices.answer(context, requests);
         NodeArrival.answer(context, requests);
         NodeConditions.answer(context, requests);
         return requests;

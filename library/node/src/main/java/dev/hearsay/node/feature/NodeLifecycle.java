@@ -71,6 +71,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private Outcome outcome = Outcome.NEVER_SEARCHED;
     private Bootstrap mode = Bootstrap.AUTO;
     private volatile boolean wasAlone;
+    private volatile boolean hadCompany;
     private int holds;
     private boolean bootstrappedUnasked;
 
@@ -266,9 +267,15 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         return () -> loop.command(() -> change(() -> holds -= closed.getAndSet(true) ? 0 : 1));
     }
 
-    /** Notes that the member's snapshot names no other member. Any thread. */
-    public void onEmptySnapshot() {
-        wasAlone = true;
+    /** Notes that the member keeps a snapshot, and whether that names another member. Any thread. */
+    public void onSnapshot(boolean namesOthers) {
+        hadCompany = namesOthers;
+        wasAlone = !namesOthers;
+    }
+
+    /** Returns whether the member's start is over. One that had company rejoins it before its own search begins. */
+    public synchronized boolean hasSettled() {
+        return hasArrived() && (hasSearched() || !hadCompany);
     }
 
     /** Returns whether the member is known to have had no cluster before this start. Any thread. */

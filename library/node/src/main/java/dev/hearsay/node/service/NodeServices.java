@@ -23,11 +23,10 @@ import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Locality;
-import dev.hearsay.node.state.NodeSharedState;
-import dev.hearsay.wire.Capability;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -51,11 +50,7 @@ public final class NodeServices implements Services, HandsOver {
     private final FeatureContext context;
     private final Catalog catalog;
     private final NodePresence presence;
-
-    /** The {@linkplain #expectFormerMembers former members}, while this member lacks a catalog. */
-    private volatile Supplier<List<String>> former = List::of;
-
-    private boolean fetchesCatalog;
+    private final FormerCompany former;
     private volatile boolean hasRefused;
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
@@ -66,6 +61,7 @@ public final class NodeServices implements Services, HandsOver {
     public NodeServices(FeatureContext context, CheckRunner runner) {
         this.context = context;
         this.presence = context.feature(NodePresence.class);
+        this.former = new FormerCompany(context);
         this.preference = new PreferenceTracker(context);
         this.catalog = new Catalog(
                 context.loop(),
@@ -122,45 +118,8 @@ public final class NodeServices implements Services, HandsOver {
                 }
             }
         }
-        seekCatalog();
+        former.seekCatalog();
         onTurnEnd();
-    }
-
-    /** Ends the lack of a catalog once another member's state is here. Its name arrives a moment before its services. */
-    private void seekCatalog() {
-        if (fetchesCatalog
-                || context.loop().snapshot().live() <= 1
-                || former.get().isEmpty()) {
-            return;
-        }
-        if (context.lifecycle().phase().arriving() && !context.lifecycle().hasBootstrappedUnasked()) {
-            // A member that has never been ready fetches the state before it is.
-            former = List::of;
-            return;
-        }
-        context.members().all().stream()
-                .filter(member -> isLive(member.name()) && !member.name().equals(context.name()))
-                .max(Comparator.comparing(member -> member.capabilities().contains(Capability.STATE)))
-                .ifPresent(member -> fetchCatalog(member.name()));
-    }
-
-    private void fetchCatalog(String source) {
-        fetchesCatalog = true;
-        context.whenDone(context.feature(NodeSharedState.class).caughtUp(source), (none, failure) -> {
-            fetchesCatalog = false;
-            // With a live member it fails only for want of shared state or of room, and waiting would not help.
-            if (failure == null || isLive(source)) {
-                former = List::of;
-            }
-            seekCatalog();
-        });
-    }
-
-    private boolean isLive(String member) {
-        return context.members()
-                .find(member)
-                .filter(found -> found.status().live())
-                .isPresent();
     }
 
     @Override
@@ -257,19 +216,30 @@ public final class NodeServices implements Services, HandsOver {
     }
 
     /**
-     * Notes that this member had company before its restart, and so lacks a catalog until it has another member's state,
-     * or the supplier names nobody. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do
+     * Notes that this member had company before its restart, and so lacks a catalog until it has the state of a member that
+     * {@linkplain FormerCompany knows better}, or the supplier names nobody. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do
      * {@link #instancesWithFailed} and {@link #discover} if they find nothing. Any thread calls this and the supplier.
+     *
+     * @param onCatalog runs on the loop once that state is here
      */
-    public void expectFormerMembers(Supplier<List<String>> names) {
-        former = names;
-        context.loop().command(this::seekCatalog);
+    public void expectFormerMembers(Supplier<List<String>> names, Runnable onCatalog) {
+        former.expect(names, onCatalog);
+    }
+
+    /** Registers the handler that tells a restarted member whether this one has a catalog. Any thread. */
+    public static void answer(FeatureContext context, Requests requests) {
+        requests.register(FormerCompany.HAS_CATALOG, request -> {
+            NodeServices services = context.started(NodeServices.class);
+            boolean has = context.lifecycle().hasSettled()
+                    && (services == null || services.former.awaited().isEmpty());
+            return CompletableFuture.completedFuture(new byte[] {(byte) (has ? 1 : 0)});
+        });
     }
 
     /** Returns the members that may run, and whose services this member does not know. */
     private List<String> awaited() {
         Stream<String> unread = presence.doubt().unlisted().keySet().stream().filter(name -> !catalog.hasFailed(name));
-        return Stream.concat(former.get().stream(), unread).toList();
+        return Stream.concat(former.awaited().stream(), unread).toList();
     }
 
     /** Throws {@link CatalogUnknown} while this member cannot tell what is absent from the cluster. Any thread. */

@@ -2,6 +2,7 @@ package dev.hearsay.sim.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Registration;
@@ -9,8 +10,13 @@ import dev.hearsay.api.service.Service;
 import dev.hearsay.node.service.CatalogUnknown;
 import dev.hearsay.node.service.NodeServices;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that has restarted while cut off, and then finds its cluster. */
 class RestartedCatalogTest {
@@ -22,7 +28,7 @@ class RestartedCatalogTest {
         Cluster restarted = clusters.cluster(0);
         Cluster other = clusters.cluster(1);
         NodeServices services = restarted.feature(NodeServices.class);
-        services.expectFormerMembers(() -> List.of(clusters.name(1)));
+        services.expectFormerMembers(() -> List.of(clusters.name(1)), () -> {});
         clusters.await(other.services().register(new Registration(Service.of("web", 80), List.of())), MINUTE);
         clusters.run(MINUTE);
         assertThrows(CatalogUnknown.class, services::namesWithFailed);
@@ -30,6 +36,83 @@ class RestartedCatalogTest {
         var unused = restarted.join(List.of(clusters.address(1)), false);
         clusters.await(() -> answers(services), MINUTE);
         assertEquals(List.of("web"), services.namesWithFailed());
+    }
+
+    @ParameterizedTest(name = "{1} of {0}, together: {2}")
+    @CsvSource({
+        "4, 2, true, false",
+        "4, 2, false, false",
+        "6, 3, true, false",
+        "5, 2, false, false",
+        "3, 2, true, true",
+        "5, 3, true, true",
+        "5, 3, false, true"
+    })
+    void restarted_members_answer_only_if_they_are_more_than_half(
+            int size, int back, boolean together, boolean answer) {
+        SimulatedClusters clusters = SimulatedClusters.of(size).seed(1).start();
+        for (int i = 0; i < back; i++) {
+            remember(clusters, i, othersThan(clusters, i, size));
+            join(clusters, i, 0);
+            clusters.run(together ? Duration.ZERO : MINUTE);
+        }
+        clusters.run(MINUTE);
+        for (int i = 0; i < back; i++) {
+            assertEquals(answer, answers(services(clusters, i)));
+        }
+
+        join(clusters, size - 1, 0);
+        clusters.run(MINUTE);
+        for (int i = 0; i < back; i++) {
+            assertTrue(answers(services(clusters, i)));
+        }
+    }
+
+    @ParameterizedTest(name = "it remembers {0}")
+    @ValueSource(strings = {"gone-1 gone-2 gone-3", "n1 gone-1 gone-2", "n1 n2 gone-1 gone-2 gone-3"})
+    void a_cluster_that_was_replaced_or_scaled_down_meanwhile_knows_better(String names) {
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(1).start();
+        remember(clusters, 0, List.of(names.split(" ", -1)));
+        remember(clusters, 2, List.of("n0", "gone-1", "gone-2", "gone-3"));
+        join(clusters, 2, 0);
+        clusters.run(MINUTE);
+        join(clusters, 0, 1);
+        clusters.await(() -> answers(services(clusters, 0)) && answers(services(clusters, 2)), MINUTE);
+    }
+
+    @Test
+    void a_forced_leave_at_one_member_ends_the_refusals_of_its_side() {
+        SimulatedClusters clusters = SimulatedClusters.of(2).seed(1).start();
+        List<String> first = new ArrayList<>(List.of("n1", "far-1", "far-2"));
+        remember(clusters, 0, first);
+        remember(clusters, 1, List.of("n0", "far-1", "far-2"));
+        join(clusters, 1, 0);
+        clusters.run(MINUTE);
+        String refusal = assertThrows(CatalogUnknown.class, services(clusters, 1)::requireCatalog)
+                .getMessage();
+        assertTrue(refusal.endsWith("force-leave each: far-1, far-2"), refusal);
+
+        first.removeIf(name -> name.startsWith("far"));
+        clusters.await(() -> answers(services(clusters, 0)) && answers(services(clusters, 1)), MINUTE);
+    }
+
+    private static List<String> othersThan(SimulatedClusters clusters, int member, int size) {
+        return IntStream.range(0, size)
+                .filter(i -> i != member)
+                .mapToObj(clusters::name)
+                .toList();
+    }
+
+    private static void remember(SimulatedClusters clusters, int member, List<String> names) {
+        services(clusters, member).expectFormerMembers(() -> List.copyOf(names), () -> {});
+    }
+
+    private static void join(SimulatedClusters clusters, int member, int seed) {
+        var unused = clusters.cluster(member).join(List.of(clusters.address(seed)), false);
+    }
+
+    private static NodeServices services(SimulatedClusters clusters, int member) {
+        return clusters.cluster(member).feature(NodeServices.class);
     }
 
     private static boolean answers(NodeServices services) {
