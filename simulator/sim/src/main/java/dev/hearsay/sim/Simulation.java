@@ -76,6 +76,9 @@ public final class Simulation {
         /** Called after a node has taken an input or a command. */
         default void onActed(SimNode node) {}
 
+        /** Called when a node refuses a stream from that address, because their keys differ. */
+        default void onWrongKey(SimNode node, Address from) {}
+
         /** Called when a node sends a packet, whether or not it arrives. */
         default void onSent(SimNode from, Address to, Message message) {}
 

@@ -267,6 +267,7 @@ final class Stream {
         void deliver(SimProcess to, long localNow) {
             if (engine.links().keysDiffer(node.index(), opener().index())) {
                 answer(node, new StreamMessage.Refusal("no installed keys could decrypt the message"), null);
+                engine.refusedKey(node, opener());
                 return;
             }
             engine.took(node, request);

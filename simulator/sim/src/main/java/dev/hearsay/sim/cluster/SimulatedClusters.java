@@ -99,6 +99,11 @@ public final class SimulatedClusters implements AutoCloseable {
                     public void onActed(SimNode node) {
                         at(node).onActed();
                     }
+
+                    @Override
+                    public void onWrongKey(SimNode node, Address from) {
+                        at(node).onWrongKey(from);
+                    }
                 },
                 node -> at(node)::prepare);
         this.seeds = Seeds.of(builder.seeds);

@@ -20,6 +20,7 @@ import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.WatchedTable;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.StateStore;
@@ -126,6 +127,15 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
             begun = true;
         }
         driver.acted();
+    }
+
+    /** Reports a refused call, as a member with sockets does. */
+    void onWrongKey(Address from) {
+        driver.conditions()
+                .observe(
+                        ConditionKind.KEY_MISMATCH,
+                        "dropped a stream from " + from,
+                        "the keys differ, so compare the keys of both sides");
     }
 
     /** Tells the node that the machine's wall clock has been set. */

@@ -249,6 +249,20 @@ class ArrivalTest {
     }
 
     @Test
+    void aSoleSeedWithAWrongKeyWaitsWhileItsClusterCalls() {
+        seeds(1, "n0");
+        awaitReady(1, BOUND);
+        pool.await(pool.terminate(0), BOUND);
+        pool.run(ofSeconds(8)).wrongKey(0, true).restart(0);
+        var starting = life(0).hold();
+        seeds(0, "n0");
+        pool.run(ofSeconds(15));
+        starting.close();
+        pool.run(ofMinutes(1));
+        assertEquals(Phase.SEARCHING, life(0).phase());
+    }
+
+    @Test
     void aRefusalOutlastsARestartOfTheSeed() {
         pool.wrongKey(1, true);
         seeds(1, "n0");
