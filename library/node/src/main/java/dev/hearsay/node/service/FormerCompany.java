@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ final class FormerCompany {
         if (names.isEmpty() || fetches || context.loop().snapshot().live() <= 1) {
             return;
         }
-        List<String> sources = sources(Set.copyOf(names));
+        List<String> sources = sources(new TreeSet<>(names));
         if (sources.isEmpty()) {
             return;
         }
