@@ -89,8 +89,7 @@ class HandoverTest {
 
         ConfigurableApplicationContext context = applications.start();
         Database second = context.getBean(Database.class);
-        int share = context.getBean(Partitions.class).mine().size();
-        await().atMost(PATIENCE).until(() -> second.moves.size() == share);
+        await().atMost(PATIENCE).until(() -> second.moves.size() == COUNT / 2 && first.moves.size() == COUNT / 2);
         List<Integer> moved = List.copyOf(second.moves.keySet());
         context.close();
 
