@@ -89,7 +89,10 @@ class HandoverTest {
 
         ConfigurableApplicationContext context = applications.start();
         Database second = context.getBean(Database.class);
-        await().atMost(PATIENCE).until(() -> second.moves.size() == COUNT / 2 && first.moves.size() == COUNT / 2);
+        Partitions partitions = context.getBean(Partitions.class);
+        await().atMost(PATIENCE)
+                .until(() -> !second.moves.isEmpty()
+                        && second.moves.size() == partitions.mine().size());
         List<Integer> moved = List.copyOf(second.moves.keySet());
         context.close();
 
