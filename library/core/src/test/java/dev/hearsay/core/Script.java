@@ -125,6 +125,7 @@ final class Script {
                 config = config.toBuilder().heartbeats(counted).build();
                 node = node((member, ability) -> !member.name().equals("n9"), Admission.ANYBODY, Delegate.SERF);
             }
+            case "with-process-ids" -> node = node(new IdentifiedPeers(), Admission.ANYBODY, Delegate.SERF);
             case "among-restarting" -> node = node(new RestartingPeers(), Admission.ANYBODY, Delegate.SERF);
             case "phi" ->
                 printed.add(

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  * <p>Lamport times cannot tell two processes of one name apart, so a leave intent is bound to an incarnation and never
  * marks a later one. Ours name it, and only a later incarnation takes such a mark back: a join intent may be the next
  * process's. One from Serf or an earlier release is bound to the incarnation known when it arrives, and a join intent ends it.
+ * A join intent ends any mark of a member without a {@link ProcessId}: each process of a Serf agent starts at incarnation 1.
  */
 public final class Intents {
     /** Most intents kept for members that are not known yet; the oldest makes room (Serf keeps any number for 5 min). */
@@ -364,8 +365,7 @@ public final class Intents {
         statusTimes.put(member.name(), intent.time());
         if (!ProcessId.of(member.claim(), node.peers()).isAnnounced()) {
             membership.damping.joined(member);
-        }
-        if (isNamed(member.name(), member.incarnation())) {
+        } else if (isNamed(member.name(), member.incarnation())) {
             return true;
         }
         leavers.remove(member.name());
