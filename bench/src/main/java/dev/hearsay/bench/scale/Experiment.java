@@ -20,8 +20,11 @@ final class Experiment {
     private static final int KILLS = 3;
     static final int VICTIMS = KILLS + 1;
 
-    /** The original members start at even intervals within this time. */
-    private static final Duration START = Duration.ofSeconds(10);
+    /** The size that the two intervals are meant for. Each change costs every member processor time, so they grow with the size. */
+    private static final int BASE_SIZE = 200;
+
+    /** The time between the starts of two original members. */
+    private static final Duration START_INTERVAL = Duration.ofMillis(50);
 
     /** The time between two replacements. It gives 200 members about the pace of {@code bench/run deploy}. */
     private static final Duration REPLACEMENT_INTERVAL = Duration.ofMillis(100);
@@ -79,7 +82,7 @@ final class Experiment {
     private void coldStart() throws Exception {
         long began = testbed.now();
         for (int member = 0; member < size; member++) {
-            passUntil(began + START.toNanos() * member / size);
+            passUntil(began + member * scaled(START_INTERVAL));
             testbed.start(member);
         }
         awaitComplete();
@@ -96,7 +99,7 @@ final class Experiment {
         int surge = size / 4;
         long[] stopping = new long[size];
         for (int step = 0; step < size + surge; step++) {
-            passUntil(began + step * REPLACEMENT_INTERVAL.toNanos());
+            passUntil(began + step * scaled(REPLACEMENT_INTERVAL));
             if (step < size) {
                 testbed.start(size + VICTIMS + step);
             }
@@ -153,6 +156,10 @@ final class Experiment {
         long began = testbed.now();
         testbed.hit(fault);
         add(delay, (awaitSeen(Sightings.failed(Testbed.name(victim)), size) - began) / 1e9);
+    }
+
+    private long scaled(Duration interval) {
+        return interval.toNanos() * Math.max(size, BASE_SIZE) / BASE_SIZE;
     }
 
     private void passUntil(long time) throws InterruptedException {

@@ -41,8 +41,9 @@ public final class RealScale {
         if (words.equals(List.of("check"))) {
             System.exit(isWithinBounds(measure("real", Figure.BOUNDED_MEMBERS)) ? 0 : 1);
         }
-        int size =
-                !words.isEmpty() && words.get(0).matches("[1-9][0-9]{1,3}") ? Integer.parseInt(words.remove(0)) : 1000;
+        int size = !words.isEmpty() && words.get(0).matches("[1-9][0-9]{1,3}")
+                ? Integer.parseInt(words.remove(0))
+                : Figure.BOUNDED_MEMBERS;
         if (!TESTBEDS.containsAll(words)) {
             System.err.println("usage: bench/run real-scale [MEMBERS, 10 to 9999] [real|simulated|serf]... | check");
             System.exit(2);
