@@ -25,6 +25,9 @@ updates:
         update-types: ['version-update:semver-major', 'version-update:semver-minor']
       - dependency-name: 'org.apache.spark:*'
         update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      # From 1.10, its authors rule out use by coding agents, which some contributors run the tests with.
+      - dependency-name: 'net.jqwik:*'
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
       # Version 8 needs Jackson 3.
       - dependency-name: 'io.fabric8:*'
         update-types: ['version-update:semver-major']
