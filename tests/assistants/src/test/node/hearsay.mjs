@@ -53,6 +53,6 @@ export async function run(program, ...args) {
   try {
     return (await promisify(execFile)(process.execPath, [`node_modules/.bin/${program}`, ...args], { maxBuffer: 1 << 24 })).stdout;
   } catch (failure) {
-    throw new Error(`${program} has failed:\n${failure.stdout.slice(-20000)}${failure.stderr}`, { cause: failure.code });
+    throw new Error(`${program} has failed with ${failure.code}:\n${failure.stdout.slice(-20000)}${failure.stderr}`, { cause: failure });
   }
 }
