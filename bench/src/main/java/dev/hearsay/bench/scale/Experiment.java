@@ -20,9 +20,6 @@ final class Experiment {
     private static final int KILLS = 3;
     static final int VICTIMS = KILLS + 1;
 
-    /** The size that the two intervals are meant for. Each change costs every member processor time, so they grow with the size. */
-    private static final int BASE_SIZE = 200;
-
     /** The time between the starts of two original members. */
     private static final Duration START_INTERVAL = Duration.ofMillis(50);
 
@@ -158,8 +155,9 @@ final class Experiment {
         add(delay, (awaitSeen(Sightings.failed(Testbed.name(victim)), size) - began) / 1e9);
     }
 
+    /** Each change costs every member processor time, so the intervals grow beyond the size that the bounds are for. */
     private long scaled(Duration interval) {
-        return interval.toNanos() * Math.max(size, BASE_SIZE) / BASE_SIZE;
+        return interval.toNanos() * Math.max(size, Figure.BOUNDED_MEMBERS) / Figure.BOUNDED_MEMBERS;
     }
 
     private void passUntil(long time) throws InterruptedException {
