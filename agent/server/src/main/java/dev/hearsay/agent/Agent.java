@@ -139,7 +139,8 @@ public final class Agent {
         if (!former.get().isEmpty()
                 && settings.on(Setting.STATE)
                 && !settings.time(Setting.JOIN_WAIT).isZero()) {
-            cluster.feature(NodeServices.class).expectFormerMembers(former, cluster.snapshot()::releaseUnmet);
+            cluster.feature(NodeServices.class)
+                    .expectFormerMembers(former, cluster.snapshot()::hadFailed, cluster.snapshot()::releaseUnmet);
         } else {
             cluster.snapshot().releaseUnmet();
         }

@@ -52,6 +52,9 @@ public final class SnapshotKeeper {
     /** Those of them that the node does not rejoin, and has not met. No event would remove them from the file. */
     private final Set<String> unmet = new ConcurrentSkipListSet<>();
 
+    /** The members that the file listed as failed at the start. */
+    private final Set<String> failed = new ConcurrentSkipListSet<>();
+
     private String self = "";
     private volatile boolean hasMetOthers;
     private volatile boolean needsUnmet = true;
@@ -78,17 +81,30 @@ public final class SnapshotKeeper {
             self = node.self().name();
             node.restore(remembered.clock(), remembered.eventClock(), remembered.queryClock());
             unmet.addAll(file.rememberedFailures());
-            unmet.addAll(file.rememberedBeforeLeave());
+            unmet.addAll(file.rememberedBeforeLeave().keySet());
             company.addAll(unmet);
             for (SnapshotContent.Known known : remembered.alive()) {
                 node.remember(known.name(), known.address());
                 company.add(known.name());
                 rejoinable.put(known.name(), known.address());
-                if (known.address().equals(node.self().address())) {
-                    giveUp(known.name());
-                }
+                giveUpIfAt(node.self().address(), known.name(), known.address());
             }
+            failed.addAll(file.rememberedFailures());
+            file.rememberedBeforeLeave().forEach((name, address) -> {
+                if (address == null) {
+                    failed.add(name);
+                } else {
+                    giveUpIfAt(node.self().address(), name, address);
+                }
+            });
             giveUp(self);
+        }
+    }
+
+    /** A member at the node's own address is the node, under an earlier name. */
+    private void giveUpIfAt(Address own, String name, Address address) {
+        if (own.equals(address)) {
+            giveUp(name);
         }
     }
 
@@ -116,8 +132,13 @@ public final class SnapshotKeeper {
         // Releases up to 0.8 also wrote the node's own names. Only a clock or a failure proves company.
         boolean proven = remembered.clock() > 0 || !file.rememberedFailures().isEmpty();
         return company.stream()
-                .filter(name -> proven && !file.rememberedBeforeLeave().contains(name))
+                .filter(name -> proven && !file.rememberedBeforeLeave().containsKey(name))
                 .toList();
+    }
+
+    /** Returns whether the node had seen that member fail before this start. Any thread. */
+    public boolean hadFailed(String name) {
+        return failed.contains(name);
     }
 
     /** Lets the file forget the members that had failed or were left behind, once the node has company. Any thread. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whom a snapshot shows that a node has been with. Each start has a new address. */
 class FormerCompanyTest {
@@ -58,6 +59,7 @@ class FormerCompanyTest {
             alive: me 127.0.0.1:1;clock: 1                        | []  | []
             alive: me 127.0.0.1:1;leave                           | []  | []
             alive: renamed OWN;clock: 1                           | []  | []
+            alive: renamed OWN;leave                              | []  | []
             alive: a 127.0.0.1:1                                  | []  | [a]
             alive: a 127.0.0.1:1;clock: 1                         | [a] | [a]
             alive: a 127.0.0.1:1;not-alive: a;# failed: a         | [a] | [a]
@@ -71,6 +73,18 @@ class FormerCompanyTest {
         Cluster node = nodes.start(remembering("me").bind("127.0.0.1", port));
         assertEquals(withoutSeeds, company(node, false).toString());
         assertEquals(withSeeds, company(node, true).toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "leave\n"})
+    void itRemembersWhoHadFailed(String lastLine) throws Exception {
+        Files.writeString(file(), "alive: a 127.0.0.1:1\n# failed: b\n" + lastLine);
+        for (int life = 0; life < 2; life++) {
+            Cluster node = nodes.start(remembering("me"));
+            assertFalse(keeper(node).hadFailed("a"));
+            assertTrue(keeper(node).hadFailed("b"));
+            stop(node);
+        }
     }
 
     @Test

@@ -1,12 +1,13 @@
 package dev.hearsay.net.snapshot;
 
 import dev.hearsay.core.Address;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members that a snapshot names, but that the node will not rejoin: those that have failed, and a sample of those
@@ -17,7 +18,9 @@ final class FormerMembers {
     /** One of them may be the node itself, if Serf or a release up to 0.8 wrote the file. */
     private static final int KEPT_BEFORE_LEAVE = 2;
 
-    private final Map<String, String> linesBeforeLeave = new LinkedHashMap<>();
+    /** The address is null if the member had failed. */
+    private final Map<String, @Nullable Address> beforeLeave = new LinkedHashMap<>();
+
     private final Set<String> failed = new LinkedHashSet<>();
 
     /** Notes that the member has failed, and returns the line for that. Returns nothing beyond the limit. */
@@ -27,12 +30,12 @@ final class FormerMembers {
 
     /** Notes later news of a member, and returns whether it was among these. */
     boolean remove(String name) {
-        boolean wasBeforeLeave = linesBeforeLeave.remove(name) != null;
+        boolean wasBeforeLeave = beforeLeave.keySet().remove(name);
         return failed.remove(name) || wasBeforeLeave;
     }
 
-    List<String> beforeLeave() {
-        return List.copyOf(linesBeforeLeave.keySet());
+    Map<String, @Nullable Address> beforeLeave() {
+        return Collections.unmodifiableMap(new LinkedHashMap<>(beforeLeave));
     }
 
     List<String> failed() {
@@ -41,24 +44,28 @@ final class FormerMembers {
 
     /** Notes a {@code leave} line that makes the node forget these members, and those that have failed. */
     void onLeave(Map<String, Address> alive) {
-        failed.forEach(name -> keep(name, failedLine(name)));
+        failed.forEach(name -> keep(name, null));
         failed.clear();
-        alive.forEach((name, address) -> keep(name, SnapshotWriter.alive(name, address)));
+        alive.forEach(this::keep);
     }
 
     private static String failedLine(String name) {
         return SnapshotReader.FAILED + name + '\n';
     }
 
-    private void keep(String name, String line) {
-        if (linesBeforeLeave.size() < KEPT_BEFORE_LEAVE) {
-            linesBeforeLeave.put(name, line);
+    private void keep(String name, @Nullable Address address) {
+        if (beforeLeave.size() < KEPT_BEFORE_LEAVE) {
+            beforeLeave.put(name, address);
         }
     }
 
     /** Returns the lines that begin a rewritten file. */
     String lines() {
-        return (linesBeforeLeave.isEmpty() ? "" : String.join("", linesBeforeLeave.values()) + "leave\n")
-                + failed.stream().map(FormerMembers::failedLine).collect(Collectors.joining());
+        StringBuilder lines = new StringBuilder();
+        beforeLeave.forEach((name, address) ->
+                lines.append(address == null ? failedLine(name) : SnapshotWriter.alive(name, address)));
+        lines.append(beforeLeave.isEmpty() ? "" : "leave\n");
+        failed.forEach(name -> lines.append(failedLine(name)));
+        return lines.toString();
     }
 }

@@ -37,7 +37,7 @@ public final class SnapshotFile {
 
     private final SnapshotContent remembered;
     private final List<String> rememberedFailures;
-    private final List<String> rememberedBeforeLeave;
+    private final Map<String, @Nullable Address> rememberedBeforeLeave;
     private final SnapshotWriter writer;
     private final AtomicLong notRecorded = new AtomicLong();
 
@@ -152,8 +152,11 @@ public final class SnapshotFile {
         return rememberedFailures;
     }
 
-    /** Returns some of the names above a {@code leave} line at the time of opening, unless those members are rejoined. */
-    public List<String> rememberedBeforeLeave() {
+    /**
+     * Returns some of the members above a {@code leave} line at the time of opening, unless they are rejoined. Those that
+     * had failed have no address.
+     */
+    public Map<String, @Nullable Address> rememberedBeforeLeave() {
         return rememberedBeforeLeave;
     }
 

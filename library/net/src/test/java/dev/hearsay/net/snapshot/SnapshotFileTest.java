@@ -55,13 +55,13 @@ class SnapshotFileTest {
             assertFalse(text().endsWith("clo"));
             SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
             List<String> former =
-                    end.contains("leave") ? snapshot.rememberedBeforeLeave() : snapshot.rememberedFailures();
+                    end.contains("leave") ? List.copyOf(snapshot.rememberedBeforeLeave().keySet()) : snapshot.rememberedFailures();
             assertTrue(former.contains("b"), end);
             assertEquals(end.contains("leave"), snapshot.rememberedFailures().isEmpty(), end);
             snapshot.notAlive("b");
             end(snapshot);
             snapshot = SnapshotFile.open(file, false, Thread::new);
-            assertFalse(snapshot.rememberedBeforeLeave().contains("b"), end);
+            assertFalse(snapshot.rememberedBeforeLeave().containsKey("b"), end);
             assertEquals(List.of(), snapshot.rememberedFailures(), end);
             end(snapshot);
         }

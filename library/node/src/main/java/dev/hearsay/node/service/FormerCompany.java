@@ -14,13 +14,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The members that this one was with before its restart, for as long as it lacks a catalog. That ends with another
- * member's state. But while half of the former cluster is unlisted, the other member must have a catalog itself, because
- * members that restart together on one side of a split are equally ignorant. On the loop, unless said otherwise.
+ * member's state. But while the live members do not outnumber those that it had seen fail, the other member must have a
+ * catalog itself, because members that restart together on one side of a split are equally ignorant. Other unlisted names
+ * are no sign of a split: containers return under new names, and a cluster may restart with fewer members. On the loop,
+ * unless said otherwise.
  */
 final class FormerCompany {
     /** The reply is 1 if the receiver has a catalog, otherwise 0. */
@@ -32,6 +35,7 @@ final class FormerCompany {
 
     private final FeatureContext context;
     private volatile Supplier<List<String>> former = List::of;
+    private volatile Predicate<String> hadFailed = name -> false;
     private volatile Runnable onCatalog = () -> {};
     private boolean fetches;
     private boolean asks;
@@ -42,7 +46,8 @@ final class FormerCompany {
     }
 
     /** Any thread. */
-    void expect(Supplier<List<String>> names, Runnable then) {
+    void expect(Supplier<List<String>> names, Predicate<String> failed, Runnable then) {
+        hadFailed = failed;
         onCatalog = then;
         former = names;
         context.loop().command(this::seekCatalog);
@@ -70,7 +75,8 @@ final class FormerCompany {
         if (sources.isEmpty()) {
             return;
         }
-        if (2 * unlisted(names).size() < names.size() + 1) {
+        long lost = unlisted(names).stream().filter(hadFailed).count();
+        if (lost < context.loop().snapshot().live()) {
             fetch(sources.get(0));
         } else if (!asks) {
             ask(sources.get(Math.floorMod(asked++, sources.size())));

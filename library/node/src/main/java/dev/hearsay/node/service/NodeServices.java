@@ -220,10 +220,11 @@ public final class NodeServices implements Services, HandsOver {
      * {@linkplain FormerCompany knows better}, or the supplier names nobody. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do
      * {@link #instancesWithFailed} and {@link #discover} if they find nothing. Any thread calls this and the supplier.
      *
+     * @param hadFailed tests whether this member had seen one of them fail before its restart
      * @param onCatalog runs on the loop once that state is here
      */
-    public void expectFormerMembers(Supplier<List<String>> names, Runnable onCatalog) {
-        former.expect(names, onCatalog);
+    public void expectFormerMembers(Supplier<List<String>> names, Predicate<String> hadFailed, Runnable onCatalog) {
+        former.expect(names, hadFailed, onCatalog);
     }
 
     /** Registers the handler that tells a restarted member whether this one has a catalog. Any thread. */

@@ -28,7 +28,7 @@ class RestartedCatalogTest {
         Cluster restarted = clusters.cluster(0);
         Cluster other = clusters.cluster(1);
         NodeServices services = restarted.feature(NodeServices.class);
-        services.expectFormerMembers(() -> List.of(clusters.name(1)), () -> {});
+        services.expectFormerMembers(() -> List.of(clusters.name(1)), name -> true, () -> {});
         clusters.await(other.services().register(new Registration(Service.of("web", 80), List.of())), MINUTE);
         clusters.run(MINUTE);
         assertThrows(CatalogUnknown.class, services::namesWithFailed);
@@ -80,6 +80,25 @@ class RestartedCatalogTest {
         clusters.await(() -> answers(services(clusters, 0)) && answers(services(clusters, 2)), MINUTE);
     }
 
+    /** Each member remembers the same names, and had seen those fail that begin with "lost". */
+    @ParameterizedTest(name = "{0} members remember {1}")
+    @CsvSource({
+        "3, old-1 old-2",
+        "3, old-1 old-2 older-1 older-2 older-3",
+        "3, lost-1 lost-2",
+        "2, old-1 old-2 old-3",
+        "2, lost-1 old-2 old-3"
+    })
+    void members_that_all_return_under_new_names_or_as_fewer_answer(int size, String names) {
+        SimulatedClusters clusters = SimulatedClusters.of(size).seed(1).start();
+        for (int i = 0; i < size; i++) {
+            services(clusters, i)
+                    .expectFormerMembers(() -> List.of(names.split(" ", -1)), name -> name.startsWith("lost"), () -> {});
+            join(clusters, i, 0);
+        }
+        clusters.await(() -> IntStream.range(0, size).allMatch(i -> answers(services(clusters, i))), MINUTE);
+    }
+
     @Test
     void a_forced_leave_at_one_member_ends_the_refusals_of_its_side() {
         SimulatedClusters clusters = SimulatedClusters.of(2).seed(1).start();
@@ -104,7 +123,7 @@ class RestartedCatalogTest {
     }
 
     private static void remember(SimulatedClusters clusters, int member, List<String> names) {
-        services(clusters, member).expectFormerMembers(() -> List.copyOf(names), () -> {});
+        services(clusters, member).expectFormerMembers(() -> List.copyOf(names), name -> true, () -> {});
     }
 
     private static void join(SimulatedClusters clusters, int member, int seed) {
