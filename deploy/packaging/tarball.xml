@@ -37,8 +37,14 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${made}/agent.yaml</source>
+      <source>${made}/example.yaml</source>
       <outputDirectory>etc</outputDirectory>
+      <destName>agent.yaml</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${made}/agent.yaml</source>
+      <outputDirectory>share/systemd</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>

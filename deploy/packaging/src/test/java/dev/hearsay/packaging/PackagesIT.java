@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,6 +46,7 @@ class PackagesIT {
             lib/hearsay.jar
             lib/launch.sh
             share/bash-completion/completions/hearsay
+            share/systemd/agent.yaml
             share/systemd/hearsay.service\
             """, names(files, top));
         assertEquals(0755, files.get(top + "bin/hearsay").mode());
@@ -96,10 +98,22 @@ class PackagesIT {
     void theTarballHasTheDebianPackagesUnitAndSettings() throws IOException {
         Map<String, Entry> debian = part("data.tar.gz");
         Map<String, Entry> tarball = tarball();
-        assertEquals(debian.get("etc/hearsay/agent.yaml"), tarball.get(top(tarball) + "etc/agent.yaml"));
+        assertEquals(debian.get("etc/hearsay/agent.yaml"), tarball.get(top(tarball) + "share/systemd/agent.yaml"));
         assertEquals(
                 debian.get("lib/systemd/system/hearsay.service"),
                 tarball.get(top(tarball) + "share/systemd/hearsay.service"));
+    }
+
+    /** Scripts add their own settings to it, and run it as any user. */
+    @Test
+    void theTarballsExampleChangesNoSetting() throws IOException {
+        Map<String, Entry> tarball = tarball();
+        String example = tarball.get(top(tarball) + "etc/agent.yaml").text();
+        assertEquals(
+                List.of(),
+                example.lines()
+                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                        .toList());
     }
 
     @Test

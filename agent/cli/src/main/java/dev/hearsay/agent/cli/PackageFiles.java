@@ -48,6 +48,7 @@ public final class PackageFiles {
         // Shells source this file and never run it, so it must not have a shebang line.
         Files.writeString(
                 dir.resolve("completion"), CompletionCommand.script(cli).replaceFirst("^#!.*\n", ""));
+        Files.writeString(dir.resolve("example.yaml"), new ExampleConfig(Map.of()).text());
         Map<String, String> inForce = new LinkedHashMap<>();
         Arrays.stream(args).skip(3).map(word -> word.split("=", 2)).forEach(word -> inForce.put(word[0], word[1]));
         Files.writeString(dir.resolve("agent.yaml"), new ExampleConfig(inForce).text());
