@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The file gets no line for the node itself, which would look like another member after a change of name and address.
  * A member that the file names, and that the node does not meet, is forgotten like a failed one: after
- * {@code reapFailedAfter}, or by {@link #giveUp}.
+ * {@code reapFailedAfter}, or by {@link #giveUp}. But the file keeps an address to rejoin until the node has met another
+ * member, because that address may be its only way back.
  */
 public final class SnapshotKeeper {
     /** How many members are tried at once, until one answers. Serf tries one at a time. */
@@ -49,7 +50,7 @@ public final class SnapshotKeeper {
     /** All members that the file named at the start, until they are forgotten. */
     private final Set<String> company = new ConcurrentSkipListSet<>();
 
-    /** Those of them that the node does not rejoin, and has not met. No event would remove them from the file. */
+    /** The unmet members that the node does not rejoin, or has waited for in vain. No event would remove them from the file. */
     private final Set<String> unmet = new ConcurrentSkipListSet<>();
 
     /** The members that the file listed as failed at the start. */
@@ -156,7 +157,7 @@ public final class SnapshotKeeper {
 
     /** Forgets a member that the node knows only from the file, and returns whether there was one. Any thread. */
     public boolean giveUp(String name) {
-        if (file != null && company.contains(name)) {
+        if (file != null && (company.contains(name) || unmet.contains(name))) {
             file.notAlive(name);
         }
         boolean wasTried = rejoinable.remove(name) != null;
@@ -170,7 +171,10 @@ public final class SnapshotKeeper {
     void rejoin(NetCluster cluster, EventLoop loop, Config config) {
         if (file != null && !company.isEmpty()) {
             Runnable forget = () -> {
-                company.stream().filter(name -> cluster.member(name).isEmpty()).forEach(file::notAlive);
+                company.stream()
+                        .filter(name -> cluster.member(name).isEmpty())
+                        .forEach(name -> forget(file, name));
+                releaseUnmet();
                 company.clear();
             };
             var unused = loop.schedule(forget, config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
@@ -179,6 +183,14 @@ public final class SnapshotKeeper {
         rejoinable.values().forEach(address -> known.add(address.toString()));
         Collections.shuffle(known);
         attempt(cluster, loop, config.reconnectIntervalNanos(), known, 0);
+    }
+
+    private void forget(SnapshotFile file, String name) {
+        if (rejoinable.containsKey(name)) {
+            unmet.add(name);
+        } else {
+            file.notAlive(name);
+        }
     }
 
     private void attempt(NetCluster cluster, EventLoop loop, long intervalNanos, List<String> known, int from) {

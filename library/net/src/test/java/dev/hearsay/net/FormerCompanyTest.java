@@ -87,17 +87,41 @@ class FormerCompanyTest {
         }
     }
 
-    @Test
-    void whoIsNotMetInTimeIsForgottenForGood() throws Exception {
+    /** A node that has met nobody keeps the addresses, because they may be its only way back. */
+    @ParameterizedTest
+    @CsvSource({"stays alone, [b]", "meets another, [other]", "gives b up, []"})
+    void whoIsNotMetInTimeIsForgottenForGood(String story, String remembered) throws Exception {
         Files.writeString(file(), "alive: a 127.0.0.1:1\nleave\nalive: b 127.0.0.1:1\n# failed: c\nclock: 1\n");
-        Cluster first = nodes.start(remembering("me")
+        Cluster first = startAndOutwait();
+        assertTrue(keeper(first).rejoins());
+        if (story.equals("meets another")) {
+            Cluster other = nodes.start("other");
+            Nodes.join(other, first);
+            Nodes.awaitAlive(List.of(first, other), 2);
+        } else if (story.equals("gives b up")) {
+            assertTrue(keeper(first).giveUp("b"));
+        }
+        stop(first);
+        assertEquals(remembered, company(nodes.start(remembering("me")), true).toString());
+    }
+
+    @Test
+    void aNodeThatWasCutOffForLongRejoinsAfterARestart() throws Exception {
+        int port = Ports.free();
+        Files.writeString(file(), "alive: b 127.0.0.1:" + port + "\nclock: 1\n");
+        stop(startAndOutwait());
+        Cluster other = nodes.start(Nodes.builder("b").bind("127.0.0.1", port));
+        Nodes.awaitAlive(List.of(other, nodes.start(remembering("me"))), 2);
+    }
+
+    /** Starts a node, and returns once it has stopped waiting for the members in its file. */
+    private Cluster startAndOutwait() throws Exception {
+        Cluster node = nodes.start(remembering("me")
                 .config(Nodes.FAST.toBuilder()
                         .reapFailedAfter(Duration.ofMillis(200))
                         .build()));
-        Await.until("it has forgotten them", () -> company(first, true).isEmpty());
-        assertTrue(keeper(first).rejoins());
-        stop(first);
-        assertEquals(List.of(), company(nodes.start(remembering("me")), true));
+        Await.until("it has forgotten them", () -> company(node, true).isEmpty());
+        return node;
     }
 
     private Path file() {
