@@ -243,9 +243,15 @@ public final class NodeServices implements Services, HandsOver {
         return Stream.concat(former.awaited().stream(), unread).toList();
     }
 
-    /** Throws {@link CatalogUnknown} while this member cannot tell what is absent from the cluster. Any thread. */
+    /**
+     * Throws {@link CatalogUnknown} while this member lacks a catalog. One that has fetched its side's catalog lists it
+     * despite a {@link Doubt}, because a refusal would also hide the services that run. Any thread.
+     */
     public void requireCatalog() {
-        List<String> names = awaited();
+        refuseWhileAwaiting(former.awaited());
+    }
+
+    private void refuseWhileAwaiting(List<String> names) {
         if (!names.isEmpty()) {
             // An answer of DNS has no room for the reason.
             context.loop()
@@ -259,10 +265,10 @@ public final class NodeServices implements Services, HandsOver {
         }
     }
 
-    /** Returns the instances. If none of them is wanted, that takes a {@linkplain #requireCatalog catalog}. Any thread. */
+    /** Returns the instances. If none is wanted, this member must know the services of all that may run. Any thread. */
     public List<ServiceInstance> requireKnown(List<ServiceInstance> found, Predicate<ServiceInstance> wanted) {
         if (found.stream().noneMatch(wanted)) {
-            requireCatalog();
+            refuseWhileAwaiting(awaited());
         }
         return found;
     }

@@ -206,6 +206,15 @@ class LostMembersTest {
     }
 
     @Test
+    void anAgentThatRestartsLongAfterHalfWereKilledListsTheRest() {
+        start(2, 2);
+        lose(Loss.KILLED).run(ofHours(2)).crash(0);
+        restartBeside(0, 1);
+        assertEquals(List.of("mixed"), caller.feature(NodeServices.class).namesWithFailed());
+        assertEquals("split_suspected", conditions());
+    }
+
+    @Test
     void aMemberThatJoinsBeforeTheLossReachesHalfIsToldAgain() {
         start(5, 5);
         pool.await(pool.terminate(1), ofMinutes(1));
