@@ -42,6 +42,9 @@ final class LocalModel {
 
     private volatile boolean unannounced;
 
+    /** Whether a start has succeeded, so that the trainers have met once. */
+    volatile boolean started;
+
     /** What each listed member has last announced. A restart deletes a member's facts, but not this. */
     private Map<String, Progress> progress = Map.of();
 

@@ -98,6 +98,15 @@ class RestartTest {
     }
 
     @Test
+    void aTrainerThatHasPostedBeforeItsFirstStartWaitsForTheOthers() {
+        sim.await(model(0).average(vector(1), 0), WAIT);
+        var first = model(0).start(vector(1), WAIT, 2);
+        sim.run(ofSeconds(10));
+        var unused = model(1).start(vector(0), WAIT, 2);
+        assertEquals(List.of("n0", "n1"), sim.await(first, WAIT).members());
+    }
+
+    @Test
     void aTrainerThatCallsStartAgainDoesNotWaitForOneThatIsLost() {
         killOneAfter(11);
         sim.run(ofSeconds(15));
