@@ -4,13 +4,18 @@ import static dev.hearsay.learning.Samples.vector;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.api.HearsayFailure;
+import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.learning.HeldVersions.Version;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +51,22 @@ class FailuresTest {
 
         assertEquals("effect, retry", verdict(() -> caller.finish(OWN, 1, ofSeconds(1), 1)));
         assertEquals(OWN, await(witness.fetch("n0")));
+    }
+
+    @Test
+    void startWhoseDownloadsAreRefusedFailsAsOverloaded() {
+        await(witness.average(OWN, 1));
+        RequestType<byte[], byte[]> poll = RequestType.of("poll").withTimeout(ofMinutes(9));
+        sim.cluster(1).onRequestAsync(poll, request -> new CompletableFuture<>());
+        for (int i = 0; i < MessageConfig.DEFAULTS.maxRequestsInFlight(); i++) {
+            var unused = sim.cluster(0).request("n1", poll, new byte[0]);
+        }
+        var start = caller.start(OWN, ofSeconds(5), 1);
+
+        assertEquals("effect, retry", verdict(() -> start));
+        assertInstanceOf(
+                OverloadedException.class,
+                assertThrows(CompletionException.class, start::join).getCause());
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.hearsay.api.internal;
 import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestException;
 import dev.hearsay.core.NoRoom;
 import dev.hearsay.core.state.StateOverrun;
@@ -26,6 +27,9 @@ public final class Refusals {
             return refusal;
         }
         String message = String.valueOf(refusal.getMessage());
+        if (refusal instanceof OverloadedException overloaded) {
+            return new OverloadedException(overloaded.member(), message, true);
+        }
         if (refusal instanceof RequestException request) {
             return request instanceof MemberUnreachableException
                     ? new MemberUnreachableException(request.member(), message, true)
