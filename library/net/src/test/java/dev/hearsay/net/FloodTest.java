@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,12 +57,46 @@ class FloodTest {
         assertSurvives(Stream.of(Call.values()));
     }
 
+    @Test
+    void burstOfCallsThatNeedOnlyTheLoopIsNotRefused() throws Exception {
+        String output = Child.run("export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError", Burst.class);
+        assertTrue(output.contains("failed: {}, last tag: " + (Burst.CALLS - 1)), output);
+    }
+
     private static void assertSurvives(Stream<Call> calls) throws Exception {
         String output = Child.run(
                 "export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError",
                 Flood.class,
                 calls.map(Call::name).toArray(String[]::new));
         assertTrue(output.contains(SURVIVED), output);
+    }
+
+    /** Makes several times as many calls as the entrance holds. */
+    static final class Burst {
+        static final int CALLS = 150_000;
+
+        public static void main(String[] none) {
+            Cluster member = Hearsay.builder().name("a").bind("127.0.0.1", 0).start();
+            Map<String, IntFunction<CompletableFuture<?>>> calls = Map.of(
+                    "event", i -> member.event("tick", new byte[8], false),
+                    "tag", i -> member.tag("load", String.valueOf(i)),
+                    "question", i -> member.coordinates());
+            Map<String, Integer> failed = new ConcurrentHashMap<>();
+            AtomicInteger open = new AtomicInteger(calls.size() * CALLS);
+            calls.forEach((name, call) -> {
+                for (int i = 0; i < CALLS; i++) {
+                    var unused = call.apply(i).whenComplete((value, failure) -> {
+                        if (failure != null) {
+                            failed.merge(name, 1, Integer::sum);
+                        }
+                        open.decrementAndGet();
+                    });
+                }
+            });
+            Await.until("all calls have ended", Duration.ofMinutes(1), () -> open.get() == 0);
+            System.out.println("failed: " + failed + ", last tag: " + member.self().tags().get("load"));
+            Runtime.getRuntime().halt(0);
+        }
     }
 
     /** Makes each named call from a thread of its own, first with small payloads and then with large ones. */

@@ -38,7 +38,8 @@ import java.util.function.Consumer;
  * <p>Leases and claims have separate names. Neither is reentrant: a member that holds a name cannot take it again, so a
  * holder that calls {@link #hold} or {@link #claim(String) claim} for it waits for ever. The member logs such a wait after 10 s.
  *
- * <p>Any thread may call any method, and none blocks. Nothing may be null. A name has 1 to {@value #MAX_NAME_BYTES}
+ * <p>Any thread may call any method, and none blocks, though a burst of thousands of calls can slow its caller.
+ * Nothing may be null. A name has 1 to {@value #MAX_NAME_BYTES}
  * bytes of UTF-8, or the call throws {@link IllegalArgumentException}. The methods for leases throw
  * {@link IllegalStateException} if the member has no voters. Futures fail with {@link LeaseException} at a limit, and with
  * {@link IllegalStateException} when the member closes. Cancelling a future withdraws the request.

@@ -10,7 +10,8 @@ import java.util.function.BooleanSupplier;
  * <p>The calls of all kinds share an eighth of the heap, and borrow as much again while the {@link HeapBudget} has room. Beyond
  * that limit they are refused. Each kind is guaranteed a small part, so that a flood of one kind does not shut out the others.
  *
- * <p>A write waits instead, and already when the writes alone fill the share. That leaves room for writers that cannot wait.
+ * <p>A write or a command waits instead, and already when its kind alone fills the share. That leaves room for callers that cannot
+ * wait. Requests, publishes and updates have limits that their callers expect, and a wait for a member may never end.
  *
  * <p>What frees something does not come here, and is never refused: releases, cancellations and stops.
  */
@@ -18,7 +19,7 @@ public final class Entrance {
     /** When a refused caller should try again. A guess. */
     public static final long RETRY_MILLIS = 100;
 
-    /** After so many pauses in which the loop has taken no write, it may be waiting for the caller. About 5 s. */
+    /** After so many pauses in which the loop has taken no write or command, it may be waiting for the caller. About 5 s. */
     static final int MAX_IDLE_PAUSES = 5_000;
 
     /** A kind is guaranteed an eighth of the share. */
@@ -49,15 +50,19 @@ public final class Entrance {
         private boolean isWrite() {
             return this == WRITE || this == BULK_WRITE;
         }
+
+        private boolean slowsCaller() {
+            return isWrite() || this == COMMAND;
+        }
     }
 
     private final HeapBudget budget;
     private final long shareBytes;
     private final BooleanSupplier pause;
     private final AtomicLong[] bytes = new AtomicLong[Kind.values().length];
-    private final AtomicLong writesTaken = new AtomicLong();
+    private final AtomicLong taken = new AtomicLong();
 
-    /** That number when a writer last gave up. Nobody waits again until the loop has moved on. */
+    /** That number when a caller last gave up. Nobody waits again until the loop has moved on. */
     private volatile long stalledAt = -1;
 
     /** @param pause lets the caller sleep for about a millisecond, or returns false if it must not wait */
@@ -70,10 +75,10 @@ public final class Entrance {
         }
     }
 
-    /** Counts a call until {@link #leave}, or returns false if there is no room for it. A write may wait first. */
+    /** Counts a call until {@link #leave}, or returns false if there is no room for it. A write or a command may wait first. */
     public boolean enter(Kind kind, long contentBytes) {
         long counted = counted(kind, contentBytes);
-        if (kind.isWrite()) {
+        if (kind.slowsCaller()) {
             awaitRoom(kind, counted);
         }
         if (!hasRoom(kind, counted)) {
@@ -86,8 +91,8 @@ public final class Entrance {
     /** Ends the count of a call, or of several whose kind has no overhead. */
     public void leave(Kind kind, long contentBytes) {
         bytes[kind.ordinal()].addAndGet(-counted(kind, contentBytes));
-        if (kind.isWrite()) {
-            writesTaken.incrementAndGet();
+        if (kind.slowsCaller()) {
+            taken.incrementAndGet();
         }
     }
 
@@ -116,11 +121,11 @@ public final class Entrance {
 
     private void awaitRoom(Kind kind, long counted) {
         for (int idle = 0; bytes[kind.ordinal()].get() > shareBytes || !hasRoom(kind, counted); ) {
-            long before = writesTaken.get();
+            long before = taken.get();
             if (before == stalledAt || !pause.getAsBoolean()) {
                 return;
             }
-            idle = writesTaken.get() == before ? idle + 1 : 0;
+            idle = taken.get() == before ? idle + 1 : 0;
             if (idle == MAX_IDLE_PAUSES) {
                 stalledAt = before;
             }

@@ -50,6 +50,19 @@ class EntranceTest {
     }
 
     @Test
+    void commandWaitsLikeAWrite() {
+        pauseWith(() -> {
+            if (++pauses % (Entrance.MAX_IDLE_PAUSES - 1) == 0) {
+                entrance.leave(Kind.COMMAND, 0);
+            }
+            return true;
+        });
+        for (int i = 0; i < 100; i++) {
+            assertTrue(entrance.enter(Kind.COMMAND, 0), "command " + i);
+        }
+    }
+
+    @Test
     void writerThatMustNotWaitHasRoomBesideThoseThatWait() {
         assertEquals(24, write(100));
     }
