@@ -91,6 +91,22 @@ public final class ClusterCache<K, V> {
         if (entry == null) {
             entry = load(key, same -> CompletableFuture.completedFuture(loader.apply(same)));
         }
+        return await(entry);
+    }
+
+    /** Fills a key unless it has a value, even one of an open transaction. Returns that value, or null. Atomic. */
+    @Nullable V putIfAbsent(K key, V value) {
+        Entries.Entry<V> known = find(key);
+        if (known != null) {
+            return await(known);
+        }
+        Entries.Entry<V> entry = newEntry(key);
+        entry.value.complete(value);
+        Entries.Entry<V> stored = usable() ? entries.offerIfAbsent(key, entry) : entry;
+        return stored == entry ? null : await(stored);
+    }
+
+    private @Nullable V await(Entries.Entry<V> entry) {
         if (entry.loader == Thread.currentThread()) {
             throw new IllegalStateException("a loader has asked for the key that it loads");
         }

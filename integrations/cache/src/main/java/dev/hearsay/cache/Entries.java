@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,8 +118,17 @@ final class Entries<K, V> {
 
     /** Stores the entry unless the key has a better one, and returns the stored one. */
     Entry<V> offer(K key, Entry<V> entry) {
-        Entry<V> stored = values.asMap()
-                .merge(key, entry, (known, offered) -> holds(known.lease) && known.outranks(offered) ? known : offered);
+        return offer(key, entry, known -> known.outranks(entry));
+    }
+
+    /** Like {@link #offer}, but it leaves the entry of an open transaction in place. */
+    Entry<V> offerIfAbsent(K key, Entry<V> entry) {
+        return offer(key, entry, known -> known.owner == null || known.owner.state != Owner.State.ROLLED_BACK);
+    }
+
+    private Entry<V> offer(K key, Entry<V> entry, Predicate<Entry<V>> stays) {
+        Entry<V> stored =
+                values.asMap().merge(key, entry, (known, offered) -> holds(known.lease) && stays.test(known) ? known : offered);
         if (!holds(entry.lease)) {
             remove(key, entry);
         } else if (stored == entry) {

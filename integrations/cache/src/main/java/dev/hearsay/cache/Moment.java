@@ -33,6 +33,11 @@ public final class Moment {
         return cache.writingAs(writer);
     }
 
+    /** Fills a key unless it has a value, even one of an open transaction. Returns that value, or null. Atomic. */
+    public static <K, V> @Nullable V putIfAbsent(ClusterCache<K, V> cache, K key, V value) {
+        return cache.putIfAbsent(key, value);
+    }
+
     /** Returns whether this is a moment of those caches. */
     public boolean isOf(ClusterCaches other) {
         return caches == other;

@@ -6,7 +6,6 @@ import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.cache.Moment;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -148,12 +147,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         use(null);
-        AtomicBoolean absent = new AtomicBoolean();
-        Object stored = view().get(key, same -> {
-            absent.set(true);
-            return toStoreValue(value);
-        });
-        return absent.get() ? null : toValueWrapper(stored);
+        return toValueWrapper(Moment.putIfAbsent(view(), key, toStoreValue(value)));
     }
 
     @Override

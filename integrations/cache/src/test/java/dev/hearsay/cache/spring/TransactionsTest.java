@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
+import org.springframework.cache.support.SimpleValueWrapper;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -59,6 +60,28 @@ class TransactionsTest {
 
     private void fill(int node, String key) {
         prices(node).get(key, () -> 500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void putIfAbsentHasOneWinnerUntilThatRollsBack(boolean rivalHasTransaction, boolean commits) {
+        TransactionTemplate rival = new TransactionTemplate(manager);
+        rival.setPropagationBehavior(
+                rivalHasTransaction
+                        ? TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                        : TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
+
+        transaction.executeWithoutResult(status -> {
+            assertNull(prices(0).putIfAbsent("tea", 1));
+            rival.executeWithoutResult(
+                    other -> assertEquals(new SimpleValueWrapper(1), prices(0).putIfAbsent("tea", 2)));
+            if (!commits) {
+                status.setRollbackOnly();
+            }
+        });
+
+        assertEquals(commits ? new SimpleValueWrapper(1) : null, prices(0).putIfAbsent("tea", 3));
+        assertEquals(commits ? 1 : 3, prices(0).get("tea", Integer.class));
     }
 
     @ParameterizedTest
