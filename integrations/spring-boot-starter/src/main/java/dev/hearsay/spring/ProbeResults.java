@@ -20,7 +20,9 @@ final class ProbeResults implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        // The application may inject groups of its own by their class, which a proxy does not have.
         boolean groups = name.equals(ReadinessGroup.GROUPS)
+                && bean.getClass().getName().startsWith("org.springframework.boot.")
                 && Arrays.stream(ClassUtils.getAllInterfaces(bean))
                         .anyMatch(type -> type.getSimpleName().equals("HealthEndpointGroups"));
         return groups

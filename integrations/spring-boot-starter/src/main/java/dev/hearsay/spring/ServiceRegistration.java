@@ -2,16 +2,20 @@ package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.spring.ReadinessGroup.Result;
 import dev.hearsay.spring.join.Waiting;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +39,9 @@ final class ServiceRegistration extends LifecycleStep
     /** A probe has timed out long before. */
     private static final Duration SLOW_CHECK = Duration.ofSeconds(5);
 
+    /** Entities do not wait for a group that takes longer when it is healthy. Half of a probe's default timeout. */
+    private static final Duration QUICK_CHECK = Duration.ofMillis(500);
+
     private final Cluster cluster;
     private final ApplicationContext context;
     private final LocalService local;
@@ -42,6 +49,7 @@ final class ServiceRegistration extends LifecycleStep
     private final Duration checkInterval;
 
     private volatile @Nullable ReadinessGroup group;
+    private volatile boolean checksQuickly = true;
     private @Nullable ScheduledExecutorService checks;
     private Result health = Result.UP;
     private boolean registered;
@@ -65,12 +73,13 @@ final class ServiceRegistration extends LifecycleStep
     }
 
     private void acceptTraffic(boolean accepts) {
-        ifMemberHasLifecycle(() -> cluster.lifecycle().acceptTraffic(accepts));
+        ifMemberHasLifecycle(lifecycle -> lifecycle.acceptTraffic(accepts));
     }
 
-    private static void ifMemberHasLifecycle(Runnable call) {
+    private void ifMemberHasLifecycle(Consumer<Lifecycle> call) {
         try {
-            call.run();
+            // A test's mock returns null.
+            Optional.ofNullable(cluster.lifecycle()).ifPresent(call);
         } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
             // The application's own bean hides it.
         }
@@ -92,15 +101,33 @@ final class ServiceRegistration extends LifecycleStep
             context.getBean(ProbeResults.class).onDown(() -> acceptTraffic(false));
             long nanos = checkInterval.toNanos();
             var unused = executor.scheduleWithFixedDelay(this::checkGroup, nanos, nanos, TimeUnit.NANOSECONDS);
-            ifMemberHasLifecycle(() ->
-                    cluster.feature(DeferredJoin.class).checkReadinessWith(() -> executor.execute(this::checkGroup)));
+            ifMemberHasLifecycle(
+                    any -> cluster.feature(DeferredJoin.class).checkReadinessWith(() -> onDoubt(executor)));
         }
         publish(ready);
     }
 
+    /** The member accepts traffic, and its entities wait until it hears whether to go on. */
+    private void onDoubt(Executor executor) {
+        if (checksQuickly) {
+            executor.execute(this::checkGroup);
+        } else {
+            acceptTraffic(true);
+        }
+    }
+
+    private Result check() {
+        ReadinessGroup checked = group;
+        long start = System.nanoTime();
+        Result result = checked == null ? Result.UP : checked.check();
+        if (result.probePasses()) {
+            checksQuickly = System.nanoTime() - start < QUICK_CHECK.toNanos();
+        }
+        return result;
+    }
+
     /** Holds no lock while the indicators run, so that one that hangs cannot delay the shutdown. */
     private void checkGroup() {
-        ReadinessGroup checked = group;
         CompletableFuture<Void> answered = new CompletableFuture<>();
         var unused = answered.orTimeout(SLOW_CHECK.toNanos(), TimeUnit.NANOSECONDS)
                 .exceptionally(timeout -> {
@@ -110,7 +137,7 @@ final class ServiceRegistration extends LifecycleStep
                     acceptTraffic(false);
                     return null;
                 });
-        Result result = checked == null ? Result.UP : checked.check();
+        Result result = check();
         answered.complete(null);
         synchronized (this) {
             health = result;
@@ -129,8 +156,7 @@ final class ServiceRegistration extends LifecycleStep
             return;
         }
         boolean accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
-        ReadinessGroup checked = group;
-        Result result = accepting && checked != null ? checked.check() : Result.UP;
+        Result result = accepting ? check() : Result.UP;
         synchronized (this) {
             ready = accepting;
             health = result;

@@ -1,5 +1,6 @@
 package dev.hearsay.spring;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,11 +14,14 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +33,8 @@ import org.springframework.boot.actuate.autoconfigure.availability.AvailabilityH
 import org.springframework.boot.actuate.autoconfigure.health.HealthContributorAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.health.HealthEndpointAutoConfiguration;
 import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthEndpointGroup;
+import org.springframework.boot.actuate.health.HealthEndpointGroups;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
@@ -97,6 +103,17 @@ class RegistrationTest {
                 });
     }
 
+    private ApplicationContextRunner withReadinessGroup(HealthIndicator indicator, String interval) {
+        return web.withConfiguration(AutoConfigurations.of(
+                        ApplicationAvailabilityAutoConfiguration.class,
+                        HealthContributorAutoConfiguration.class,
+                        HealthEndpointAutoConfiguration.class))
+                .withBean("database", HealthIndicator.class, () -> indicator)
+                .withPropertyValues(
+                        "management.endpoint.health.group.readiness.include=database",
+                        "hearsay.registration.readiness-interval=" + interval);
+    }
+
     @Test
     @Tag("slow")
     void an_instance_whose_indicator_hangs_is_unready_until_that_answers() {
@@ -106,57 +123,104 @@ class RegistrationTest {
             database.release();
             return Health.up().build();
         };
-        web.withConfiguration(AutoConfigurations.of(
-                        ApplicationAvailabilityAutoConfiguration.class,
-                        HealthContributorAutoConfiguration.class,
-                        HealthEndpointAutoConfiguration.class))
-                .withBean("database", HealthIndicator.class, () -> indicator)
-                .withPropertyValues(
-                        "management.endpoint.health.group.readiness.include=database",
-                        "hearsay.registration.readiness-interval=20ms")
-                .run(context -> {
-                    Cluster cluster = context.getBean(Cluster.class);
-                    var unused = cluster.entities("lot", key -> key)
-                            .onRequest(RequestType.of("read"), (lot, row) -> row)
-                            .build();
-                    Callable<String> holds = () -> cluster.self().tags().getOrDefault(Partitions.HOLDS_TAG, "!");
-                    AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
-                    await().until(holds, tag -> !tag.startsWith("!"));
-                    database.acquire();
-                    await().atMost(Duration.ofMinutes(1)).until(holds, tag -> tag.startsWith("!unready"));
-                    database.release();
-                    await().until(holds, tag -> !tag.startsWith("!"));
-                });
+        withReadinessGroup(indicator, "20ms").run(context -> {
+            Cluster cluster = context.getBean(Cluster.class);
+            var unused = cluster.entities("lot", key -> key)
+                    .onRequest(RequestType.of("read"), (lot, row) -> row)
+                    .build();
+            Callable<String> holds = () -> cluster.self().tags().getOrDefault(Partitions.HOLDS_TAG, "!");
+            AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
+            await().until(holds, tag -> !tag.startsWith("!"));
+            database.acquire();
+            await().atMost(Duration.ofMinutes(1)).until(holds, tag -> tag.startsWith("!unready"));
+            database.release();
+            await().until(holds, tag -> !tag.startsWith("!"));
+        });
     }
 
     @Test
     void a_failed_load_has_the_readiness_group_checked_at_once() {
         AtomicBoolean up = new AtomicBoolean(true);
         HealthIndicator indicator = () -> (up.get() ? Health.up() : Health.down()).build();
-        web.withConfiguration(AutoConfigurations.of(
-                        ApplicationAvailabilityAutoConfiguration.class,
-                        HealthContributorAutoConfiguration.class,
-                        HealthEndpointAutoConfiguration.class))
-                .withBean("database", HealthIndicator.class, () -> indicator)
-                .withPropertyValues(
-                        "management.endpoint.health.group.readiness.include=database",
-                        "hearsay.registration.readiness-interval=10m")
-                .run(context -> {
-                    Cluster cluster = context.getBean(Cluster.class);
-                    var lots = cluster.entities("lot", key -> {
-                                up.set(false);
-                                throw new IllegalStateException("no connection");
-                            })
-                            .onRequest(RequestType.of("read"), (lot, row) -> row)
-                            .build();
-                    AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
+        withReadinessGroup(indicator, "10m").run(context -> {
+            Cluster cluster = context.getBean(Cluster.class);
+            var lots = cluster.entities("lot", key -> {
+                        up.set(false);
+                        throw new IllegalStateException("no connection");
+                    })
+                    .onRequest(RequestType.of("read"), (lot, row) -> row)
+                    .build();
+            AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
 
-                    assertThat(lots.request("lot-7", RequestType.of("read"), new byte[0]))
-                            .failsWithin(Duration.ofMinutes(1))
-                            .withThrowableThat()
-                            .withMessageContaining("no connection");
-                    await().until(() -> cluster.services().names().isEmpty());
+            assertThat(lots.request("lot-7", RequestType.of("read"), new byte[0]))
+                    .failsWithin(Duration.ofMinutes(1))
+                    .withThrowableThat()
+                    .withMessageContaining("no connection");
+            await().until(() -> cluster.services().names().isEmpty());
+        });
+    }
+
+    @Test
+    void entities_do_not_wait_for_a_group_that_is_always_slow() {
+        CompletableFuture<Health> first = new CompletableFuture<>();
+        CompletableFuture<Health> later = new CompletableFuture<>();
+        HealthIndicator indicator = () -> first.isDone()
+                ? later.join()
+                : first.completeOnTimeout(Health.up().build(), 600, MILLISECONDS)
+                        .join();
+        // It ends before the 5 s after which a check counts as failed.
+        RequestType<byte[], byte[]> read = RequestType.of("read").withTimeout(Duration.ofMillis(4500));
+        withReadinessGroup(indicator, "10m").run(context -> {
+            var lots = context.getBean(Cluster.class)
+                    .entities("lot", key -> key)
+                    .onRequest(read, (lot, row) -> new byte[] {row[0]})
+                    .build();
+            AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
+
+            assertThat(lots.request("lot-7", read, new byte[0])).failsWithin(Duration.ofMinutes(1));
+            assertThat(lots.request("lot-8", read, new byte[1])).succeedsWithin(Duration.ofMinutes(1));
+        });
+    }
+
+    @Test
+    void the_applications_own_health_groups_keep_their_class() {
+        HealthEndpointGroups groups = new OwnGroups();
+        web.withBean(ReadinessGroup.GROUPS, HealthEndpointGroups.class, () -> groups)
+                .run(context ->
+                        assertThat(context.getBean(ReadinessGroup.GROUPS)).isInstanceOf(OwnGroups.class));
+    }
+
+    private static final class OwnGroups implements HealthEndpointGroups {
+        @Override
+        public HealthEndpointGroup getPrimary() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Set<String> getNames() {
+            return Set.of();
+        }
+
+        @Override
+        public HealthEndpointGroup get(String name) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    /** Spring's tests register a mock as a finished singleton. */
+    @Test
+    void a_mock_of_the_cluster_starts() {
+        Object mock = Proxy.newProxyInstance(
+                Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, (proxy, method, arguments) -> {
+                    return switch (method.getName()) {
+                        case "hashCode" -> 0;
+                        case "equals" -> false;
+                        default -> method.getReturnType() == List.class ? List.of() : null;
+                    };
                 });
+        Contexts.runner()
+                .withInitializer(context -> context.getBeanFactory().registerSingleton("cluster", mock))
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test
