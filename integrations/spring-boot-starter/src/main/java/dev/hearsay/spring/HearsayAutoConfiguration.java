@@ -49,8 +49,8 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    static ServingStart hearsayServing() {
-        return new ServingStart();
+    static ServingStart hearsayServing(ConfigurableListableBeanFactory beans) {
+        return new ServingStart(beans);
     }
 
     @Bean

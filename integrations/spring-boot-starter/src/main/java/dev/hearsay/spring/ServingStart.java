@@ -4,14 +4,17 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.spring.join.Waiting;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 
 /**
@@ -26,6 +29,7 @@ final class ServingStart extends LifecycleStep implements InstantiationAwareBean
     private static final Set<String> MEMBERS_WAITS =
             Set.of(Waiting.class.getName(), "dev.hearsay.node.callback.NodeFuture");
 
+    private final ConfigurableListableBeanFactory beans;
     private final Thread starting = Thread.currentThread();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final Queue<Cluster.Subscription> holds = new ConcurrentLinkedQueue<>();
@@ -34,19 +38,20 @@ final class ServingStart extends LifecycleStep implements InstantiationAwareBean
     /** The innermost bean that the starting thread is creating. Only that thread writes it, and counts the beans. */
     private volatile @Nullable Creation creation;
 
-    private long beans;
+    private long steps;
 
     private record Creation(
             String bean, long step, @Nullable Creation outer) {}
 
-    ServingStart() {
+    ServingStart(ConfigurableListableBeanFactory beans) {
         super(SERVE);
+        this.beans = beans;
     }
 
     @Override
     public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
         if (!built && Thread.currentThread().equals(starting)) {
-            creation = new Creation(name, ++beans, creation);
+            creation = new Creation(name, ++steps, creation);
         }
         return null;
     }
@@ -81,6 +86,30 @@ final class ServingStart extends LifecycleStep implements InstantiationAwareBean
         return (state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING)
                 && waiter().filter(frame -> !MEMBERS_WAITS.contains(frame.getClassName()))
                         .isPresent();
+    }
+
+    @Override
+    public boolean isBusy() {
+        return starting.getState() == Thread.State.RUNNABLE;
+    }
+
+    /** Only a dependency tells a bean that another one exists, until all do. */
+    @Override
+    public BooleanSupplier usersOfStep() {
+        Creation used = creation;
+        return () -> {
+            Creation user = creation;
+            if (user == null || used == null) {
+                return user == null;
+            }
+            // A bean that is still being created has asked for all that were begun after it.
+            return user.step() <= used.step() || dependsOn(user.bean(), used.bean(), new HashSet<>());
+        };
+    }
+
+    private boolean dependsOn(String user, String used, Set<String> seen) {
+        return Arrays.stream(beans.getDependenciesForBean(user))
+                .anyMatch(bean -> bean.equals(used) || (seen.add(bean) && dependsOn(bean, used, seen)));
     }
 
     /** Returns the innermost call of the starting thread outside the JDK. */

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -143,8 +146,10 @@ class HalfBuiltTest {
             return new Work(cluster, effects::run);
         }
 
+        /** Spring creates it after the work, but knows of no dependency on that. */
         @Bean
-        ApplicationRunner lastBean(Work work, Script script) {
+        ApplicationRunner lastBean(BeanFactory beans, Script script) {
+            Work work = beans.getBean(Work.class);
             script.inConstructor().accept(work);
             return arguments -> script.inRunner().accept(work);
         }
@@ -307,6 +312,53 @@ class HalfBuiltTest {
 
         start("app", Ports.free(), seeds, new Script(effects, constructor, work -> {}))
                 .join();
+    }
+
+    static class Election {
+        private final CompletableFuture<Void> won = new CompletableFuture<>();
+
+        Election(Cluster cluster) {
+            cluster.leases().withClaims().lead("billing", claim -> won.complete(null));
+        }
+
+        /** Gives up before the 20 s after which any wait counts. */
+        String awaitWin() {
+            assertThat(won).succeedsWithin(Duration.ofSeconds(19));
+            return "";
+        }
+    }
+
+    record Office(Election election) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"injects it", "injects its user", "creates it", "follows all beans"})
+    void a_bean_can_wait_for_the_leader_of_another(String waiter) {
+        Contexts.runner()
+                .withInitializer(context -> {
+                    var beans = (GenericApplicationContext) context;
+                    beans.registerBean(Election.class, bean -> bean.setLazyInit(waiter.equals("creates it")));
+                    beans.registerBean(Office.class, bean -> bean.setLazyInit(!waiter.equals("injects its user")));
+                    Supplier<String> wait = () -> beans.getBean(Election.class).awaitWin();
+                    switch (waiter) {
+                        case "injects it" -> beans.registerBean(Neighbor.class);
+                        case "injects its user" -> beans.registerBean(Visitor.class);
+                        case "creates it" -> beans.registerBean(String.class, wait);
+                        default -> beans.registerBean(SmartInitializingSingleton.class, () -> wait::get);
+                    }
+                })
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    static class Neighbor {
+        Neighbor(Election election) {
+            election.awaitWin();
+        }
+    }
+
+    static class Visitor {
+        Visitor(Office office) {
+            office.election().awaitWin();
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -2,6 +2,7 @@ package dev.hearsay.api.internal;
 
 import dev.hearsay.api.Cluster;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets a framework start the member before the application is built. It may give the member its seeds late, and does so
@@ -27,6 +28,12 @@ public interface DeferredJoin {
 
         /** Returns whether the start waits at this moment, for something other than a future of the member. */
         boolean isWaiting();
+
+        /** Returns whether the start computes or waits for input at this moment. It may be polling. */
+        boolean isBusy();
+
+        /** Returns a condition that holds whenever the part that is being built then can use the present one. */
+        BooleanSupplier usersOfStep();
 
         /** Work runs before the end of the start. */
         void onEarlyWork();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * long before a framework has built the application. Any thread, unless stated otherwise.
  *
  * <p><b>A starting application gets only the calls, jobs and partitions that a start waits for.</b> Nobody can see what a thread waits for, so the
- * evidence is the step of the start in which it stands still: the one that has registered a job, or has sent a call.
+ * evidence is the step of the start in which it stands still: one that has registered a job or uses what has, or has sent a call.
  * Without that evidence, the work runs only after a long wait, so that no start hangs.
  *
  * <p>Listeners are never held, because later beans and runners read what they write.
@@ -30,11 +30,11 @@ public final class Serving {
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** How long a start stands still before a job of that step runs. A guess at the longest unrelated wait. */
+    /** How long a start stands still before a job that this step can use runs. A guess at the longest unrelated wait. */
     private static final long OWN_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** The same for a job of an earlier step. A guess between a slow part of the application and a supervisor's patience. */
-    private static final long LATER_STEP_NANOS = TimeUnit.SECONDS.toNanos(20);
+    /** The same for any other job, or for a busy step. A guess between a slow part of the application and a supervisor's patience. */
+    private static final long NO_EVIDENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     /** How long a call that a start may need waits for the end of this start: half of the default timeout of a request. */
     private static final long CALLER_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -56,10 +56,11 @@ public final class Serving {
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private final List<Start> starts = new CopyOnWriteArrayList<>();
 
-    /** The last step in which the start has stood still, and for how long. On the loop, like the fields about calls. */
-    private long stillAt;
+    /** The last step that was seen, and for how long it has stood still or been busy. On the loop, like the fields about calls. */
+    private long seenStep;
 
     private long stillNanos;
+    private long busyNanos;
 
     /** The last step in which a starting member has held a call of this one. */
     private long callHeldAt = -1;
@@ -110,10 +111,13 @@ public final class Serving {
     private void watch(Start start) {
         if (starts.contains(start)) {
             long step = step();
-            if (start.isWaiting() && step == step()) {
-                stillNanos = (step == stillAt ? stillNanos : 0) + TICK_NANOS;
-                stillAt = step;
+            if (step != seenStep) {
+                seenStep = step;
+                stillNanos = 0;
+                busyNanos = 0;
             }
+            stillNanos += start.isWaiting() ? TICK_NANOS : 0;
+            busyNanos += start.isBusy() ? TICK_NANOS : 0;
             context.lifecycle().notifySubscribers();
             context.loop().schedule(() -> watch(start), TICK_NANOS);
         }
@@ -133,10 +137,14 @@ public final class Serving {
 
     /** Returns the condition, to be tested on the loop, on which a job, leader or {@code onAcquire} that is registered now may run. */
     public BooleanSupplier mayRun() {
-        long registeredAt = step();
-        return () -> !isStarting()
-                || runsEarly(stillAt == step()
-                        && stillNanos >= (stillAt == registeredAt ? OWN_STEP_NANOS : LATER_STEP_NANOS));
+        List<BooleanSupplier> users = starts.stream().map(Start::usersOfStep).toList();
+        return () -> !isStarting() || runsEarly(seemsToWait(users) && seenStep == step());
+    }
+
+    private boolean seemsToWait(List<BooleanSupplier> users) {
+        return stillNanos >= NO_EVIDENCE_NANOS
+                || ((stillNanos >= OWN_STEP_NANOS || busyNanos >= NO_EVIDENCE_NANOS)
+                        && users.stream().allMatch(BooleanSupplier::getAsBoolean));
     }
 
     /** On the loop: returns the answer to {@link #IS_STARTING}. Whoever asks holds a call of this member. */

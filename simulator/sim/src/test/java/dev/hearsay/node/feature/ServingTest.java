@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -57,6 +58,7 @@ class ServingTest {
         private final Cluster.Subscription hold;
         long step;
         boolean waiting;
+        boolean usesEarlierSteps;
         boolean warned;
 
         Start(Cluster member) {
@@ -71,6 +73,17 @@ class ServingTest {
         @Override
         public boolean isWaiting() {
             return waiting;
+        }
+
+        @Override
+        public boolean isBusy() {
+            return !waiting;
+        }
+
+        @Override
+        public BooleanSupplier usersOfStep() {
+            long used = step;
+            return () -> step == used || usesEarlierSteps;
         }
 
         @Override
@@ -432,6 +445,23 @@ class ServingTest {
             }
             clusters.await(() -> !ran.isEmpty(), ofSeconds(next == Next.WAITS_IN_A_LATER_STEP ? 8 : 3));
             assertEquals(next != Next.WORKS, start.warned);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, 1", "true, false, 21", "false, true, 21", "false, false,"})
+    void laterStepGetsALeaderSoonerIfItUsesItsStepOrWaits(boolean uses, boolean waits, @Nullable Integer seconds) {
+        try (SimulatedClusters clusters = together(1)) {
+            Cluster member = clusters.cluster(0);
+            Start start = beginStart(member);
+            Callback.LEADER.register.accept(member, () -> run(member));
+            start.step++;
+            start.usesEarlierSteps = uses;
+            start.waiting = waits;
+
+            clusters.run(ofSeconds(seconds == null ? 120 : seconds));
+
+            assertEquals(seconds == null ? Set.of() : Set.of("n0"), ran);
         }
     }
 
