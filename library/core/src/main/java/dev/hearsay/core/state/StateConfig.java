@@ -76,7 +76,7 @@ public record StateConfig(
     /** The upper limit of {@link #maxValueBytes}. */
     public static final int MOST_VALUE_BYTES = 1 << 20;
 
-    /** The highest {@link #bytesPerSecond}, and its default. */
+    /** The highest {@link #bytesPerSecond}, and its default. A higher rate counts as this one. */
     public static final long UNCAPPED = 1L << 40;
 
     /** An eighth of this fills the largest batch. */
@@ -114,7 +114,8 @@ public record StateConfig(
         between("rounds", rounds, 1, MAX_ROUNDS);
         between("roundNanos", roundNanos, 1, Long.MAX_VALUE);
         between("exchangeNanos", exchangeNanos, 1_000_000, Long.MAX_VALUE);
-        between("bytesPerSecond", bytesPerSecond, 1 << 10, UNCAPPED);
+        between("bytesPerSecond", bytesPerSecond, 1 << 10, Long.MAX_VALUE);
+        bytesPerSecond = Math.min(bytesPerSecond, UNCAPPED);
         between("peerBytesPerSecond", peerBytesPerSecond, 1 << 10, 1L << 40);
         between("maxEntries", maxEntries, 1, Integer.MAX_VALUE);
         between("maxBytes", maxBytes, 1, Long.MAX_VALUE);
@@ -136,12 +137,12 @@ public record StateConfig(
      * Returns a copy with that {@link #bytesPerSecond}, and with the limits that go with it. A member that asks gets half
      * of the rate. The backlog grows to half a second's worth, up to 10 MiB, so bulk writes travel in larger batches.
      *
-     * @param rate bytes a second, 1,024 to 2^40
+     * @param rate bytes a second, 1,024 or more
      */
     public StateConfig withRate(long rate) {
         return with(changes -> {
             changes.bytesPerSecond = rate;
-            changes.peerBytesPerSecond = Math.max(1 << 10, rate / 2);
+            changes.peerBytesPerSecond = Math.max(1 << 10, Math.min(rate, UNCAPPED) / 2);
             changes.maxBacklogBytes = Math.max(maxBacklogBytes, Math.min(rate / 2, RATE_BACKLOG_BYTES));
         });
     }
