@@ -32,7 +32,7 @@ final class ListenerConfiguration {
                 Partitions.class, Entities.class, Cluster.Subscription.class);
     }
 
-    /** The application's own interceptor replaces this one, and can inject it to chain the two. */
+    /** An application that injects its own interceptor by type still gets that one. */
     @Bean
     @Fallback
     @ConditionalOnClass(name = "io.micrometer.tracing.Tracer")
@@ -43,9 +43,9 @@ final class ListenerConfiguration {
     /** Comes first, so that the application's customizers can override it. */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
-    HearsayCustomizer hearsayCallbacks(Environment environment, ObjectProvider<RequestInterceptor> interceptor) {
+    HearsayCustomizer hearsayCallbacks(Environment environment, ObjectProvider<RequestInterceptor> interceptors) {
         return builder -> {
-            interceptor.ifAvailable(builder::interceptor);
+            interceptors.orderedStream().reduce(RequestInterceptor::andThen).ifPresent(builder::interceptor);
             // This is Boot's Threading.VIRTUAL, which has another package in Boot 4.
             if (environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
                     && Runtime.version().feature() >= 21) {

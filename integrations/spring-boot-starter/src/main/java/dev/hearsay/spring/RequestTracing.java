@@ -15,8 +15,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /** Observes both ends of a request. Micrometer Tracing makes spans of that, and writes and reads the headers. */
+@Order(Ordered.HIGHEST_PRECEDENCE) // The application's interceptors run within the span.
 final class RequestTracing implements RequestInterceptor, SmartInitializingSingleton {
     private final ObjectProvider<ObservationRegistry> registries;
 

@@ -87,8 +87,13 @@ class ListenerCallsTest {
         }
 
         @Bean
-        RequestInterceptor interceptor(RequestInterceptor tracing) {
-            return tracing.andThen(new Passing("user")).andThen(new Passing("tenant"));
+        RequestInterceptor user() {
+            return new Passing("user");
+        }
+
+        @Bean
+        RequestInterceptor tenant() {
+            return new Passing("tenant");
         }
 
         @Bean
@@ -332,7 +337,7 @@ class ListenerCallsTest {
     }
 
     @Test
-    void interceptors_that_are_chained_to_the_tracing_run_within_the_trace() {
+    void all_interceptors_of_the_application_run_within_the_trace() {
         MDC.setContextMap(Map.of("user", "ann", "tenant", "acme"));
         try {
             assertThat(ask(text("context"), "")).isEqualTo("ann traced, acme traced");
