@@ -295,7 +295,7 @@ public final class ClusterCaches implements AutoCloseable {
         private final Map<String, CaffeineSpec> specs = new LinkedHashMap<>();
         private final Map<Class<?>, Function<Object, ?>> identities = new LinkedHashMap<>();
         private String group = "default";
-        private CaffeineSpec defaultSpec = CacheSpec.parse("maximumSize=10000");
+        private CaffeineSpec defaultSpec = CacheSpec.parse("maximumSize=10000,expireAfterWrite=10m");
         private Duration maxStaleness = Duration.ofSeconds(5);
         private Duration giveUpAfter = Duration.ofMinutes(1);
         private @Nullable ScheduledExecutorService scheduler;
@@ -318,8 +318,9 @@ public final class ClusterCaches implements AutoCloseable {
         }
 
         /**
-         * Sets the {@link CaffeineSpec} of caches without their own: {@code maximumSize=10000} by default. Weak
-         * references, weights and refreshing are not supported.
+         * Sets the {@link CaffeineSpec} of caches without their own. Weak references, weights and refreshing are not
+         * supported. Default: {@code maximumSize=10000,expireAfterWrite=10m}, whose expiry ends a stale value that no
+         * invalidation has reached.
          */
         public Builder spec(String spec) {
             defaultSpec = CacheSpec.parse(spec);

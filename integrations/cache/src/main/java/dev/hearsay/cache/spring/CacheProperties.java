@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -51,13 +52,20 @@ record CacheProperties(
     }
 
     private String defaultSpec(Environment environment) {
-        return spec != null ? spec : environment.getProperty(BOOT_SPEC, "maximumSize=10000");
+        String given = spec != null ? spec : environment.getProperty(BOOT_SPEC);
+        if (given != null) {
+            return given;
+        }
+        return redisExpiry(environment).isBound() ? "maximumSize=10000" : "maximumSize=10000,expireAfterWrite=10m";
+    }
+
+    private static BindResult<Duration> redisExpiry(Environment environment) {
+        return Binder.get(environment).bind(REDIS_EXPIRY, Duration.class);
     }
 
     /** Adds the time to live of Boot's Redis caches to a spec that has no expiry. For Redis, zero or less means none. */
     private static String withRedisExpiry(String spec, Environment environment) {
-        Duration expiry =
-                Binder.get(environment).bind(REDIS_EXPIRY, Duration.class).orElse(Duration.ZERO);
+        Duration expiry = redisExpiry(environment).orElse(Duration.ZERO);
         return spec.contains("expireAfter") || expiry.isZero() || expiry.isNegative()
                 ? spec
                 : spec + ",expireAfterWrite=" + expiry;

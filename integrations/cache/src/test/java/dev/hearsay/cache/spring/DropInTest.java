@@ -210,12 +210,21 @@ class DropInTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hearsay.cache.group, shop", "hearsay.cache.specs.other, expireAfterWrite=1m"})
-    void entriesDoNotExpireByDefault(String property, String value) {
+    @CsvSource({
+        "hearsay.cache.group, shop, false",
+        "hearsay.cache.specs.other, maximumSize=5, false",
+        "hearsay.cache.spec, maximumSize=5, true",
+        "spring.cache.caffeine.spec, maximumSize=5, true",
+        "spring.cache.redis.time-to-live, 1h, true",
+        "spring.cache.redis.time-to-live, 0, true"
+    })
+    void entriesExpireAfterTenMinutesUnlessASpecOrATimeToLiveIsSet(String property, String value, boolean kept) {
         Cache prices = start(Map.of(property, value)).getCache("prices");
         prices.put("tea", 3);
-        sim.run(ofSeconds(3700));
+        sim.run(ofSeconds(599));
         assertEquals(3, prices.get("tea", Integer.class));
+        sim.run(ofSeconds(2));
+        assertEquals(kept, prices.get("tea") != null);
     }
 
     @ParameterizedTest
