@@ -77,7 +77,8 @@ final class FormerCompany {
         }
         long lost = unlisted(names).stream().filter(hadFailed).count();
         if (lost < context.loop().snapshot().live()) {
-            fetch(sources.get(0));
+            // A stranger may be this member's own predecessor, whose failure is not yet known.
+            fetch(sources.get(sources.size() - 1));
         } else if (!asks) {
             ask(sources.get(Math.floorMod(asked++, sources.size())));
         }

@@ -100,6 +100,21 @@ class RestartedCatalogTest {
     }
 
     @Test
+    void a_recreated_member_does_not_wait_for_its_predecessor_to_fail() {
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(1).start();
+        remember(clusters, 0, List.of("n1"));
+        clusters.isolate(0);
+        join(clusters, 0, 1);
+        clusters.await(clusters.cluster(0).ready(), MINUTE.multipliedBy(5));
+        clusters.heal();
+        join(clusters, 2, 1);
+        clusters.run(MINUTE);
+        clusters.pause(2);
+        join(clusters, 0, 1);
+        clusters.await(() -> answers(services(clusters, 0)), Duration.ofSeconds(2));
+    }
+
+    @Test
     void a_forced_leave_at_one_member_ends_the_refusals_of_its_side() {
         SimulatedClusters clusters = SimulatedClusters.of(2).seed(1).start();
         List<String> first = new ArrayList<>(List.of("n1", "far-1", "far-2"));
