@@ -43,6 +43,9 @@ final class Auctions {
     private final EntityLedger ledger;
     private final Entities<Lot> lots;
 
+    /** Chooses the lots in turn. A burst of bids for a single lot would take longer than the request timeout. */
+    private int bidsSent;
+
     Auctions(Application application, Cluster cluster, World world) {
         this.application = application;
         this.machine = application.machine();
@@ -107,7 +110,7 @@ final class Auctions {
     /** Sends two bids for one lot, so that one of them has to wait. */
     CompletableFuture<?> bid() {
         long id = world.ledger().nextId();
-        String key = LOTS.get((int) (id % LOTS.size()));
+        String key = LOTS.get((machine + bidsSent++) % LOTS.size());
         return CompletableFuture.allOf(
                 lots.request(key, BID_ASYNC, id).thenAccept(bids -> ledger.onAcknowledged(machine, key, bids)),
                 lots.request(key, BID, -id).thenAccept(bids -> ledger.onAcknowledged(machine, key, bids)));
