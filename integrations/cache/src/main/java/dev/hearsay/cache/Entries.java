@@ -127,8 +127,8 @@ final class Entries<K, V> {
     }
 
     private Entry<V> offer(K key, Entry<V> entry, Predicate<Entry<V>> stays) {
-        Entry<V> stored =
-                values.asMap().merge(key, entry, (known, offered) -> holds(known.lease) && stays.test(known) ? known : offered);
+        Entry<V> stored = values.asMap()
+                .merge(key, entry, (known, offered) -> holds(known.lease) && stays.test(known) ? known : offered);
         if (!holds(entry.lease)) {
             remove(key, entry);
         } else if (stored == entry) {

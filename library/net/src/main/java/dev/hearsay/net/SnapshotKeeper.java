@@ -171,9 +171,7 @@ public final class SnapshotKeeper {
     void rejoin(NetCluster cluster, EventLoop loop, Config config) {
         if (file != null && !company.isEmpty()) {
             Runnable forget = () -> {
-                company.stream()
-                        .filter(name -> cluster.member(name).isEmpty())
-                        .forEach(name -> forget(file, name));
+                company.stream().filter(name -> cluster.member(name).isEmpty()).forEach(name -> forget(file, name));
                 releaseUnmet();
                 company.clear();
             };

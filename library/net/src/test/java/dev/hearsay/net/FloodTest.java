@@ -94,7 +94,8 @@ class FloodTest {
                 }
             });
             Await.until("all calls have ended", Duration.ofMinutes(1), () -> open.get() == 0);
-            System.out.println("failed: " + failed + ", last tag: " + member.self().tags().get("load"));
+            System.out.println(
+                    "failed: " + failed + ", last tag: " + member.self().tags().get("load"));
             Runtime.getRuntime().halt(0);
         }
     }

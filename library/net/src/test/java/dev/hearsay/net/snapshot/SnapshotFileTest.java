@@ -54,8 +54,9 @@ class SnapshotFileTest {
             reopened(false);
             assertFalse(text().endsWith("clo"));
             SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
-            List<String> former =
-                    end.contains("leave") ? List.copyOf(snapshot.rememberedBeforeLeave().keySet()) : snapshot.rememberedFailures();
+            List<String> former = end.contains("leave")
+                    ? List.copyOf(snapshot.rememberedBeforeLeave().keySet())
+                    : snapshot.rememberedFailures();
             assertTrue(former.contains("b"), end);
             assertEquals(end.contains("leave"), snapshot.rememberedFailures().isEmpty(), end);
             snapshot.notAlive("b");

@@ -93,7 +93,8 @@ class RestartedCatalogTest {
         SimulatedClusters clusters = SimulatedClusters.of(size).seed(1).start();
         for (int i = 0; i < size; i++) {
             services(clusters, i)
-                    .expectFormerMembers(() -> List.of(names.split(" ", -1)), name -> name.startsWith("lost"), () -> {});
+                    .expectFormerMembers(
+                            () -> List.of(names.split(" ", -1)), name -> name.startsWith("lost"), () -> {});
             join(clusters, i, 0);
         }
         clusters.await(() -> IntStream.range(0, size).allMatch(i -> answers(services(clusters, i))), MINUTE);
