@@ -22,6 +22,7 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.log.ActivityLog;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.service.CheckRunner;
@@ -177,6 +178,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         }
         address.begin();
         snapshot.report(feature(NodeLifecycle.class));
+        NodePresence presence = feature(NodePresence.class);
+        presence.onDoubt(() -> snapshot.onDoubt(presence.doubt()));
         snapshot.rejoin(this, loop, resources.settings().config);
     }
 

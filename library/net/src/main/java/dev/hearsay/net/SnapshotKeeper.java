@@ -8,6 +8,7 @@ import dev.hearsay.core.Node;
 import dev.hearsay.net.snapshot.SnapshotContent;
 import dev.hearsay.net.snapshot.SnapshotFile;
 import dev.hearsay.node.feature.NodeLifecycle;
+import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.runtime.ConditionKind;
 import io.netty.channel.EventLoop;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * <p>The file gets no line for the node itself, which would look like another member after a change of name and address.
  * A member that the file names, and that the node does not meet, is forgotten like a failed one: after
  * {@code reapFailedAfter}, or by {@link #giveUp}. But the file keeps an address to rejoin until the node has met another
- * member, because that address may be its only way back.
+ * member, because that address may be its only way back. Members that the node does not list, but has in
+ * {@link Doubt}, are in the file as failed until that doubt ends.
  */
 public final class SnapshotKeeper {
     /** How many members are tried at once, until one answers. Serf tries one at a time. */
@@ -55,6 +57,9 @@ public final class SnapshotKeeper {
 
     /** The members that the file listed as failed at the start. */
     private final Set<String> failed = new ConcurrentSkipListSet<>();
+
+    /** The unlisted members that the node has in doubt. None of them is in {@link #unmet}. */
+    private final Set<String> doubted = new ConcurrentSkipListSet<>();
 
     private String self = "";
     private volatile boolean hasMetOthers;
@@ -155,9 +160,28 @@ public final class SnapshotKeeper {
         }
     }
 
+    /** Records who may run beyond a split, according to other members. If they restart too, only the file knows. */
+    synchronized void onDoubt(Doubt doubt) {
+        if (file == null) {
+            return;
+        }
+        for (String name : doubted) {
+            if (!doubt.unlisted().containsKey(name)) {
+                doubted.remove(name);
+                file.notAlive(name);
+            }
+        }
+        for (String name : doubt.unlisted().keySet()) {
+            if (doubted.add(name)) {
+                unmet.remove(name);
+                file.failed(name, rejoinable.get(name));
+            }
+        }
+    }
+
     /** Forgets a member that the node knows only from the file, and returns whether there was one. Any thread. */
     public boolean giveUp(String name) {
-        if (file != null && (company.contains(name) || unmet.contains(name))) {
+        if (file != null && (company.contains(name) || unmet.contains(name) || doubted.contains(name))) {
             file.notAlive(name);
         }
         boolean wasTried = rejoinable.remove(name) != null;
@@ -257,6 +281,7 @@ public final class SnapshotKeeper {
     private synchronized void record(SnapshotFile file, Event.MemberEvent event) {
         String name = event.member().name();
         unmet.remove(name);
+        doubted.remove(name);
         hasMetOthers = true;
         dropUnmet();
         if (event instanceof Event.MemberJoined || event instanceof Event.MemberUpdated) {

@@ -6,12 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.net.snapshot.SnapshotContent;
+import dev.hearsay.net.snapshot.SnapshotFile;
+import dev.hearsay.node.presence.NodePresence;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +73,7 @@ class FormerCompanyTest {
             alive: a 127.0.0.1:1;clock: 1;not-alive: a            | []  | []
             alive: a 127.0.0.1:1;clock: 1;leave                   | []  | [a]
             alive: a 127.0.0.1:1;clock: 1;leave;not-alive: a      | []  | []
+            alive: a 127.0.0.1:1;# failed: b;# failed: c;leave    | []  | [a, b, c]
             """)
     void theLinesDecide(String lines, String withoutSeeds, String withSeeds) throws Exception {
         int port = Ports.free();
@@ -112,6 +120,74 @@ class FormerCompanyTest {
         stop(startAndOutwait());
         Cluster other = nodes.start(Nodes.builder("b").bind("127.0.0.1", port));
         Nodes.awaitAlive(List.of(other, nodes.start(remembering("me"))), 2);
+    }
+
+    /** The member restarts beside its neighbor, which has lost two others, and so has a catalog. A semicolon ends a line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            clock: 1                                        | false | [near]
+            alive: old 127.0.0.1:1;leave                    | true  | []
+            clock: 1;# failed: far-1;# failed: far-2        | false | [near]
+            clock: 1;# failed: far-1;# failed: far-2;leave  | true  | []
+            alive: far-1 127.0.0.1:1;# failed: old          | false | [far-1, near]
+            """)
+    void theFileKeepsTheMembersThatAreInDoubt(String lines, boolean leaves, String rejoined) throws Exception {
+        Cluster near = neighborOfLostMembers();
+        Files.writeString(file(), lines.replace(';', '\n') + "\n");
+        Cluster first = startInDoubt(near);
+        if (leaves) {
+            first.leave().get(20, TimeUnit.SECONDS);
+        }
+        stop(first);
+        stop(near);
+
+        // The torn line causes a rewrite.
+        Files.writeString(file(), "clo", StandardOpenOption.APPEND);
+        for (int life = 0; life < 2; life++) {
+            SnapshotFile read = SnapshotFile.open(file(), false, Thread::new);
+            read.close().get(20, TimeUnit.SECONDS);
+            Stream<String> alive = read.remembered().alive().stream().map(SnapshotContent.Known::name);
+            assertEquals(rejoined, alive.sorted().toList().toString());
+        }
+        Cluster second = nodes.start(remembering("me"));
+        assertEquals(List.of("far-1", "far-2", "near"), company(second, true));
+        assertTrue(keeper(second).hadFailed("far-1") && keeper(second).hadFailed("far-2"));
+    }
+
+    @Test
+    void theFileForgetsThemWhenTheDoubtEnds() throws Exception {
+        Cluster near = neighborOfLostMembers();
+        Cluster first = startInDoubt(near);
+        near.forceLeave("far-1", false).get(20, TimeUnit.SECONDS);
+        near.forceLeave("far-2", false).get(20, TimeUnit.SECONDS);
+        Await.until("the doubt has ended", () -> doubted(first).isEmpty());
+        stop(first);
+        assertEquals(List.of("near"), company(nodes.start(remembering("me")), true));
+    }
+
+    private Cluster neighborOfLostMembers() throws Exception {
+        List<Cluster> all = List.of(nodes.start("near"), nodes.start("far-1"), nodes.start("far-2"));
+        Cluster near = all.get(0);
+        Nodes.join(all.get(1), near);
+        Nodes.join(all.get(2), near);
+        Nodes.awaitAlive(all, 3);
+        stop(all.get(1));
+        stop(all.get(2));
+        Nodes.awaitStatus(near, "far-1", Status.FAILED);
+        Nodes.awaitStatus(near, "far-2", Status.FAILED);
+        return near;
+    }
+
+    private Cluster startInDoubt(Cluster near) throws Exception {
+        Cluster node = nodes.start(remembering("me"));
+        keeper(node).releaseUnmet();
+        Nodes.join(node, near);
+        Await.until("it has heard of both", () -> doubted(node).size() == 2);
+        return node;
+    }
+
+    private static Set<String> doubted(Cluster node) {
+        return node.feature(NodePresence.class).doubt().unlisted().keySet();
     }
 
     /** Starts a node, and returns once it has stopped waiting for the members in its file. */

@@ -7,17 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members that a snapshot names, but that the node will not rejoin: those that have failed, and a sample of those
- * above a {@code leave} line. A rewritten file keeps their lines, so that it still shows that the node has been in a
- * cluster. Belongs to one thread at a time.
+ * The members that a snapshot names as failed, or above a {@code leave} line. A rewritten file keeps their lines, so
+ * that it still shows whom the node misses. Belongs to one thread at a time.
  */
 final class FormerMembers {
-    /** One of them may be the node itself, if Serf or a release up to 0.8 wrote the file. */
-    private static final int KEPT_BEFORE_LEAVE = 2;
-
     /** The address is null if the member had failed. */
     private final Map<String, @Nullable Address> beforeLeave = new LinkedHashMap<>();
 
@@ -44,9 +41,9 @@ final class FormerMembers {
 
     /** Notes a {@code leave} line that makes the node forget these members, and those that have failed. */
     void onLeave(Map<String, Address> alive) {
+        alive.forEach(this::keep);
         failed.forEach(name -> keep(name, null));
         failed.clear();
-        alive.forEach(this::keep);
     }
 
     private static String failedLine(String name) {
@@ -54,18 +51,21 @@ final class FormerMembers {
     }
 
     private void keep(String name, @Nullable Address address) {
-        if (beforeLeave.size() < KEPT_BEFORE_LEAVE) {
+        if (beforeLeave.size() < SnapshotReader.MAX_NAMES) {
             beforeLeave.put(name, address);
         }
     }
 
     /** Returns the lines that begin a rewritten file. */
-    String lines() {
+    String linesBeforeLeave() {
         StringBuilder lines = new StringBuilder();
         beforeLeave.forEach((name, address) ->
                 lines.append(address == null ? failedLine(name) : SnapshotWriter.alive(name, address)));
-        lines.append(beforeLeave.isEmpty() ? "" : "leave\n");
-        failed.forEach(name -> lines.append(failedLine(name)));
-        return lines.toString();
+        return lines.append(beforeLeave.isEmpty() ? "" : "leave\n").toString();
+    }
+
+    /** Returns the lines of the failed members. They must follow the {@code alive} lines, which would cancel them. */
+    String failedLines() {
+        return failed.stream().map(FormerMembers::failedLine).collect(Collectors.joining());
     }
 }

@@ -61,7 +61,7 @@ public final class SnapshotFile {
         this.writer = new SnapshotWriter(file, remembered, former, open);
     }
 
-    /** The latest news of a member. The address is null if the member is no longer alive. */
+    /** The latest news of a member. The address is null if the member is not to be rejoined. */
     record Change(@Nullable Address address, boolean failed) {}
 
     /** The changes since the last batch, the present clocks, and whether this batch is the last. */
@@ -153,7 +153,7 @@ public final class SnapshotFile {
     }
 
     /**
-     * Returns some of the members above a {@code leave} line at the time of opening, unless they are rejoined. Those that
+     * Returns the members above a {@code leave} line at the time of opening, unless they are rejoined. Those that
      * had failed have no address.
      */
     public Map<String, @Nullable Address> rememberedBeforeLeave() {
@@ -172,7 +172,12 @@ public final class SnapshotFile {
 
     /** Records that a member has failed. It may still run, because this node may be the one that is cut off. */
     public void failed(String name) {
-        change(name, new Change(null, true));
+        failed(name, null);
+    }
+
+    /** Records that a member has failed, and keeps an address at which the next start tries to rejoin it, if not null. */
+    public void failed(String name, @Nullable Address address) {
+        change(name, new Change(address, true));
     }
 
     /**

@@ -152,9 +152,9 @@ final class SnapshotWriter {
         Address before = alive.remove(name);
         boolean wasFormer = former.remove(name);
         Address address = change.address();
+        String failed = change.failed() ? former.addFailed(name) : "";
         if (address == null) {
-            return (before != null || wasFormer ? notAlive(name) : "")
-                    + (change.failed() ? former.addFailed(name) : "");
+            return (before != null || wasFormer ? notAlive(name) : "") + failed;
         }
         String displaced = "";
         if (alive.size() >= SnapshotReader.MAX_NAMES) {
@@ -163,12 +163,13 @@ final class SnapshotWriter {
             displaced = notAlive(eldest);
         }
         alive.put(name, address);
-        return displaced + (before != null && before.equals(address) ? "" : alive(name, address));
+        return displaced + (address.equals(before) && !wasFormer ? "" : alive(name, address)) + failed;
     }
 
     private String everything() {
-        StringBuilder lines = new StringBuilder(former.lines());
+        StringBuilder lines = new StringBuilder(former.linesBeforeLeave());
         alive.forEach((name, address) -> lines.append(alive(name, address)));
+        lines.append(former.failedLines());
         lines.append("clock: ").append(clock).append('\n');
         lines.append("event-clock: ").append(eventClock).append('\n');
         lines.append("query-clock: ").append(queryClock).append('\n');
