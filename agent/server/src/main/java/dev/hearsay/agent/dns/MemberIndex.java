@@ -1,7 +1,9 @@
 package dev.hearsay.agent.dns;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.node.presence.Doubt;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,14 +17,18 @@ final class MemberIndex {
     private final Map<String, ClusterMember> byName = new HashMap<>();
     private final Set<String> parents = new LinkedHashSet<>();
     private List<ClusterMember> indexed = List.of();
+    private Doubt indexedDoubt = Doubt.NONE;
 
-    /** Indexes these members, unless they are the list of the last call. */
+    /** Indexes the listed members and the unlisted ones in doubt, unless both arguments are those of the last call. */
     @SuppressWarnings("ReferenceEquality") // Comparing the members would cost as much as indexing them.
-    void update(List<ClusterMember> members) {
-        if (members == indexed) {
+    void update(List<ClusterMember> listed, Doubt doubt) {
+        if (listed == indexed && doubt == indexedDoubt) {
             return;
         }
-        indexed = members;
+        indexed = listed;
+        indexedDoubt = doubt;
+        List<ClusterMember> members = new ArrayList<>(listed);
+        members.addAll(doubt.unlisted().values());
         byName.clear();
         parents.clear();
         for (ClusterMember member : members) {

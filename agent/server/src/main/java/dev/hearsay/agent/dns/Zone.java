@@ -8,6 +8,7 @@ import dev.hearsay.agent.dns.ResourceRecord.Srv;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.service.CatalogUnknown;
 import dev.hearsay.node.service.NodeServices;
@@ -61,7 +62,7 @@ final class Zone {
     }
 
     Answer answer(String name, DnsRecordType type) {
-        members.update(cluster.members());
+        members.update(cluster.members(), cluster.feature(NodePresence.class).doubt());
         try {
             return answer(new Question(name, type, 0));
         } catch (CatalogUnknown e) {
