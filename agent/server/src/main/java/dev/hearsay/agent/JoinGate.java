@@ -90,11 +90,19 @@ final class JoinGate {
 
     /**
      * Returns whether a supervisor may go on to the next host. An agent that has waited for other members in vain lets it,
-     * because those may be installed or started only afterwards. An agent that a running cluster shuts out never does.
+     * because those may be installed or started only afterwards. An agent that a running cluster shuts out never does,
+     * nor does one that stops.
      */
     boolean completesStart(boolean hasWaited) {
         boolean needsOnlyTime = isFetching() || (node.awaitsVote() && isOpen());
-        return notReady().isEmpty() || (hasWaited && !needsOnlyTime && !isShutOut());
+        boolean completes = notReady().isEmpty() || (hasWaited && !needsOnlyTime && !isShutOut());
+        // Read last, because a stop clears the obstacle.
+        return completes && !isStopping();
+    }
+
+    /** Returns whether the agent has begun its shutdown. */
+    boolean isStopping() {
+        return node.phase().departing();
     }
 
     /** Returns whether the agent has found a running cluster, and cannot join it with its own settings. */

@@ -43,7 +43,9 @@ final class SystemdNotifier implements AutoCloseable {
 
     private void run() {
         try {
-            awaitStart();
+            if (!awaitStart()) {
+                return;
+            }
             String told = gate.notReady();
             send("READY=1", status(told));
             while (!told.isEmpty()) {
@@ -61,12 +63,16 @@ final class SystemdNotifier implements AutoCloseable {
         }
     }
 
-    private void awaitStart() throws IOException, InterruptedException {
+    /** Returns false if the agent stops before its start is complete. */
+    private boolean awaitStart() throws IOException, InterruptedException {
         long began = System.nanoTime();
         long extendAt = began;
         String told = "";
         for (long now = began; !gate.completesStart(now - began >= wait.toNanos()); now = System.nanoTime()) {
             String reason = gate.notReady();
+            if (gate.isStopping()) {
+                return false;
+            }
             if (!gate.isShutOut() && now - extendAt >= 0) {
                 extendAt = now + EXTENSION.toNanos();
                 send("EXTEND_TIMEOUT_USEC=" + 3 * TimeUnit.MICROSECONDS.convert(EXTENSION));
@@ -77,6 +83,7 @@ final class SystemdNotifier implements AutoCloseable {
             }
             Thread.sleep(POLL_MILLIS);
         }
+        return true;
     }
 
     private static String status(String notReady) {

@@ -13,6 +13,7 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +143,21 @@ class JoinGateTest {
         assertFalse(gate.isOpen());
         seeds(1, 0);
         nodes.await(gate::isOpen, WAIT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void anAgentThatStopsBeforeItIsReadyNeverCompletesItsStart(boolean refused, boolean leaves) {
+        nodes.wrongKey(2, true).crash(0);
+        JoinGate gate = gate(1, true, BOUND);
+        seeds(1, refused ? 2 : 0);
+        nodes.run(WAIT);
+        assertEquals(!refused, gate.completesStart(true));
+
+        CompletableFuture<?> stop =
+                leaves ? nodes.cluster(1).shutdown() : nodes.cluster(1).announceRestart(WAIT);
+        nodes.await(stop, BOUND);
+        assertFalse(gate.completesStart(true));
     }
 
     @Test
