@@ -75,6 +75,8 @@ class FloodTest {
     static final class Burst {
         static final int CALLS = 150_000;
 
+        private Burst() {}
+
         public static void main(String[] none) {
             Cluster member = Hearsay.builder().name("a").bind("127.0.0.1", 0).start();
             Map<String, IntFunction<CompletableFuture<?>>> calls = Map.of(
