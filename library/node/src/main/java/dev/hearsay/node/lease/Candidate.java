@@ -265,8 +265,8 @@ final class Candidate {
     }
 
     /**
-     * Gives up connections when renewals have had no majority for a fifth of the term. A voter that is known to be slow
-     * keeps its connection, because a new one would not be ready within a round.
+     * Tries new connections when renewals have had no majority for a fifth of the term. A voter that is known to be slow
+     * gets none, because it would not be ready within a round.
      */
     private void reconnectSilent(Request request, Time now, LeaseOutbox out) {
         if (request.rounds.size() * ROUND >= request.term / 5) {

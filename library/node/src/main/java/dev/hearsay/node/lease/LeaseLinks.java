@@ -30,7 +30,7 @@ final class LeaseLinks implements Links.Receiver {
     private final Consumer<String> onLoss;
     private final Set<String> resting = new HashSet<>();
 
-    /** The link of the last proposal to each voter, and when it first carried one. */
+    /** The link of the last proposal to each voter, and when it first carried one or last got a bypass. */
     private final Map<String, Used> proposedOn = new HashMap<>();
 
     private @Nullable Link arrivedOn;
@@ -59,15 +59,22 @@ final class LeaseLinks implements Links.Receiver {
                 link.checkIfQuiet();
                 onProposal(link);
             }
-            sent = link != null
-                    && (ordered || link.queuedBytes(Frame.Kind.LEASE) < MAX_QUEUED_BYTES)
-                    && link.send(new Frame(Frame.Kind.LEASE, Frame.EMPTY, LeaseCodec.encode(message)));
+            sent = link != null && sendOn(link, message, ordered);
+            Link bypass = link == null || ordered || link == arrivedOn ? null : link.bypass();
+            if (bypass != null) {
+                sendOn(bypass, message, false);
+            }
         } catch (RequestException e) {
             sent = false;
         }
         if (ordered && !sent) {
             links.loop.command(() -> onLoss.accept(member));
         }
+    }
+
+    private static boolean sendOn(Link link, LeaseMessage message, boolean ordered) {
+        return (ordered || link.queuedBytes(Frame.Kind.LEASE) < MAX_QUEUED_BYTES)
+                && link.send(new Frame(Frame.Kind.LEASE, Frame.EMPTY, LeaseCodec.encode(message)));
     }
 
     private void onProposal(Link link) {
@@ -84,11 +91,12 @@ final class LeaseLinks implements Links.Receiver {
         }
     }
 
-    /** Aborts the link to a voter, unless it is new. The next message opens another. */
+    /** Sends the next votes over a new connection as well, unless the last one is new. */
     void reconnect(String voter) {
         Used used = proposedOn.get(voter);
         if (used != null && links.loop.nanoTime() - used.since > Time.SECOND / 2) {
-            used.link.fail("it has not answered the renewal of a lease");
+            proposedOn.put(voter, new Used(used.link, links.loop.nanoTime()));
+            links.bypass(voter);
             resting.remove(voter);
         }
     }

@@ -17,7 +17,7 @@ interface LeaseOutbox {
 
     void send(String member, LeaseMessage message);
 
-    /** Replaces the connection to a member, which may be dead or deep in TCP's backoff. */
+    /** Opens another connection to a member, because the present one may be dead or deep in TCP's backoff. */
     void reconnect(String member);
 
     /** An attempt or a renewal has found no majority, and no other candidate is the cause. */

@@ -97,6 +97,9 @@ public final class Link {
 
     private boolean replaced;
 
+    /** A second link to the member, until this one answers again. */
+    private @Nullable Link bypass;
+
     /** A capability has asked for the link, so it is more than the carrier of a {@link Tunnel}. */
     private boolean wanted;
 
@@ -138,6 +141,31 @@ public final class Link {
     /** Returns whether the member has yet to answer this node's dial, while no call waits for that. */
     public boolean isDialingWithoutCalls() {
         return (phase == Phase.DIALING || phase == Phase.AWAITING_WELCOME) && holds == 0;
+    }
+
+    /** Returns the {@linkplain Links#bypass bypass}; null if the link has none, or has answered since. */
+    public @Nullable Link bypass() {
+        return bypass == null || bypass.phase == Phase.CLOSED ? null : bypass;
+    }
+
+    void openBypass() {
+        // A new dial is faster than TCP's retries.
+        if (bypass != null) {
+            bypass.abortUnusedDial();
+        }
+        abortUnusedDial();
+        if (phase != Phase.CLOSED) {
+            bypass = links.openBeside(member, requireNonNull(address));
+        }
+        if (isOpen()) {
+            liveness.probe();
+        }
+    }
+
+    private void abortUnusedDial() {
+        if (phase == Phase.DIALING && holds == 0) {
+            fail("it has not answered the dial");
+        }
     }
 
     /** Returns whether the link has gone down in that check, and its unsent frames keep their order on the next link. */
@@ -464,6 +492,7 @@ public final class Link {
         boolean waiting = check != null || liveness.windowFull() || liveness.holdsBack(Frame.Kind.TOPIC);
         if (type == Chunks.STAY) {
             endCheck();
+            bypass = null;
         }
         if (type == Chunks.STAY && liveness.onAnswer()) {
             if (waiting) {

@@ -119,11 +119,25 @@ public final class Links {
         if (known == null || known.claimed().live() || loop.stopped()) {
             return to(member);
         }
-        Link link = sending.get(member);
-        if (link == null || link.isDoubted()) {
-            link = insisting.get(member);
-        }
+        Link link = lastLink(member);
         return (link != null ? link : open(member, linkAddress(known), insisting)).want();
+    }
+
+    private @Nullable Link lastLink(String member) {
+        Link link = sending.get(member);
+        return link == null || link.isDoubted() ? insisting.get(member) : link;
+    }
+
+    /**
+     * Dials a {@linkplain Link#bypass second link} beside the one of {@link #toLastAddress}, and looks for a relay. That is for
+     * frames that may arrive twice, and cannot wait until a dead link fails. The first link may only be slow, so it keeps its calls.
+     */
+    public void bypass(String member) {
+        Link link = lastLink(member);
+        if (link != null) {
+            link.openBypass();
+            paths.search(link);
+        }
     }
 
     private Link open(String member, Address address, Map<String, Link> index) {
@@ -143,13 +157,20 @@ public final class Links {
         Member known = loop.member(link.member());
         if (sending.get(link.member()) != link
                 || known == null
-                || !known.claimed().live()
-                || all.size() >= config.maxLinks()) {
+                || !known.claimed().live()) {
             return null;
         }
-        Link spare = add().want();
-        spare.dial(known.name(), known.address());
-        return spare;
+        return openBeside(known.name(), known.address());
+    }
+
+    /** Dials a link that {@link #to} does not return. Returns null if there is no room for it. */
+    @Nullable Link openBeside(String member, Address address) {
+        if (all.size() >= config.maxLinks()) {
+            return null;
+        }
+        Link link = add().want();
+        link.dial(member, address);
+        return link;
     }
 
     /** Sends the next frames on the spare, or on a new link. Returns false if later frames may have taken another link. */
