@@ -9,6 +9,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.LogLimit;
@@ -39,6 +40,9 @@ final class PeriodicJob implements Contender {
 
     /** A run keeps the schedule if it is less late than this, and than half a period. A guess: five slow round trips. */
     private static final long MAX_LATE_MILLIS = 5_000;
+
+    /** How much later an unready member bids, and at most a quarter of a period. Its run still keeps the schedule. */
+    private static final long UNREADY_MILLIS = 2_000;
 
     private final FeatureContext context;
     private final String name;
@@ -93,14 +97,16 @@ final class PeriodicJob implements Contender {
         } else if (withdraw == null && context.lifecycle().phase() == Phase.READY) {
             withdraw = bid.place(this);
         }
-        long pause = millisLeft > 0 ? Math.min(millisLeft, CHECK_MILLIS) : CHECK_MILLIS;
+        // A member that has bid late must look again before the next run is due.
+        long pause = Math.min(millisLeft > 0 ? millisLeft : period.toMillis() / 2, CHECK_MILLIS);
         context.loop().schedule(this::compete, pause * Time.MILLISECOND);
     }
 
-    /** Returns how long the cooldown lasts, as far as this member knows. */
+    /** Returns how long the cooldown lasts, as far as this member knows. It lasts longer for an unready one. */
     private long cooldownMillis() {
         Entry entry = context.entries().get(cooldown);
-        long now = context.poolMillis();
+        boolean unready = context.lifecycle().serving().state() == Serving.State.UNREADY;
+        long now = context.poolMillis() - (unready ? Math.min(UNREADY_MILLIS, period.toMillis() / 4) : 0);
         if (entry == null || !entry.holds(now)) {
             return 0;
         }

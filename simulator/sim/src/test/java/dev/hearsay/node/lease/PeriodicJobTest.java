@@ -83,6 +83,39 @@ class PeriodicJobTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false,1", "false,60", "true,1", "true,60"})
+    void unreadyMembersRunTheJobOnlyIfNoneIsReady(boolean onClaims, int seconds) {
+        period = ofSeconds(seconds);
+        clusters = builder.start();
+        for (int node : List.of(0, 1, 2)) {
+            Leases leases = clusters.cluster(node).leases();
+            if (onClaims) {
+                leases.withClaims().every("report", period, claim -> runs.add(new Run(node, clusters.now())));
+            } else {
+                schedule(node);
+            }
+        }
+        clusters.await(() -> runs.size() == 2, PATIENCE.plus(period));
+        Duration scheduleStart = runs.get(1).start;
+
+        int nobody = -1;
+        for (int ready : List.of(0, 1, nobody, 2)) {
+            for (int node = 0; node < 3; node++) {
+                clusters.cluster(node).lifecycle().acceptTraffic(node == ready);
+            }
+            int before = runs.size();
+            clusters.await(() -> runs.size() == before + 10, period.multipliedBy(11));
+            // A member that has just become ready may still be waiting for its later turn.
+            assertTrue(
+                    ready == nobody || runs.stream().skip(before + 1).allMatch(run -> run.node == ready),
+                    runs::toString);
+        }
+
+        Duration due = scheduleStart.plus(period.multipliedBy(40));
+        assertTrue(clusters.now().minus(due).abs().toMillis() < 150, runs::toString);
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void roundTripsDoNotAddUp(boolean onClaims) {
         period = ofSeconds(5);
