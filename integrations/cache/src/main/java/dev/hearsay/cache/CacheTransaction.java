@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The caches as one transaction of the source uses them. {@linkplain ClusterCaches#beginTransaction Begin} it before
@@ -20,9 +19,7 @@ public final class CacheTransaction {
     private final Publisher publisher;
     private final UnknownCommits unknown;
     private final long mark;
-
-    /** Null if the transaction only reads, so that it loads only what is committed. */
-    private final Entries.@Nullable Owner owner;
+    private final Entries.Owner owner;
 
     private final Set<Invalidation> writes = new LinkedHashSet<>();
     private final List<Runnable> repeats = new ArrayList<>();
@@ -32,7 +29,7 @@ public final class CacheTransaction {
         this.publisher = publisher;
         this.unknown = unknown;
         this.mark = mark;
-        this.owner = readOnly ? null : new Entries.Owner();
+        this.owner = new Entries.Owner(readOnly);
     }
 
     /** Returns this transaction's view of the {@linkplain ClusterCaches#cache cache} with that name, for use until the end. */
@@ -69,9 +66,7 @@ public final class CacheTransaction {
         try {
             repeats.forEach(Runnable::run);
         } finally {
-            if (owner != null) {
-                owner.end(committed);
-            }
+            owner.end(committed);
             if (!writes.isEmpty()) {
                 writes.clear();
                 repeats.clear();
@@ -80,7 +75,7 @@ public final class CacheTransaction {
         }
     }
 
-    Entries.@Nullable Owner owner() {
+    Entries.Owner owner() {
         return owner;
     }
 

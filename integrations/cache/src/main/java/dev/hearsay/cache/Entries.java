@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A load takes a {@link Lease} before it reads the source, and an invalidation revokes it. A value counts only while
  * its lease holds. So a load that races an invalidation leaves nothing behind, and no invalidation waits for a load.
  *
- * <p>A transaction's entries have an {@link Owner}, and count for others only once it has committed.
+ * <p>A transaction's entries have an {@link Owner}, and count for others only once it has committed. Those of a
+ * read-only transaction count at once, until it rolls back.
  */
 final class Entries<K, V> {
     /** The right to cache values for the keys with one digest, or for one key that has none. */
@@ -34,15 +35,20 @@ final class Entries<K, V> {
     static final class Owner {
         private enum State {
             OPEN,
+            READING,
             COMMITTED,
             ROLLED_BACK
         }
 
-        private volatile State state = State.OPEN;
+        private volatile State state;
+
+        Owner(boolean readOnly) {
+            state = readOnly ? State.READING : State.OPEN;
+        }
 
         /** Only the first call counts, so that a rollback in a {@code finally} block may follow a commit. */
         void end(boolean committed) {
-            if (state == State.OPEN) {
+            if (state == State.OPEN || state == State.READING) {
                 state = committed ? State.COMMITTED : State.ROLLED_BACK;
             }
         }
@@ -66,12 +72,12 @@ final class Entries<K, V> {
         }
 
         boolean isCommitted() {
-            return owner == null || owner.state == Owner.State.COMMITTED;
+            return owner == null || owner.state == Owner.State.COMMITTED || owner.state == Owner.State.READING;
         }
 
         /** If open transactions displaced each other's entries, a key that they all read might never be cached. */
         private boolean outranks(Entry<V> offered) {
-            return isCommitted() || (owner != null && owner.state == Owner.State.OPEN && offered.owner != null);
+            return isCommitted() || (owner != null && owner.state == Owner.State.OPEN && !offered.isCommitted());
         }
     }
 

@@ -155,6 +155,21 @@ class TransactionsTest {
         assertEquals(500, prices(1).get("tea", Integer.class));
     }
 
+    /** Many databases let such a transaction write. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReadOnlyTransactionSharesItsLoadsUntilItRollsBack(boolean commits) {
+        transaction.setReadOnly(true);
+        transaction.executeWithoutResult(status -> {
+            fill(0, "tea");
+            transaction.executeWithoutResult(other -> assertEquals(500, prices(0).get("tea", Integer.class)));
+            if (!commits) {
+                status.setRollbackOnly();
+            }
+        });
+        assertEquals(commits ? 500 : 600, prices(0).get("tea", () -> 600));
+    }
+
     @Test
     void aRollbackIsEvictedOnce() {
         transaction.executeWithoutResult(status -> {
