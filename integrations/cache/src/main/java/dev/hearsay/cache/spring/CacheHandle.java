@@ -115,7 +115,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         use(same -> same.invalidate(key));
         called = null;
         if (before != null && before.key().equals(key)) {
-            if (!isUncommitted(ended)) {
+            if (!ended.mayHaveRolledBack()) {
                 before.fill().accept(toStoreValue(value));
             }
             return;
@@ -133,7 +133,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         // A session's rows may be as old as the session. Any commit, also an automatic one, lets the next writer in.
         Moment opened = OpenSessions.opened(caches);
         Moment since = opened != null && HibernateSessions.holdRows() ? opened : call;
-        if (isUncommitted(ended) || !Transactions.canTrustReads(caches)) {
+        if (ended.mayHaveRolledBack() || !Transactions.canTrustReads(caches)) {
             view().invalidate(key);
         } else if (Transactions.current(caches) == null) {
             // The call's own writes are no race, unless its result may be older: from a session, or before a commit's
@@ -147,7 +147,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         use(null);
-        return toValueWrapper(Moment.putIfAbsent(view(), key, toStoreValue(value)));
+        return toValueWrapper(Moment.putIfAbsent(forLoads(view()), key, toStoreValue(value)));
     }
 
     @Override
@@ -169,32 +169,36 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         confirm();
     }
 
-    /** A method that rolls its transaction back may still return, with a value that the database never had. */
-    private static boolean isUncommitted(Outcome ended) {
-        return ended == Outcome.ROLLED_BACK || ended == Outcome.UNKNOWN;
-    }
-
     private void evictIfUncommitted(Object key) {
         if (called != null) {
             called = null;
-            if (isUncommitted(outcome)) {
+            if (outcome.mayHaveRolledBack()) {
                 view().invalidate(key);
             }
         }
     }
 
     void onTransactionEnded(Outcome next) {
-        if (next.compareTo(outcome) > 0) {
-            outcome = next;
-        }
+        outcome = outcome.and(next);
     }
 
     /** Evicts where the annotation has acted too early for the method's transaction, or not at all. */
-    void onCallEnded() {
+    void onCallEnded(boolean threw) {
+        boolean skipped = threw && !used;
+        if (skipped || evictedEarly || outcome == Outcome.UNKNOWN) {
+            evictUnlessRolledBack(outcome);
+        }
+        if (skipped) {
+            // The caller's transaction may still commit what the method has changed.
+            Transactions.onceAtEnd(caches, name, this::evictUnlessRolledBack);
+        }
+    }
+
+    private void evictUnlessRolledBack(Outcome ended) {
         Consumer<ClusterCache<Object, Object>> write = eviction;
-        if (write != null && (outcome == Outcome.UNKNOWN || (evictedEarly && outcome != Outcome.NONE))) {
+        if (write != null && ended.mayHaveCommitted()) {
             CacheTransaction transaction = caches.beginTransaction();
-            outcome.end(transaction, () -> write.accept(transaction.cache(name)));
+            ended.end(transaction, () -> write.accept(transaction.cache(name)));
             confirm();
         }
     }

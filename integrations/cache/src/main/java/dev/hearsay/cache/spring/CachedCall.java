@@ -14,7 +14,8 @@ import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvi
  * call have ended. Confined to its thread.
  *
  * <p>By default, Spring's cache advice surrounds {@code @Transactional} on the same method, so that a hit opens no
- * transaction. The advice then finds no transaction when it writes, and does not write at all if the commit throws.
+ * transaction. The advice then finds no transaction when it writes, and does not write at all if the method, the
+ * commit or one of its callbacks throws.
  */
 final class CachedCall {
     /** The annotations get their handles first. The method's body may ask for any number of further ones. */
@@ -42,11 +43,16 @@ final class CachedCall {
     private static @Nullable Object invoke(MethodInvocation method) throws Throwable {
         CachedCall call = new CachedCall(CURRENT.get());
         CURRENT.set(call);
+        boolean threw = true;
         try {
-            return method.proceed();
+            Object result = method.proceed();
+            threw = false;
+            return result;
         } finally {
             CURRENT.set(call.outer);
-            call.handles.forEach(CacheHandle::onCallEnded);
+            for (CacheHandle handle : call.handles) {
+                handle.onCallEnded(threw);
+            }
         }
     }
 

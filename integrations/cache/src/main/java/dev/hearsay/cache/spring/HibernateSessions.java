@@ -3,7 +3,9 @@ package dev.hearsay.cache.spring;
 import static java.util.Objects.requireNonNull;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -76,13 +78,22 @@ final class HibernateSessions {
         return anySession(HibernateSessions::hasUnsavedChanges, false);
     }
 
-    private static boolean anySession(BiPredicate<HibernateSessions, Object> test, boolean ifUnreadable) {
-        for (Object holder : TransactionSynchronizationManager.getResourceMap().values()) {
-            if (HOLDER != null && HOLDER.isInstance(holder) && ask(holder, test, ifUnreadable)) {
-                return true;
+    /** Returns Spring's holders of this thread's sessions, of any JPA provider. */
+    static List<Object> holders() {
+        if (HOLDER == null) {
+            return List.of();
+        }
+        List<Object> holders = new ArrayList<>();
+        for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+            if (HOLDER.isInstance(resource)) {
+                holders.add(resource);
             }
         }
-        return false;
+        return holders;
+    }
+
+    private static boolean anySession(BiPredicate<HibernateSessions, Object> test, boolean ifUnreadable) {
+        return holders().stream().anyMatch(holder -> ask(holder, test, ifUnreadable));
     }
 
     private static boolean ask(Object holder, BiPredicate<HibernateSessions, Object> test, boolean ifUnreadable) {

@@ -1,5 +1,7 @@
 package dev.hearsay.cache.spring;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.cache.Moment;
 import java.util.function.Supplier;
@@ -17,10 +19,10 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class OpenSessions implements BeanPostProcessor {
     private static final String OPENER = "org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor";
-    private static final ThreadLocal<@Nullable Session> CURRENT = new ThreadLocal<>();
 
-    /** A forwarded request goes on in the outer one's session. */
-    private record Session(Moment opened, @Nullable Session outer) {}
+    /** By the session's holder, which an asynchronous request takes from thread to thread. */
+    private static final Cache<Object, Moment> OPENED =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
     private final Supplier<@Nullable HearsayCacheManager> manager;
 
@@ -30,8 +32,13 @@ final class OpenSessions implements BeanPostProcessor {
 
     /** Returns when this thread's session was opened; null if it has none. */
     static @Nullable Moment opened(ClusterCaches caches) {
-        Session session = CURRENT.get();
-        return session != null && session.opened().isOf(caches) ? session.opened() : null;
+        for (Object holder : HibernateSessions.holders()) {
+            Moment opened = OPENED.getIfPresent(holder);
+            if (opened != null && opened.isOf(caches)) {
+                return opened;
+            }
+        }
+        return null;
     }
 
     @Override
@@ -46,15 +53,13 @@ final class OpenSessions implements BeanPostProcessor {
     }
 
     private @Nullable Object follow(MethodInvocation call) throws Throwable {
-        Session session = CURRENT.get();
-        String method = call.getMethod().getName();
-        if (session != null && (method.equals("afterCompletion") || method.equals("afterConcurrentHandlingStarted"))) {
-            CURRENT.set(session.outer());
-        }
         Object result = call.proceed();
-        HearsayCacheManager found = method.equals("preHandle") ? manager.get() : null;
+        HearsayCacheManager found = call.getMethod().getName().equals("preHandle") ? manager.get() : null;
         if (found != null) {
-            CURRENT.set(new Session(session == null ? Moment.now(found.caches()) : session.opened(), session));
+            // A request that is forwarded or dispatched again goes on in its session.
+            Moment earlier = opened(found.caches());
+            Moment opened = earlier == null ? Moment.now(found.caches()) : earlier;
+            HibernateSessions.holders().forEach(holder -> OPENED.put(holder, opened));
         }
         return result;
     }

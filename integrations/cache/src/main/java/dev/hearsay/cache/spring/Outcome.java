@@ -3,15 +3,35 @@ package dev.hearsay.cache.spring;
 import dev.hearsay.cache.CacheTransaction;
 import org.slf4j.LoggerFactory;
 
-/** How a transaction has ended. Of several outcomes, the last in this order counts. */
+/** How one or more transactions have ended. */
 enum Outcome {
     /** No transaction that can write has ended. */
     NONE,
     COMMITTED,
     ROLLED_BACK,
 
+    /** Some changes are committed and others rolled back, as to a savepoint. */
+    MIXED,
+
     /** The commit has failed for its caller, and may still take effect. */
     UNKNOWN;
+
+    /** Returns the outcome of these transactions and a further one. */
+    Outcome and(Outcome next) {
+        if (this == NONE || this == next) {
+            return next;
+        }
+        return this == UNKNOWN || next == UNKNOWN ? UNKNOWN : MIXED;
+    }
+
+    boolean mayHaveCommitted() {
+        return this != NONE && this != ROLLED_BACK;
+    }
+
+    /** A method that rolls its transaction back may still return, with a value that the database never had. */
+    boolean mayHaveRolledBack() {
+        return this != NONE && this != COMMITTED;
+    }
 
     /** Ends a transaction of the caches in this way, after its writes. Never throws, because the database has decided. */
     void end(CacheTransaction transaction, Runnable writes) {
@@ -19,7 +39,7 @@ enum Outcome {
             writes.run();
             switch (this) {
                 case NONE, COMMITTED -> transaction.end();
-                case ROLLED_BACK -> transaction.endAfterRollback();
+                case ROLLED_BACK, MIXED -> transaction.endAfterRollback();
                 case UNKNOWN -> transaction.endWithUnknownOutcome();
             }
         } catch (IllegalStateException e) {

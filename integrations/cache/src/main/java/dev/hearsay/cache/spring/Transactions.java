@@ -4,7 +4,10 @@ import dev.hearsay.cache.CacheTransaction;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.cache.Moment;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.Ordered;
@@ -58,6 +61,14 @@ final class Transactions {
     static void onceAfterCommit(Runnable action) {
         if (!PRESENT || !AfterCommit.register(action)) {
             action.run();
+        }
+    }
+
+    /** Tells the first action for each cache how this thread's transaction ends, if there is one that can write. */
+    static void onceAtEnd(ClusterCaches caches, String cache, Consumer<Outcome> action) {
+        Binding binding = PRESENT ? Binding.current(caches) : null;
+        if (binding != null && !binding.readOnly) {
+            binding.atEnd.putIfAbsent(cache, action);
         }
     }
 
@@ -135,6 +146,7 @@ final class Transactions {
         private final ClusterCaches caches;
         private final CacheTransaction transaction;
         private final boolean readOnly;
+        private final Map<String, Consumer<Outcome>> atEnd = new LinkedHashMap<>();
 
         /** Whether the database may have got the commit. */
         private boolean committing;
@@ -205,6 +217,7 @@ final class Transactions {
             }
             Outcome outcome = outcome(status);
             outcome.end(transaction, () -> {});
+            atEnd.values().forEach(action -> action.accept(outcome));
             if (!readOnly) {
                 CachedCall.onTransactionEnded(outcome);
             }
@@ -212,7 +225,7 @@ final class Transactions {
 
         private Outcome outcome(int status) {
             if (status == STATUS_COMMITTED) {
-                return partlyRolledBack ? Outcome.ROLLED_BACK : Outcome.COMMITTED;
+                return partlyRolledBack ? Outcome.MIXED : Outcome.COMMITTED;
             }
             // JPA reports a commit that has lost its connection as a rollback.
             return committing || (status == STATUS_UNKNOWN && !followsHibernate)

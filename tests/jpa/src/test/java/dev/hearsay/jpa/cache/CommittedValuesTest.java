@@ -114,6 +114,13 @@ class CommittedValuesTest {
         DUPLICATE_KEY
     }
 
+    /** How a method throws although its change is committed. */
+    enum Failure {
+        EXCEPTION_THAT_COMMITS,
+        CALLBACK_THROWS,
+        CALLBACK_ROLLS_BACK_ITS_OWN_TRANSACTION
+    }
+
     @BeforeAll
     static void start(Database given) throws IOException {
         database = given;
@@ -255,6 +262,63 @@ class CommittedValuesTest {
             case DUPLICATE_KEY -> assertThat(thrown).isInstanceOf(DataIntegrityViolationException.class);
         }
         row.assertBothRead(ending == Ending.COMMIT ? NEW : OLD);
+    }
+
+    static Stream<Arguments> failures() {
+        return Stream.of(Annotation.values())
+                .filter(Annotation::writes)
+                .flatMap(annotation -> Stream.of(Place.values())
+                        .flatMap(place ->
+                                Stream.of(Failure.values()).map(failure -> Arguments.of(annotation, place, failure))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void aCommitEvictsEvenIfTheMethodThrows(Annotation annotation, Place place, Failure failure) {
+        Row row = new Row();
+        IntSupplier refuse = () -> {
+            throw new ArithmeticException();
+        };
+
+        Throwable thrown = catchThrowable(() -> row.call(0, annotation, place, () -> {
+            row.item(0).price = NEW;
+            row.readElsewhere(annotation);
+            return switch (failure) {
+                case EXCEPTION_THAT_COMMITS -> throw new Shop.Refusal();
+                case CALLBACK_THROWS -> inAfterCommitCallback(refuse);
+                case CALLBACK_ROLLS_BACK_ITS_OWN_TRANSACTION ->
+                    inAfterCommitCallback(() -> bean(0, Transaction.class).runInNew(refuse));
+            };
+        }));
+
+        assertThat(thrown).isInstanceOfAny(Shop.Refusal.class, ArithmeticException.class);
+        row.assertBothRead(NEW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EVICT,SAME_METHOD", "EVICT,INSIDE", "PUT,AROUND", "PUT,INSIDE", "CACHEABLE,SAME_METHOD"})
+    void aMethodThatThrowsKeepsOtherKeysAfterARollbackOrALoad(Annotation annotation, Place place) {
+        Row row = new Row();
+        annotated(0).load(row.cache, -1, () -> OLD);
+        RuntimeException failure = annotation.writes() ? new ArithmeticException() : new Shop.Refusal();
+
+        assertThatThrownBy(() -> row.call(0, annotation, place, () -> {
+                    throw failure;
+                }))
+                .isSameAs(failure);
+
+        assertThat(annotated(0).load(row.cache, -1, () -> NEW)).isEqualTo(OLD);
+    }
+
+    /** Unlike a listener's exception, this one reaches the caller. */
+    private static int inAfterCommitCallback(IntSupplier callback) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                var unused = callback.getAsInt();
+            }
+        });
+        return NEW;
     }
 
     /** Each commit times out for its caller, and takes effect after both instances have cached the old price again. */
@@ -439,6 +503,7 @@ class CommittedValuesTest {
         LOAD_FUTURE,
         LOAD_IN_READ_ONLY,
         LOAD_AROUND_READ_ONLY,
+        PUT_IF_ABSENT,
         PUT;
 
         int call(Row row) {
@@ -451,9 +516,36 @@ class CommittedValuesTest {
                     annotated(0).loadFuture(row.cache, row.id, price).join();
                 case LOAD_IN_READ_ONLY -> transaction.read(() -> row.read(0));
                 case LOAD_AROUND_READ_ONLY -> annotated(0).load(row.cache, row.id, () -> transaction.read(price));
+                case PUT_IF_ABSENT -> {
+                    int read = price.getAsInt();
+                    bean(0, HearsayCacheManager.class).getCache(row.cache).putIfAbsent(row.id, read);
+                    yield read;
+                }
                 case PUT -> annotated(0).put(row.cache, row.id, price);
             };
         }
+    }
+
+    static Stream<Arguments> asynchronousRequests() {
+        return Stream.of("callable", "task", "stream", "deferred")
+                .flatMap(path -> Stream.of(Store.values()).map(store -> Arguments.of(path, store)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("asynchronousRequests")
+    void anAsynchronousRequestCachesOnlyTheCurrentRowsOfItsSession(String path, Store store) throws IOException {
+        Row overtaken = new Row();
+        Row current = new Row();
+        bean(0, Shop.Web.class).prelude = () -> readAndBeOvertaken(overtaken);
+
+        String answer = inWebRequest(path, () -> {
+            store.call(current);
+            return store.call(overtaken);
+        });
+
+        assertThat(answer).as("the session's own copy").isEqualTo(String.valueOf(OLD));
+        overtaken.assertBothRead(NEW);
+        assertThat(current.isCached(0)).isTrue();
     }
 
     @ParameterizedTest
@@ -575,10 +667,14 @@ class CommittedValuesTest {
     }
 
     private static String inWebRequest(IntSupplier body) throws IOException {
+        return inWebRequest("", body);
+    }
+
+    private static String inWebRequest(String path, IntSupplier body) throws IOException {
         bean(0, Shop.Web.class).body = body;
         String port = INSTANCES.get(0).getEnvironment().getProperty("local.server.port");
         try (InputStream answer =
-                URI.create("http://127.0.0.1:" + port + "/").toURL().openStream()) {
+                URI.create("http://127.0.0.1:" + port + "/" + path).toURL().openStream()) {
             return new String(answer.readAllBytes(), UTF_8);
         }
     }

@@ -1,8 +1,12 @@
 package dev.hearsay.jpa.cache;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -22,8 +26,12 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.context.request.async.DeferredResult;
+import org.springframework.web.context.request.async.WebAsyncTask;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /** Each cache annotation, in Boot's default order of advice. The caller supplies the methods' bodies, and names the cache. */
 @Configuration(proxyBeanMethods = false)
@@ -89,7 +97,7 @@ class Shop {
     }
 
     @CacheConfig(cacheResolver = "firstArgument")
-    @Transactional
+    @Transactional(noRollbackFor = Refusal.class)
     static class AnnotatedAndTransactional extends Annotated {
         @Override
         @Cacheable(key = "#id")
@@ -128,6 +136,11 @@ class Shop {
         }
     }
 
+    /** Lets a transaction commit, as a checked exception does. */
+    static final class Refusal extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
     record Committed(IntSupplier listener) {}
 
     static class Transaction {
@@ -146,7 +159,7 @@ class Shop {
             return body.getAsInt();
         }
 
-        @Transactional
+        @Transactional(noRollbackFor = Refusal.class)
         public int run(IntSupplier body) {
             return body.getAsInt();
         }
@@ -165,8 +178,42 @@ class Shop {
     static class Web {
         volatile IntSupplier body = () -> 0;
 
+        /** What an asynchronous request does before it leaves its first thread. */
+        volatile Runnable prelude = () -> {};
+
         @GetMapping("/")
         int get() {
+            return body.getAsInt();
+        }
+
+        @GetMapping("/callable")
+        Callable<Integer> callable() {
+            prelude.run();
+            return body::getAsInt;
+        }
+
+        @GetMapping("/task")
+        WebAsyncTask<Integer> task() {
+            return new WebAsyncTask<>(callable());
+        }
+
+        @GetMapping("/stream")
+        StreamingResponseBody stream() {
+            prelude.run();
+            return out -> out.write(String.valueOf(body.getAsInt()).getBytes(UTF_8));
+        }
+
+        /** The session returns for the dispatch of the result, which here is an exception. */
+        @GetMapping("/deferred")
+        DeferredResult<Integer> deferred() {
+            prelude.run();
+            DeferredResult<Integer> result = new DeferredResult<>();
+            result.setErrorResult(new CancellationException());
+            return result;
+        }
+
+        @ExceptionHandler(CancellationException.class)
+        int onCancelled() {
             return body.getAsInt();
         }
     }
