@@ -2,8 +2,8 @@ package dev.hearsay.node.feature;
 
 /**
  * The stages of a shutdown, which begin once each, in this order. Features take part in {@link #DRAIN} and {@link #FINISH_WORK} unless the
- * close is plain, and always in {@link #MOVE_PARTITIONS}, {@link #FINISH_LISTENERS}, {@link #LAST_WRITES} and
- * {@link #CLOSE}.
+ * close is plain, and always in {@link #MOVE_PARTITIONS}, {@link #FINISH_LISTENERS}, {@link #LAST_WRITES},
+ * {@link #LATE_MOVE} and {@link #CLOSE}.
  */
 public enum Stage {
     /** The member stops attracting new work, but still accepts it. */
@@ -22,6 +22,8 @@ public enum Stage {
     LAST_WRITES,
     /** Writes are refused, and a successor gets the shared state. */
     HAND_OFF,
+    /** Partitions that nobody could take move after all, if a successor has turned up since. */
+    LATE_MOVE,
     REPORT,
     GOODBYE,
     GONE,

@@ -48,6 +48,10 @@ final class HandoverDriver implements HandoverOutbox {
     private final EarlierHandovers earlierReleases;
     private final Map<Long, Take> takes = new HashMap<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** Completes with {@link #ended}, or earlier if the states are stranded. */
+    private final CompletableFuture<Void> left = new CompletableFuture<>();
+
     private long lastTake;
     private boolean timedOut;
     private volatile int unsettled;
@@ -197,8 +201,12 @@ final class HandoverDriver implements HandoverOutbox {
         return machine.ending();
     }
 
-    /** Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up. */
-    CompletableFuture<Void> leave(long budgetNanos) {
+    /**
+     * Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up.
+     *
+     * @param mayStrand whether states without an heir stay until {@link #discardWithoutHeir}
+     */
+    CompletableFuture<Void> leave(long budgetNanos, boolean mayStrand) {
         if (timedOut) {
             return CompletableFuture.completedFuture(null);
         }
@@ -207,8 +215,8 @@ final class HandoverDriver implements HandoverOutbox {
         // A handler that starts between two takes delays the next releases, so handlers get only half of the time.
         Runnable cancel = host.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
         var unused = ended.thenRun(cancel);
-        input(() -> machine.leave(nanos));
-        return awaitEnd(nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
+        input(() -> machine.leave(nanos, mayStrand && !settings.withoutData()));
+        return await(mayStrand ? left : ended, nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
     }
 
     private void redirectRequests() {
@@ -231,8 +239,26 @@ final class HandoverDriver implements HandoverOutbox {
 
     /** Ends a leave as its timeout does. */
     void timeOut() {
-        timedOut = true;
-        input(() -> machine.stop(Discard.LEAVE_TIMEOUT));
+        input(machine::timeOut);
+        timedOut = !isStranded();
+    }
+
+    boolean isStranded() {
+        return machine.isStranded();
+    }
+
+    /** Discards the stranded states, unless a member has entered the map. */
+    void discardWithoutHeir() {
+        if (isStranded()) {
+            input(machine::discardWithoutHeir);
+        }
+    }
+
+    /** Discards the stranded states that are still here. */
+    void abandonStranded() {
+        if (isStranded()) {
+            input(() -> machine.stop(Discard.LEAVE_TIMEOUT));
+        }
     }
 
     /** Ends all work at once, instead of serving each partition until its next owner takes it. */
@@ -243,7 +269,8 @@ final class HandoverDriver implements HandoverOutbox {
     /** Like {@link #leave}, but the work ends at once. */
     CompletableFuture<Void> close() {
         releaseAll();
-        return leave(Long.MAX_VALUE);
+        discardWithoutHeir();
+        return leave(Long.MAX_VALUE, false);
     }
 
     void stop() {
@@ -253,11 +280,11 @@ final class HandoverDriver implements HandoverOutbox {
     /** The node has stopped. Completes when the last {@code onRelease} has returned, or after a few seconds. */
     CompletableFuture<Void> onNodeStopped(long budgetNanos) {
         stop();
-        return awaitEnd(Math.min(budgetNanos, LAST_RELEASES_NANOS));
+        return await(ended, Math.min(budgetNanos, LAST_RELEASES_NANOS));
     }
 
-    private CompletableFuture<Void> awaitEnd(long nanos) {
-        CompletableFuture<Void> over = ended.copy();
+    private CompletableFuture<Void> await(CompletableFuture<Void> end, long nanos) {
+        CompletableFuture<Void> over = end.copy();
         Runnable giveUp = () -> {
             log.releasesOverdue(application.partitions().size(), nanos);
             over.complete(null);
@@ -393,10 +420,17 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     @Override
+    public void stranded() {
+        unsettled = machine.unsettled();
+        left.complete(null);
+    }
+
+    @Override
     public void ended() {
         unsettled = 0;
         log.flush();
         ended.complete(null);
+        left.complete(null);
     }
 
     @Override

@@ -160,7 +160,15 @@ final class LivePartitions implements Partitions {
     /** On the loop: completes when the node may leave. */
     CompletableFuture<Void> leave(long budgetNanos) {
         leaving = true;
-        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(budgetNanos);
+        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(budgetNanos, !closed);
+    }
+
+    /** On the loop: discards the stranded states if the current map has no heir. Returns whether none is left. */
+    boolean finishLeave() {
+        if (handover != null && !scheduled) {
+            handover.discardWithoutHeir();
+        }
+        return handover == null || !handover.isStranded();
     }
 
     /** On the loop: the others cannot be told that this node hands over. */

@@ -292,6 +292,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
             case MOVE_PARTITIONS -> move(time);
             // An abandoned move still calls onRelease.
             case FINISH_LISTENERS, AWAIT_FRAMEWORK -> Step.until(moved::isDone);
+            case LATE_MOVE ->
+                Step.until(() -> open.stream().allMatch(LivePartitions::finishLeave))
+                        .orElse(() -> openHandovers().forEach(HandoverDriver::abandonStranded));
             default -> Step.DONE;
         };
         // The application may build its first map even after the move.

@@ -79,6 +79,12 @@ final class PartitionHandover {
     private @Nullable Survey survey;
     private @Nullable Discard stoppedFor;
 
+    /** Whether a leave that finds no heir keeps its states, because the node runs on and may still meet one. */
+    private boolean mayStrand;
+
+    /** Why that leave has stopped waiting. Its states are then <i>stranded</i>, and go to any member that enters the map. */
+    private @Nullable Discard strandedFor;
+
     /** Whether the failover delay has passed while this node was out of touch with at least half of the members. */
     private boolean cutOff;
 
@@ -129,7 +135,7 @@ final class PartitionHandover {
             });
         }
         if (phase == Phase.LEAVING && (slots.isEmpty() || lacksHeir())) {
-            stop(Discard.NO_HEIR);
+            strandOrStop(Discard.NO_HEIR);
         }
 
         questions.begin(question -> out.ask(
@@ -145,6 +151,8 @@ final class PartitionHandover {
                         new Inventory(map, self, List.of(transfer.wanted())).withAllowance(transfer.allowance())));
         if (phase == Phase.STOPPED && slots.isEmpty()) {
             out.ended();
+        } else if (isStranded() && slots.all().stream().allMatch(slot -> slot.is(State.RELEASED))) {
+            out.stranded();
         }
     }
 
@@ -203,7 +211,7 @@ final class PartitionHandover {
             switch (timer.kind()) {
                 case RETRY -> attempt();
                 case CHECK -> check();
-                case LEAVE -> stop(Discard.LEAVE_TIMEOUT);
+                case LEAVE -> timeOut();
                 case RECEIPT -> offers.askForReceipts(stoppedFor, map);
             }
         }
@@ -553,7 +561,8 @@ final class PartitionHandover {
     }
 
     /** Acquires nothing more, and stops when others have this node's partitions or when the time is up. */
-    void leave(long nanos) {
+    void leave(long nanos, boolean mayStrand) {
+        this.mayStrand = mayStrand;
         if (phase == Phase.RUNNING) {
             phase = Phase.LEAVING;
             restart();
@@ -561,8 +570,35 @@ final class PartitionHandover {
         clock.wakeIn(Timer.Kind.LEAVE, nanos);
     }
 
-    /** Returns how many partitions of a stopped handover still wait for {@code onRelease} or a receipt. */
+    /** Ends the leave's wait. A {@code leaveTimeout} of the application also rules out a later move. */
+    void timeOut() {
+        mayStrand &= settings.explicitLeaveTimeout() == null;
+        strandOrStop(Discard.LEAVE_TIMEOUT);
+    }
+
+    private void strandOrStop(Discard why) {
+        if (!mayStrand || !map.members().isEmpty() || slots.isEmpty()) {
+            stop(why);
+        } else if (strandedFor == null) {
+            strandedFor = why;
+        }
+    }
+
+    boolean isStranded() {
+        return phase == Phase.LEAVING && strandedFor != null;
+    }
+
+    void discardWithoutHeir() {
+        if (map.members().isEmpty()) {
+            stop(strandedFor);
+        }
+    }
+
+    /** Returns how many states are stranded, or how many partitions of a stopped handover wait for {@code onRelease} or a receipt. */
     int unsettled() {
+        if (isStranded()) {
+            return (int) slots.all().stream().filter(Slot::mayHaveData).count();
+        }
         return phase == Phase.STOPPED ? slots.all().size() : 0;
     }
 
@@ -587,7 +623,7 @@ final class PartitionHandover {
     /** Takes over the states of an earlier handover on this node, and stops that. Returns false if they do not fit. */
     boolean succeed(PartitionHandover earlier) {
         boolean fits = Inventory.keyspace(earlier.map) == Inventory.keyspace(map);
-        earlier.leave(0);
+        earlier.leave(0, false);
         earlier.releaseAll();
         if (fits) {
             slots.inherit(earlier.slots);

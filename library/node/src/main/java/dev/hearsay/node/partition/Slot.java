@@ -86,6 +86,11 @@ final class Slot {
         return is(State.RELEASED) && taker != null && released.length > 0;
     }
 
+    /** Returns false once {@code onRelease} has returned nothing. */
+    boolean mayHaveData() {
+        return !is(State.RELEASED) || released.length > 0;
+    }
+
     Item item() {
         return new Item(partition, history, is(State.ACTIVE), taker != null, false);
     }

@@ -58,6 +58,7 @@ final class Stages {
             case AWAIT_FRAMEWORK -> new Row(22, Stages::awaitFramework, Stages::skip);
             case LAST_WRITES -> new Row(22, Stages::writeLast, Stages::letFeaturesWrite);
             case HAND_OFF -> new Row(24, Stages::handOff, Stages::handOff);
+            case LATE_MOVE -> new Row(24, Stages::moveLate, Stages::moveLate);
             case REPORT -> new Row(24, Stages::report, Stages::report);
             case GOODBYE -> new Row(25, Stages::awaitGoodbye, Stages::skip);
             case GONE -> new Row(25, Stages::depart, Stages::depart);
@@ -201,6 +202,10 @@ final class Stages {
     private List<Step> handOff() {
         handoff = new Handoff(context, intent, sequence, () -> announce(Trailer.DRAINING));
         return List.of(handoff.begin());
+    }
+
+    private List<Step> moveLate() {
+        return beginFeatures(Stage.LATE_MOVE);
     }
 
     private List<Step> report() {

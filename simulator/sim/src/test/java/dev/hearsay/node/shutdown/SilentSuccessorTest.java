@@ -7,15 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each way to stop waits for silent members equally long, with or without a state file. */
@@ -34,6 +41,7 @@ class SilentSuccessorTest {
     private final Way way;
     private final boolean files;
     private final SimulatedClusters pool;
+    private final Map<Integer, String> acquired = new HashMap<>();
 
     SilentSuccessorTest(Way way, boolean files) {
         this.way = way;
@@ -87,6 +95,48 @@ class SilentSuccessorTest {
         pool.run(ofSeconds(5)).powerOff(0).powerOff(1).run(ofMinutes(6));
 
         assertEquals(8, stop(2, ofSeconds(3)).lostPartitionStates());
+    }
+
+    /** The cut ends after the move has given up: without a wait, or at its deadline. */
+    @ParameterizedTest
+    @CsvSource({"360, 3", "0, 21"})
+    void partitionsFollowTheStateToASuccessorThatReturnsLate(int silentSeconds, int healSeconds) {
+        shrinkToTwo();
+        pool.cluster(2).seeds(Seeds.of("n0"));
+        holdPartitions(2);
+        pool.isolate(2).run(ofSeconds(silentSeconds));
+        write(2);
+        holdPartitions(0);
+        pool.after(ofSeconds(healSeconds), pool::heal);
+
+        ShutdownReport report = stop(2, ofSeconds(25));
+        pool.run(MINUTE);
+        assertEquals("paid", orders(0).get("k"));
+        assertEquals(Collections.nCopies(8, "n2"), List.copyOf(acquired.values()));
+        assertFalse(report.lostData());
+    }
+
+    private void shrinkToTwo() {
+        pool.await(pool.cluster(1).shutdown(), MINUTE);
+        pool.cluster(1).close();
+        pool.await(pool.cluster(1).closed(), MINUTE);
+        pool.exit(1).run(MINUTE);
+    }
+
+    /** Each partition's state is the name of its first holder. */
+    private void holdPartitions(int node) {
+        Map<Integer, String> held = new HashMap<>();
+        pool.cluster(node)
+                .partitions()
+                .count(8)
+                .amongHolders()
+                .onAcquire(Codec.TEXT, (partition, state) -> {
+                    held.put(partition, state.orElse("n" + node));
+                    acquired.put(partition, held.get(partition));
+                })
+                .onRelease(Codec.TEXT, held::remove)
+                .build();
+        pool.run(ofSeconds(5));
     }
 
     @Test
