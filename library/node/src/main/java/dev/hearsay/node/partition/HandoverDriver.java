@@ -215,7 +215,7 @@ final class HandoverDriver implements HandoverOutbox {
         // A handler that starts between two takes delays the next releases, so handlers get only half of the time.
         Runnable cancel = host.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
         var unused = ended.thenRun(cancel);
-        input(() -> machine.leave(nanos, mayStrand && !settings.withoutData()));
+        input(() -> machine.leave(nanos, mayStrand && !settings.withoutData(), presence.doubt()));
         return await(mayStrand ? left : ended, nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
     }
 

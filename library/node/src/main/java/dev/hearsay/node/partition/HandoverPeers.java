@@ -8,6 +8,7 @@ import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.partition.Inventory.Holder;
+import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.presence.Presence;
 import dev.hearsay.node.runtime.Endpoints;
 import java.util.ArrayList;
@@ -347,8 +348,9 @@ final class HandoverPeers {
     }
 
     /** Returns whether a peer may yet enter the empty map: it is silent or starting, its service is not listed yet, or its leave is stale news. */
-    boolean mayGetHeir(long now) {
-        return mayBeHung().stream().anyMatch(name -> Presence.mayEndSoon(now - requireNonNull(peers.get(name)).since))
+    boolean mayGetHeir(Doubt doubt, long now) {
+        return mayBeHung().stream()
+                        .anyMatch(name -> doubt.mayReturnSoon(name, now - requireNonNull(peers.get(name)).since))
                 || !unseenHolders(now).isEmpty()
                 || mayHaveMissedSuccessor(now)
                 || (!settings.withoutData() && members.values().stream().anyMatch(this::isStarting))

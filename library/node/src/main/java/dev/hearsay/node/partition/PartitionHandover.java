@@ -15,6 +15,7 @@ import dev.hearsay.node.partition.Inventory.Holder;
 import dev.hearsay.node.partition.Inventory.Item;
 import dev.hearsay.node.partition.Slot.State;
 import dev.hearsay.node.partition.Transfers.Transfer;
+import dev.hearsay.node.presence.Doubt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,9 @@ final class PartitionHandover {
 
     /** Why that leave has stopped waiting. Its states are then <i>stranded</i>, and go to any member that enters the map. */
     private @Nullable Discard strandedFor;
+
+    /** As of the start of the leave. */
+    private Doubt doubt = Doubt.NONE;
 
     /** Whether the failover delay has passed while this node was out of touch with at least half of the members. */
     private boolean cutOff;
@@ -157,7 +161,9 @@ final class PartitionHandover {
     }
 
     private boolean lacksHeir() {
-        return map.members().isEmpty() && arrival != Arrival.Stage.SEEKING_HEIR && !peers.mayGetHeir(clock.nanos());
+        return map.members().isEmpty()
+                && arrival != Arrival.Stage.SEEKING_HEIR
+                && !peers.mayGetHeir(doubt, clock.nanos());
     }
 
     /** The failover delay limits the wait for a holder, but only the leave's own time limits the wait for a successor. */
@@ -561,7 +567,8 @@ final class PartitionHandover {
     }
 
     /** Acquires nothing more, and stops when others have this node's partitions or when the time is up. */
-    void leave(long nanos, boolean mayStrand) {
+    void leave(long nanos, boolean mayStrand, Doubt doubt) {
+        this.doubt = doubt;
         this.mayStrand = mayStrand;
         if (phase == Phase.RUNNING) {
             phase = Phase.LEAVING;
@@ -623,7 +630,7 @@ final class PartitionHandover {
     /** Takes over the states of an earlier handover on this node, and stops that. Returns false if they do not fit. */
     boolean succeed(PartitionHandover earlier) {
         boolean fits = Inventory.keyspace(earlier.map) == Inventory.keyspace(map);
-        earlier.leave(0, false);
+        earlier.leave(0, false, doubt);
         earlier.releaseAll();
         if (fits) {
             slots.inherit(earlier.slots);

@@ -20,4 +20,15 @@ public record Doubt(
         TreePSet<String> members, TreePMap<String, ClusterMember> unlisted, boolean alone, boolean fromSeveral) {
     /** The member trusts its list. */
     public static final Doubt NONE = new Doubt(TreePSet.empty(), TreePMap.empty(), false, false);
+
+    /** Covers a collection, the migration of a virtual machine, and a switch's reboot. A guess. */
+    private static final long LONGEST_PAUSE_NANOS = 300_000_000_000L;
+
+    /**
+     * Returns whether a silent member is worth the wait of a stopping one. Its silence may be a pause, or a cut that has
+     * taken several members at once, whose length says nothing about them.
+     */
+    public boolean mayReturnSoon(String member, long silentNanos) {
+        return silentNanos < LONGEST_PAUSE_NANOS || (fromSeveral && members.contains(member));
+    }
 }

@@ -18,14 +18,6 @@ public enum Presence {
     /** Has left, or misses pings while its machine refuses connections. */
     ENDED;
 
-    /** Covers a collection, the migration of a virtual machine, and a switch's reboot. A guess. */
-    private static final long LONGEST_PAUSE_NANOS = 300_000_000_000L;
-
-    /** Returns whether a silence of this length may be a pause, whose end is worth the wait of a stopping member. */
-    public static boolean mayEndSoon(long silentNanos) {
-        return silentNanos < LONGEST_PAUSE_NANOS;
-    }
-
     /** Returns what the member list alone shows. {@link NodePresence#of} adds the results of dials. */
     public static Presence of(ClusterMember member) {
         if (member.status() == Status.LEFT) {

@@ -1,5 +1,6 @@
 package dev.hearsay.node.shutdown;
 
+import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.presence.Presence;
 import java.util.Set;
 
@@ -21,7 +22,7 @@ record Evidence(Own own, Search search, Others others) {
 
     /**
      * @param states those of the members that matter to shared state and may still run
-     * @param absent whether such a member misses pings, and {@linkplain Presence#mayEndSoon may soon answer again}
+     * @param absent whether such a member misses pings, and {@linkplain Doubt#mayReturnSoon may soon answer again}
      * @param missed whether this member may never have met its cluster
      */
     record Others(Set<Presence> states, boolean absent, boolean missed) {}

@@ -149,8 +149,8 @@ final class Handoff {
 
     private boolean mayReturnSoon(String absentee) {
         Member listed = loop.member(absentee);
-        return Presence.mayEndSoon(
-                listed == null ? presence.silenceOf(absentee).toNanos() : loop.nanoTime() - listed.since());
+        long silentNanos = listed == null ? presence.silenceOf(absentee).toNanos() : loop.nanoTime() - listed.since();
+        return presence.doubt().mayReturnSoon(absentee, silentNanos);
     }
 
     private Data data() {

@@ -79,7 +79,7 @@ class SilentSuccessorTest {
 
     @Test
     void stopDoesNotWaitForHostsThatDiedLongAgo() {
-        pool.powerOff(0).powerOff(1).run(ofMinutes(6));
+        pool.powerOff(0).run(MINUTE).powerOff(1).run(ofMinutes(6));
         write(2);
 
         ShutdownReport report = stop(2, ofSeconds(3));
@@ -92,9 +92,38 @@ class SilentSuccessorTest {
         for (Cluster each : pool.clusters()) {
             each.partitions().count(8).onRelease(partition -> new byte[1]).build();
         }
-        pool.run(ofSeconds(5)).powerOff(0).powerOff(1).run(ofMinutes(6));
+        pool.run(ofSeconds(5)).powerOff(0).run(MINUTE).powerOff(1).run(ofMinutes(6));
 
         assertEquals(8, stop(2, ofSeconds(3)).lostPartitionStates());
+    }
+
+    @Test
+    void memberThatLostSeveralAtOnceWaitsForTheEndOfALongCut() {
+        pool.isolate(2).run(ofMinutes(60)).after(ofSeconds(10), pool::heal);
+        write(2);
+
+        assertFalse(stop(2, ofSeconds(25)).lostData());
+        pool.run(MINUTE);
+        assertEquals("paid", orders(0).get("k"));
+    }
+
+    @Test
+    void partitionsWaitForTheEndOfSuchACutToo() {
+        for (Cluster each : pool.clusters()) {
+            each.partitions().count(8).onRelease(partition -> new byte[1]).build();
+        }
+        pool.run(ofSeconds(5)).isolate(2).run(ofMinutes(6)).after(ofSeconds(10), pool::heal);
+
+        assertFalse(stop(2, ofSeconds(25)).lostData());
+    }
+
+    @Test
+    void stopDoesNotWaitForTheOnlyOtherHostAnHourAfterItsDeath() {
+        shrinkToTwo();
+        pool.powerOff(0).run(ofMinutes(60));
+        write(2);
+
+        assertEquals(1, stop(2, ofSeconds(3)).unconfirmedWrites());
     }
 
     /** The cut ends after the move has given up: without a wait, or at its deadline. */
