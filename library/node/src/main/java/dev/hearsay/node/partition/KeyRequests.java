@@ -181,7 +181,7 @@ final class KeyRequests {
             } else if (failure instanceof MemberUnreachableException unreachable && !unreachable.sent()) {
                 retry(member, String.valueOf(failure.getMessage()));
             } else if (failure instanceof RequestTimeoutException) {
-                timeOut(member, "'" + member + "' did not answer");
+                timeOut(member, "'" + member + "' did not answer", true);
             } else {
                 fail(failure);
             }
@@ -209,13 +209,13 @@ final class KeyRequests {
                 host.loop().schedule(this::askOwner, retryNanos);
                 retryNanos = Math.min(2 * retryNanos, LAST_RETRY_NANOS);
             } else {
-                host.loop().schedule(() -> timeOut(member, reason), Math.max(0, left));
+                host.loop().schedule(() -> timeOut(member, reason, false), Math.max(0, left));
             }
         }
 
-        void timeOut(String member, String reason) {
+        void timeOut(String member, String reason, boolean mayHaveRun) {
             fail(new RequestTimeoutException(
-                    member, this + " got no answer within " + timeout.toMillis() + " ms: " + reason));
+                    member, this + " got no answer within " + timeout.toMillis() + " ms: " + reason, mayHaveRun));
         }
 
         void succeed(byte[] bytes) {

@@ -18,6 +18,7 @@ import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
@@ -137,9 +138,36 @@ class KeyRequestsTest {
         shards.clusters.run(ofSeconds(9));
         assertFalse(admitted.isDone() || waiting.get(0).isDone());
         assertFails(shards, admitted, RequestTimeoutException.class, "'n1' runs no handover 'default'");
+        assertFalse(timeoutOf(shards, admitted).mayHaveTakenEffect());
 
         partitions.close();
         assertFails(shards, partitions.request(own, WHO, ""), IllegalStateException.class, "closed");
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void aTimeoutMayHaveTakenEffectOnlyIfAnOwnerMayHaveTheRequest(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder.together());
+        SimulatedClusters clusters = shards.clusters;
+        Partitions partitions = clusters.cluster(0).partitions().amongHolders().build();
+        var entities = clusters.cluster(0).entities("product");
+        clusters.run(ofSeconds(5));
+
+        assertFalse(timeoutOf(shards, partitions.request("k", WHO, "")).mayHaveTakenEffect());
+        assertFalse(timeoutOf(shards, entities.request("k", WHO, "")).mayHaveTakenEffect());
+        assertFalse(timeoutOf(shards, entities.drop("k")).mayHaveTakenEffect());
+
+        clusters.cluster(1)
+                .partitions()
+                .amongHolders()
+                .onRequestAsync(WHO, request -> new CompletableFuture<>())
+                .build();
+        clusters.run(ofSeconds(5));
+        assertTrue(timeoutOf(shards, partitions.request("k", WHO, "")).mayHaveTakenEffect());
+    }
+
+    private static RequestTimeoutException timeoutOf(Shards shards, CompletableFuture<?> request) {
+        Throwable failure = shards.clusters.await(request.handle((reply, thrown) -> thrown), LONG);
+        return assertInstanceOf(RequestTimeoutException.class, Promises.cause(failure));
     }
 
     private static void assertFails(Shards shards, CompletableFuture<?> request, Class<?> type, String text) {
