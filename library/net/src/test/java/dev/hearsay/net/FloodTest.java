@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.State;
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.message.RequestType;
@@ -13,6 +14,7 @@ import dev.hearsay.node.callback.Promises;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Threads that never wait for their futures, with default limits in a heap of 128 MB, beside a member that is paused. */
 @Tag("slow")
@@ -40,6 +43,7 @@ class FloodTest {
         EVENT,
         WRITE,
         BULK_WRITE,
+        CONFIRMED_WRITE,
         CLAIM,
         CATCH_UP,
         REGISTER_UPDATE,
@@ -61,6 +65,13 @@ class FloodTest {
     void burstOfCallsThatNeedOnlyTheLoopIsNotRefused() throws Exception {
         String output = Child.run("export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError", Burst.class);
         assertTrue(output.contains("failed: {}, last tag: " + (Burst.CALLS - 1)), output);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"counter", "map", "register", "putAll"})
+    void burstOfConfirmedWritesCompletes(String kind) throws Exception {
+        String output = Child.run("export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError", ConfirmedBurst.class, kind);
+        assertTrue(output.contains("failed: []"), output);
     }
 
     private static void assertSurvives(Stream<Call> calls) throws Exception {
@@ -99,6 +110,39 @@ class FloodTest {
             System.out.println(
                     "failed: " + failed + ", last tag: " + member.self().tags().get("load"));
             Runtime.getRuntime().halt(0);
+        }
+    }
+
+    /** Makes more confirmed writes than fit the heap at once, beside a healthy member. */
+    static final class ConfirmedBurst {
+        private static final int CALLS = 150_000;
+
+        public static void main(String[] kind) throws Exception {
+            Cluster member = Hearsay.builder().name("a").bind("127.0.0.1", 0).start();
+            Nodes.join(member, Hearsay.builder().name("b").bind("127.0.0.1", 0).start());
+            State state = member.state().confirmedBy(1);
+            Set<String> failed = ConcurrentHashMap.newKeySet();
+            AtomicInteger open = new AtomicInteger(CALLS);
+            for (int i = 0; i < CALLS; i++) {
+                var unused = write(state, kind[0], "k" + i % 100).whenComplete((value, failure) -> {
+                    if (failure != null) {
+                        failed.add(Promises.cause(failure).getClass().getSimpleName());
+                    }
+                    open.decrementAndGet();
+                });
+            }
+            Await.until("all writes have ended", Duration.ofMinutes(1), () -> open.get() == 0);
+            System.out.println("failed: " + failed);
+            Runtime.getRuntime().halt(0);
+        }
+
+        private static CompletableFuture<?> write(State state, String kind, String key) {
+            return switch (kind) {
+                case "counter" -> state.counter("rows").add(1);
+                case "map" -> state.map("rows", Codec.TEXT).put(key, "v");
+                case "register" -> state.register("row", Codec.TEXT).set("v");
+                default -> state.map("rows", Codec.TEXT).putAll(Map.of(key, "v"));
+            };
         }
     }
 
@@ -190,6 +234,8 @@ class FloodTest {
                 case REGISTER_UPDATE ->
                     member.state().register("row", Codec.BYTES).update(values -> payload);
                 case BULK_WRITE -> member.state().map("batches", Codec.BYTES).putAll(batchOf(payload));
+                case CONFIRMED_WRITE ->
+                    member.state().confirmedBy(1).counter("rows").add(1);
                 case CLAIM -> member.leases().tryClaim(key).thenAccept(claim -> claim.ifPresent(Claim::close));
                 case CATCH_UP -> member.state().caughtUp("b");
                 case QUESTION -> member.coordinates();

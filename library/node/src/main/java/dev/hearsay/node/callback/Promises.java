@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,8 @@ public final class Promises {
     private volatile String closingAdvice = "";
     private volatile BiConsumer<String, Throwable> failures = (call, failure) -> {};
     private volatile BooleanSupplier onWorker = () -> false;
+    private final Consumer<Throwable> onWriteFailure =
+            failure -> failures.accept("a write to shared state", cause(failure));
 
     /**
      * Makes the promises of one node.
@@ -80,17 +83,17 @@ public final class Promises {
      * not block.
      */
     public <T> CompletableFuture<T> make(Runnable onFailure) {
-        return track(loop.promise(), made, onFailure);
+        return track(loop.promise(), made, failure -> onFailure.run());
     }
 
     /** Like {@link #make()}, for a write. If the node closes while it is pending, the failure says that it may have been applied. */
     public <T> CompletableFuture<T> makeForWrite() {
-        return reported("a write to shared state", track(loop.quickPromise(), writes, () -> {}));
+        return track(loop.quickPromise(), writes, onWriteFailure);
     }
 
     /** Makes a group of {@link #reported} futures, which fail if the node is or becomes closed. */
     public PromiseGroup makeGroup(String call) {
-        CompletableFuture<Void> shared = outcome(track(new NodeFuture<Void>(loop), made, () -> {}));
+        CompletableFuture<Void> shared = outcome(track(new NodeFuture<Void>(loop), made, failure -> {}));
         PromiseGroup group =
                 new PromiseGroup(shared, loop::promise, (futures, failure) -> settleAll(call, futures, failure));
         var unused = shared.whenComplete((value, failure) -> group.onOutcome(failure));
@@ -141,7 +144,7 @@ public final class Promises {
 
     /** Like {@link #make(Runnable)}, for a request of the application, which a shutdown waits for. */
     public <T> CompletableFuture<T> makeForRequest(Runnable onFailure) {
-        return track(loop.promise(), requests, onFailure);
+        return track(loop.promise(), requests, failure -> onFailure.run());
     }
 
     /** Counts the open requests as running work, each once. Doing so at each request would slow all of them down. */
@@ -155,12 +158,12 @@ public final class Promises {
     }
 
     private <T> CompletableFuture<T> track(
-            CompletableFuture<T> promise, Map<Long, CompletableFuture<?>> pending, Runnable onFailure) {
+            CompletableFuture<T> promise, Map<Long, CompletableFuture<?>> pending, Consumer<Throwable> onFailure) {
         long number = last.incrementAndGet();
         pending.put(number, promise);
         var unused = outcome(promise).handle((value, failure) -> {
             if (failure != null) {
-                onFailure.run();
+                onFailure.accept(failure);
             }
             pending.remove(number);
             return null;

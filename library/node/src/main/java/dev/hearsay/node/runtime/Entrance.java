@@ -19,7 +19,7 @@ public final class Entrance {
     /** When a refused caller should try again. A guess. */
     public static final long RETRY_MILLIS = 100;
 
-    /** After so many pauses in which the loop has taken no write or command, it may be waiting for the caller. About 5 s. */
+    /** After so many pauses without progress, the loop may be waiting for the caller, or a confirmer is silent. About 5 s. */
     static final int MAX_IDLE_PAUSES = 5_000;
 
     /** A kind is guaranteed an eighth of the share. */
@@ -30,6 +30,8 @@ public final class Entrance {
         WRITE(400),
         /** A {@code putAll}. It counts until it ends, because its later slices wait for the network and the disk. */
         BULK_WRITE(400),
+        /** A write that waits for other members. It counts until it ends. Its entries count as a buffer. */
+        CONFIRMED_WRITE(400),
         /** An update of a register. What its function has captured cannot be measured, so this assumes the largest value. */
         UPDATE(64 << 10),
         /** To a member, a key or an entity. */
@@ -52,7 +54,19 @@ public final class Entrance {
         }
 
         private boolean slowsCaller() {
-            return isWrite() || this == COMMAND;
+            return isWrite() || this == CONFIRMED_WRITE || this == COMMAND;
+        }
+    }
+
+    /** Shows slowed callers whether their wait is of use. */
+    private static final class Progress {
+        final AtomicLong ended = new AtomicLong();
+
+        /** That number when a caller last gave up. Nobody waits again until a further call has ended. */
+        volatile long stalledAt = -1;
+
+        boolean isStalled() {
+            return ended.get() == stalledAt;
         }
     }
 
@@ -60,10 +74,8 @@ public final class Entrance {
     private final long shareBytes;
     private final BooleanSupplier pause;
     private final AtomicLong[] bytes = new AtomicLong[Kind.values().length];
-    private final AtomicLong taken = new AtomicLong();
-
-    /** That number when a caller last gave up. Nobody waits again until the loop has moved on. */
-    private volatile long stalledAt = -1;
+    private final Progress ofLoop = new Progress();
+    private final Progress ofConfirmations = new Progress();
 
     /** @param pause lets the caller sleep for about a millisecond, or returns false if it must not wait */
     public Entrance(HeapBudget budget, BooleanSupplier pause) {
@@ -92,7 +104,7 @@ public final class Entrance {
     public void leave(Kind kind, long contentBytes) {
         bytes[kind.ordinal()].addAndGet(-counted(kind, contentBytes));
         if (kind.slowsCaller()) {
-            taken.incrementAndGet();
+            progress(kind).ended.incrementAndGet();
         }
     }
 
@@ -119,15 +131,20 @@ public final class Entrance {
         return total;
     }
 
+    private Progress progress(Kind kind) {
+        return kind == Kind.CONFIRMED_WRITE ? ofConfirmations : ofLoop;
+    }
+
     private void awaitRoom(Kind kind, long counted) {
+        Progress progress = progress(kind);
         for (int idle = 0; bytes[kind.ordinal()].get() > shareBytes || !hasRoom(kind, counted); ) {
-            long before = taken.get();
-            if (before == stalledAt || !pause.getAsBoolean()) {
+            long before = progress.ended.get();
+            if (progress.isStalled() || ofLoop.isStalled() || !pause.getAsBoolean()) {
                 return;
             }
-            idle = taken.get() == before ? idle + 1 : 0;
+            idle = progress.ended.get() == before ? idle + 1 : 0;
             if (idle == MAX_IDLE_PAUSES) {
-                stalledAt = before;
+                progress.stalledAt = before;
             }
         }
     }

@@ -27,6 +27,7 @@ import dev.hearsay.node.runtime.Entrance;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -181,7 +182,22 @@ final class StateWriter {
     }
 
     private boolean enter(long contentBytes, Call<?> call) {
-        return context.promises().post(Entrance.Kind.WRITE, contentBytes, call);
+        return (confirmer == null || admitConfirmed(call.promise))
+                && context.promises().post(Entrance.Kind.WRITE, contentBytes, call);
+    }
+
+    /** Counts a confirmed call until it ends, and makes a leave wait for it. Returns whether there is room. */
+    private boolean admitConfirmed(CompletableFuture<?> promise) {
+        Entrance entrance = context.promises().entrance();
+        if (!entrance.enter(Entrance.Kind.CONFIRMED_WRITE, 0)) {
+            return false;
+        }
+        RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
+        var unused = Promises.outcome(promise).whenComplete((done, failure) -> {
+            work.close();
+            entrance.leave(Entrance.Kind.CONFIRMED_WRITE, 0);
+        });
+        return true;
     }
 
     /** Returns the failure of a write or an update that the entrance has refused. */
@@ -219,17 +235,18 @@ final class StateWriter {
     }
 
     /**
-     * The writes of one call. Each run applies one slice in one turn.
+     * The writes of one call. Each run applies one slice in one turn. Very many calls may wait for confirmation, so each
+     * keeps as little as it can.
      *
      * @param <T> what the caller gets
      */
-    private final class Call<T> implements Runnable {
-        private final Iterator<List<Write>> slices;
+    private final class Call<T> implements Runnable, Confirmations.Outcome {
+        private Iterator<List<Write>> slices;
         private final Result<T> result;
         private final CompletableFuture<T> promise;
         private @Nullable T value;
 
-        /** Makes a leave wait for the remaining slices, and for confirmations. */
+        /** Makes a leave wait for the remaining slices. */
         private RunningWork.@Nullable Task work;
 
         /** Whether any write of the call has been applied. */
@@ -249,6 +266,9 @@ final class StateWriter {
         /** Why a slice was not confirmed. The remaining slices are still written, so that the call is applied as a whole. */
         private @Nullable String problem;
 
+        /** How many of the pace, the store and the confirmation the last slice still waits for. */
+        private int awaited;
+
         Call(Iterator<List<Write>> slices, Result<T> result, CompletableFuture<T> promise) {
             this.slices = slices;
             this.result = result;
@@ -260,19 +280,26 @@ final class StateWriter {
             if (context.loop().stopped() || !context.promises().attempt(promise, this::applyOrRefuse)) {
                 return;
             }
-            if (work == null && (slices.hasNext() || confirmer != null)) {
+            if (!slices.hasNext()) {
+                slices = Collections.emptyIterator();
+            } else if (work == null) {
                 RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.WRITE);
                 var unused = Promises.outcome(promise).whenComplete((done, failure) -> rest.close());
                 work = rest;
             }
-            CompletableFuture<Void> released = andConfirmed(pace.onWritten(bytes, backlog));
-            if (store == null) {
-                onStored(null, released);
-            } else {
+            countAwaited(1);
+            CompletableFuture<Void> paced = pace.onWritten(bytes, backlog);
+            if (confirmer != null && problem == null) {
+                countAwaited(1);
+                confirmer.confirm(footprint, this);
+            }
+            footprint = List.of();
+            if (store != null) {
+                countAwaited(1);
                 unsavedBytes.add(bytes);
                 Consumer<@Nullable IOException> done = failure -> {
                     unsavedBytes.add(-bytes);
-                    onStored(failure, released);
+                    onStored(failure);
                 };
                 if (onlyDeleted && bytes > 0) {
                     store.whenDeleted(done);
@@ -280,18 +307,18 @@ final class StateWriter {
                     store.whenKept(done);
                 }
             }
+            var unused = paced.thenRun(this::onWaitEnded);
         }
 
-        private CompletableFuture<Void> andConfirmed(CompletableFuture<Void> paced) {
-            if (confirmer == null || problem != null) {
-                return paced;
-            }
-            CompletableFuture<Void> ended = new CompletableFuture<>();
-            confirmer.confirm(footprint, failure -> {
-                problem = failure;
-                ended.complete(null);
-            });
-            return CompletableFuture.allOf(paced, ended);
+        private synchronized int countAwaited(int more) {
+            awaited += more;
+            return awaited;
+        }
+
+        @Override
+        public void accept(@Nullable String unconfirmedBecause) {
+            problem = unconfirmedBecause;
+            onWaitEnded();
         }
 
         private void applyOrRefuse(Node node, long now, Outbox out) {
@@ -332,17 +359,20 @@ final class StateWriter {
             backlog = state.backlog();
         }
 
-        /** Any thread, like the next. */
-        private void onStored(@Nullable IOException failure, CompletableFuture<Void> released) {
+        /** Any thread, like the methods below. */
+        private void onStored(@Nullable IOException failure) {
             if (failure == null) {
-                var unused = released.thenRun(this::proceed);
+                onWaitEnded();
             } else {
                 context.promises()
                         .fail(promise, new HearsayIOException(Verdict.UNCONFIRMED, failure.getMessage(), failure));
             }
         }
 
-        private void proceed() {
+        private void onWaitEnded() {
+            if (countAwaited(-1) > 0) {
+                return;
+            }
             if (!slices.hasNext() && problem != null) {
                 unconfirmed.incrementAndGet();
                 context.promises().fail(promise, new UnconfirmedWriteException(problem));

@@ -79,6 +79,16 @@ class EntranceTest {
     }
 
     @Test
+    void silentConfirmerHoldsItsWritersOnlyOnceWhileTheLoopMoves() {
+        pauseWith(() -> ++pauses > 0);
+        while (entrance.enter(Kind.CONFIRMED_WRITE, 0)) {
+            assertEquals(1, write(1));
+            takeWrite();
+        }
+        assertEquals(Entrance.MAX_IDLE_PAUSES, pauses);
+    }
+
+    @Test
     void oneHugeWriteLeavesRoomForOthers() {
         assertTrue(entrance.enter(Kind.WRITE, 96_000));
         assertEquals(10, write(10));
