@@ -73,6 +73,10 @@ public final class Losses implements Feature {
                     "member '{}' stops while {} own writes are unconfirmed. They are only in its state file, and are lost unless a member starts with that file and joins the cluster",
                     context.name(),
                     writes);
+        } else if (stored && entries > 0 && outcome == Succession.DONE) {
+            log.warn(
+                    "member '{}' stops without a successor for the shared state. Recent writes may be only in its state file and those of members that have stopped too, and are lost unless a member starts with such a file and joins the cluster",
+                    context.name());
         } else if (!stored && entries > 0 && state.hasStore()) {
             log.warn(
                     "member '{}' leaves with the only copy of the shared state: no member stays, and its state file is failing or gone. What the file lacks is lost, unless another member has stored it",
