@@ -147,7 +147,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         use(null);
-        return toValueWrapper(Moment.putIfAbsent(forLoads(view()), key, toStoreValue(value)));
+        return toValueWrapper(Moment.putIfAbsent(view(), key, toStoreValue(value)));
     }
 
     @Override

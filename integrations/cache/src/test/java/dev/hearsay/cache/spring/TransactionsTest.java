@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.SimpleValueWrapper;
 import org.springframework.context.support.GenericApplicationContext;
@@ -60,6 +62,21 @@ class TransactionsTest {
 
     private void fill(int node, String key) {
         prices(node).get(key, () -> 500);
+    }
+
+    @Test
+    void putIfAbsentHasOneWinnerInCallbacksAfterACommit() {
+        List<Boolean> won = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            transaction.executeWithoutResult(status ->
+                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                        @Override
+                        public void afterCompletion(int outcome) {
+                            won.add(prices(0).putIfAbsent("mail sent", true) == null);
+                        }
+                    }));
+        }
+        assertEquals(List.of(true, false), won);
     }
 
     @ParameterizedTest

@@ -503,7 +503,6 @@ class CommittedValuesTest {
         LOAD_FUTURE,
         LOAD_IN_READ_ONLY,
         LOAD_AROUND_READ_ONLY,
-        PUT_IF_ABSENT,
         PUT;
 
         int call(Row row) {
@@ -516,11 +515,6 @@ class CommittedValuesTest {
                     annotated(0).loadFuture(row.cache, row.id, price).join();
                 case LOAD_IN_READ_ONLY -> transaction.read(() -> row.read(0));
                 case LOAD_AROUND_READ_ONLY -> annotated(0).load(row.cache, row.id, () -> transaction.read(price));
-                case PUT_IF_ABSENT -> {
-                    int read = price.getAsInt();
-                    bean(0, HearsayCacheManager.class).getCache(row.cache).putIfAbsent(row.id, read);
-                    yield read;
-                }
                 case PUT -> annotated(0).put(row.cache, row.id, price);
             };
         }
