@@ -84,7 +84,8 @@ final class HibernateSessions {
             return List.of();
         }
         List<Object> holders = new ArrayList<>();
-        for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+        for (Object resource :
+                TransactionSynchronizationManager.getResourceMap().values()) {
             if (HOLDER.isInstance(resource)) {
                 holders.add(resource);
             }

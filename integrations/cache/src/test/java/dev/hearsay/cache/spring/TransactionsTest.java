@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.SimpleValueWrapper;
 import org.springframework.context.support.GenericApplicationContext;
@@ -26,6 +24,8 @@ import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Snapshots, failed commits and shutdowns, on two simulated instances. Instance 0 runs the transactions. */
@@ -179,7 +179,8 @@ class TransactionsTest {
         transaction.setReadOnly(true);
         transaction.executeWithoutResult(status -> {
             fill(0, "tea");
-            transaction.executeWithoutResult(other -> assertEquals(500, prices(0).get("tea", Integer.class)));
+            transaction.executeWithoutResult(
+                    other -> assertEquals(500, prices(0).get("tea", Integer.class)));
             if (!commits) {
                 status.setRollbackOnly();
             }

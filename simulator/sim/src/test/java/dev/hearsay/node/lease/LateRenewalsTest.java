@@ -36,7 +36,9 @@ class LateRenewalsTest {
         callFor(2);
         switch (delay) {
             case "paused voters" ->
-                pool.pause(1).pause(2).after(ofMillis(2500), () -> pool.resume(1).resume(2));
+                pool.pause(1)
+                        .pause(2)
+                        .after(ofMillis(2500), () -> pool.resume(1).resume(2));
             case "short cut" -> pool.isolate(0).after(ofMillis(2200), pool::heal);
             default -> {
                 pool.network(Network.lan().withBandwidth(250_000));
