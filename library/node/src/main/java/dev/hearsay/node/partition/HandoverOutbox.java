@@ -6,7 +6,10 @@ import dev.hearsay.core.Address;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.util.List;
 
-/** All that a {@link PartitionHandover} does to the world. Only {@link #stranded} and {@link #ended} may call back before they return. */
+/**
+ * All that a {@link PartitionHandover} does to the world. Only {@link #stranded} and {@link #ended} may call back before
+ * they return.
+ */
 interface HandoverOutbox {
     /** A timer is stale unless the handover still waits for that time. */
     record Timer(Kind kind, long at) {
@@ -88,7 +91,7 @@ interface HandoverOutbox {
     /** Reports the owners that have long run no handover, whether or not they have changed. */
     void absentOwners(List<String> members, PartitionMap map);
 
-    /** Reports that every {@code onRelease} has returned, and that the leave keeps the states without waiting for an heir. */
+    /** Reports that every {@code onRelease} has returned, and that the states stay without an heir. */
     void stranded();
 
     /** Reports that the handover has stopped, and that every {@code onRelease} has returned. */

@@ -601,7 +601,10 @@ final class PartitionHandover {
         }
     }
 
-    /** Returns how many states are stranded, or how many partitions of a stopped handover wait for {@code onRelease} or a receipt. */
+    /**
+     * Returns how many states are stranded, or how many partitions of a stopped handover still wait for
+     * {@code onRelease} or a receipt.
+     */
     int unsettled() {
         if (isStranded()) {
             return (int) slots.all().stream().filter(Slot::mayHaveData).count();
