@@ -44,8 +44,9 @@ public final class Promises {
     private volatile String closingAdvice = "";
     private volatile BiConsumer<String, Throwable> failures = (call, failure) -> {};
     private volatile BooleanSupplier onWorker = () -> false;
-    private final Consumer<Throwable> onWriteFailure =
-            failure -> failures.accept("a write to shared state", cause(failure));
+
+    /** One object for all writes, because very many may wait. */
+    private final Consumer<Throwable> onWriteFailure = this::reportFailedWrite;
 
     /**
      * Makes the promises of one node.
@@ -89,6 +90,10 @@ public final class Promises {
     /** Like {@link #make()}, for a write. If the node closes while it is pending, the failure says that it may have been applied. */
     public <T> CompletableFuture<T> makeForWrite() {
         return track(loop.quickPromise(), writes, onWriteFailure);
+    }
+
+    private void reportFailedWrite(Throwable failure) {
+        failures.accept("a write to shared state", cause(failure));
     }
 
     /** Makes a group of {@link #reported} futures, which fail if the node is or becomes closed. */
