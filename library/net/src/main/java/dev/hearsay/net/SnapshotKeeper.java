@@ -165,7 +165,7 @@ public final class SnapshotKeeper {
         if (file == null) {
             return;
         }
-        for (String name : doubted) {
+        for (String name : List.copyOf(doubted)) {
             if (!doubt.unlisted().containsKey(name)) {
                 doubted.remove(name);
                 file.notAlive(name);
