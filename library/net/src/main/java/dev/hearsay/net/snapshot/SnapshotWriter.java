@@ -163,7 +163,9 @@ final class SnapshotWriter {
             displaced = notAlive(eldest);
         }
         alive.put(name, address);
-        return displaced + (address.equals(before) && !wasFormer ? "" : alive(name, address)) + failed;
+        return displaced
+                + (before != null && before.equals(address) && !wasFormer ? "" : alive(name, address))
+                + failed;
     }
 
     private String everything() {
