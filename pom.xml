@@ -95,6 +95,9 @@
     <excludedGroups>slow</excludedGroups>
     <hearsay.seeds>10</hearsay.seeds>
     <property.tries>100</property.tries>
+    <!-- Failsafe itself ignores -DskipTests, which the manual's install commands rely on. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- Has the hook that fixes the seed of property tests. -->
     <seed.hook>${maven.multiModuleProjectDirectory}/tests/seeds/src/test</seed.hook>
     <!-- For the tests that run once more with another Netty or transport. -->
