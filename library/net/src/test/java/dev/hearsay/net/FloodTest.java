@@ -117,6 +117,8 @@ class FloodTest {
     static final class ConfirmedBurst {
         private static final int CALLS = 150_000;
 
+        private ConfirmedBurst() {}
+
         public static void main(String[] kind) throws Exception {
             Cluster member = Hearsay.builder().name("a").bind("127.0.0.1", 0).start();
             Nodes.join(member, Hearsay.builder().name("b").bind("127.0.0.1", 0).start());
