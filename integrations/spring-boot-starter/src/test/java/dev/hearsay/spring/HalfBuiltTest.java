@@ -24,7 +24,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -322,9 +321,8 @@ class HalfBuiltTest {
         }
 
         /** Gives up before the 20 s after which any wait counts. */
-        String awaitWin() {
+        void awaitWin() {
             assertThat(won).succeedsWithin(Duration.ofSeconds(19));
-            return "";
         }
     }
 
@@ -338,12 +336,15 @@ class HalfBuiltTest {
                     var beans = (GenericApplicationContext) context;
                     beans.registerBean(Election.class, bean -> bean.setLazyInit(waiter.equals("creates it")));
                     beans.registerBean(Office.class, bean -> bean.setLazyInit(!waiter.equals("injects its user")));
-                    Supplier<String> wait = () -> beans.getBean(Election.class).awaitWin();
                     switch (waiter) {
                         case "injects it" -> beans.registerBean(Neighbor.class);
                         case "injects its user" -> beans.registerBean(Visitor.class);
-                        case "creates it" -> beans.registerBean(String.class, wait);
-                        default -> beans.registerBean(SmartInitializingSingleton.class, () -> wait::get);
+                        case "creates it" ->
+                            beans.registerBean(Neighbor.class, () -> new Neighbor(beans.getBean(Election.class)));
+                        default ->
+                            beans.registerBean(
+                                    SmartInitializingSingleton.class,
+                                    () -> () -> beans.getBean(Election.class).awaitWin());
                     }
                 })
                 .run(context -> assertThat(context).hasNotFailed());
