@@ -177,9 +177,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();
-        snapshot.report(feature(NodeLifecycle.class));
-        NodePresence presence = feature(NodePresence.class);
-        presence.onDoubt(() -> snapshot.onDoubt(presence.doubt()));
+        snapshot.connect(feature(NodeLifecycle.class), feature(NodePresence.class));
         snapshot.rejoin(this, loop, resources.settings().config);
     }
 

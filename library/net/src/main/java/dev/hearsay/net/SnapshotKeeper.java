@@ -9,6 +9,7 @@ import dev.hearsay.net.snapshot.SnapshotContent;
 import dev.hearsay.net.snapshot.SnapshotFile;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.presence.Doubt;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ConditionKind;
 import io.netty.channel.EventLoop;
 import java.nio.file.Path;
@@ -114,10 +115,11 @@ public final class SnapshotKeeper {
         }
     }
 
-    /** Tells the node whether it had company, if there is a file. */
-    void report(NodeLifecycle lifecycle) {
+    /** Tells the node whether it had company, and follows its doubt, if there is a file. */
+    void connect(NodeLifecycle lifecycle, NodePresence presence) {
         if (file != null) {
             lifecycle.onSnapshot(!company.isEmpty());
+            presence.onDoubt(() -> onDoubt(presence.doubt()));
         }
     }
 

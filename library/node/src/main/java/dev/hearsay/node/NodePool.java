@@ -44,7 +44,8 @@ final class NodePool implements Pool, Feature {
     @Override
     public CompletableFuture<Void> joined() {
         context.lifecycle().beginJoin();
-        CompletableFuture<Void> result = context.promises().make(context.lifecycle()::notifySubscribers);
+        CompletableFuture<Void> result =
+                context.promises().make(failure -> context.lifecycle().notifySubscribers());
         context.loop().command(() -> {
             if (firstSync == null) {
                 firstSync = Promises.outcome(

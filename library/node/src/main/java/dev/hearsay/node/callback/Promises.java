@@ -43,10 +43,7 @@ public final class Promises {
     private volatile boolean closing;
     private volatile String closingAdvice = "";
     private volatile BiConsumer<String, Throwable> failures = (call, failure) -> {};
-    private volatile BooleanSupplier onWorker = () -> false;
-
-    /** One object for all writes, because very many may wait. */
-    private final Consumer<Throwable> onWriteFailure = this::reportFailedWrite;
+    private volatile @Nullable BooleanSupplier onWorker;
 
     /**
      * Makes the promises of one node.
@@ -76,24 +73,21 @@ public final class Promises {
 
     /** Makes a future that fails if the node is or becomes closed. */
     public <T> CompletableFuture<T> make() {
-        return make(() -> {});
+        return make(failure -> {});
     }
 
     /**
      * Like {@link #make()}, with an action for when it fails or is cancelled. The action runs on any thread, and must
      * not block.
      */
-    public <T> CompletableFuture<T> make(Runnable onFailure) {
-        return track(loop.promise(), made, failure -> onFailure.run());
+    public <T> CompletableFuture<T> make(Consumer<Throwable> onFailure) {
+        return track(loop.promise(), made, onFailure);
     }
 
     /** Like {@link #make()}, for a write. If the node closes while it is pending, the failure says that it may have been applied. */
     public <T> CompletableFuture<T> makeForWrite() {
-        return track(loop.quickPromise(), writes, onWriteFailure);
-    }
-
-    private void reportFailedWrite(Throwable failure) {
-        failures.accept("a write to shared state", cause(failure));
+        return track(
+                loop.quickPromise(), writes, failure -> failures.accept("a write to shared state", cause(failure)));
     }
 
     /** Makes a group of {@link #reported} futures, which fail if the node is or becomes closed. */
@@ -147,9 +141,9 @@ public final class Promises {
         return future;
     }
 
-    /** Like {@link #make(Runnable)}, for a request of the application, which a shutdown waits for. */
-    public <T> CompletableFuture<T> makeForRequest(Runnable onFailure) {
-        return track(loop.promise(), requests, failure -> onFailure.run());
+    /** Like {@link #make(Consumer)}, for a request of the application, which a shutdown waits for. */
+    public <T> CompletableFuture<T> makeForRequest(Consumer<Throwable> onFailure) {
+        return track(loop.promise(), requests, onFailure);
     }
 
     /** Counts the open requests as running work, each once. Doing so at each request would slow all of them down. */
@@ -331,12 +325,13 @@ public final class Promises {
     }
 
     private void run(Executor wanted, Runnable action) {
-        if (!onWorker.getAsBoolean()) {
+        BooleanSupplier isWorker = onWorker;
+        if (isWorker == null || !isWorker.getAsBoolean()) {
             submit(wanted, action);
             return;
         }
         submit(wanted, () -> {
-            if (onWorker.getAsBoolean()) {
+            if (isWorker.getAsBoolean()) {
                 loop.execute(action);
             } else {
                 action.run();

@@ -114,7 +114,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         if (isReady()) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<Void> result = context.promises().make(this::notifySubscribers);
+        CompletableFuture<Void> result = context.promises().make(failure -> notifySubscribers());
         loop.command(() -> when(() -> result.isDone() || isReady() || phase.departing(), () -> {
             if (phase.departing()) {
                 context.promises().fail(result, new HearsayStateException(Verdict.REFUSED, reason()));

@@ -248,7 +248,7 @@ public final class NodeLeases implements Leases, HandsOver {
         context.lifecycle().requireJoin();
         long id = driver.newId();
         AtomicBoolean opened = new AtomicBoolean();
-        CompletableFuture<T> result = context.promises().make(() -> {
+        CompletableFuture<T> result = context.promises().make(failure -> {
             // A refused call must leave nothing in the loop's queue.
             if (opened.get()) {
                 loop.command(() -> driver.release(id));

@@ -98,7 +98,7 @@ final class KeyRequests {
             this.timeout =
                     Objects.requireNonNullElse(type.timeout(), host.messages().timeout());
             this.deadline = host.loop().nanoTime() + timeout.toNanos();
-            this.result = host.promises().makeForRequest(() -> {
+            this.result = host.promises().makeForRequest(failure -> {
                 // A needless task would keep the payload.
                 if (!ended) {
                     host.loop().execute(this::end);

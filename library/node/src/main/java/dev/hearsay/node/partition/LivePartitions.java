@@ -316,7 +316,7 @@ final class LivePartitions implements Partitions {
     @Override
     public CompletableFuture<Void> loaded() {
         host.context().lifecycle().beginJoin();
-        CompletableFuture<Void> result = host.promises().make(() -> {});
+        CompletableFuture<Void> result = host.promises().make();
         host.loop().command(() -> {
             awaitingLoads.add(result);
             if (awaitingLoads.size() == 1) {

@@ -271,7 +271,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     @Override
     public CompletableFuture<Void> handOver() {
-        CompletableFuture<Void> result = host.promises().make(() -> {});
+        CompletableFuture<Void> result = host.promises().make();
         host.loop().execute(() -> {
             if (!host.loop().stopped()) {
                 withdrawn |= !handovers.isEmpty();

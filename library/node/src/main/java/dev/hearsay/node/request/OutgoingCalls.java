@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -196,7 +197,7 @@ final class OutgoingCalls {
             this.frame = new CallHead(codec == null ? CallHead.Type.MESSAGE : CallHead.Type.REQUEST, id, name, headers)
                     .frame(body);
             this.codec = codec;
-            Runnable onFailure = () -> {
+            Consumer<Throwable> onFailure = failure -> {
                 // A call that is not counted was refused or has ended, and a task would only keep its payload.
                 if (release()) {
                     loop.execute(this::abandon);
