@@ -63,6 +63,10 @@ public final class ClusterCache<K, V> {
         return new ClusterCache<>(entries, digest, freshness, publisher, recent, since, user, keepsLoad, writer);
     }
 
+    ClusterCache<K, V> since(long other) {
+        return view(other, transaction);
+    }
+
     ClusterCache<K, V> keepingLoadsIf(BooleanSupplier condition) {
         return new ClusterCache<>(entries, digest, freshness, publisher, recent, mark, transaction, condition, writer);
     }
@@ -97,13 +101,10 @@ public final class ClusterCache<K, V> {
     /** Fills a key unless it has a value, even one of an open transaction. Returns that value, or null. Atomic. */
     @Nullable V putIfAbsent(K key, V value) {
         Entries.Entry<V> known = find(key);
-        if (known != null) {
-            return await(known);
+        if (known == null && usable()) {
+            known = entries.claim(key, digest.of(key), value, transaction == null ? null : transaction.owner());
         }
-        Entries.Entry<V> entry = newEntry(key);
-        entry.value.complete(value);
-        Entries.Entry<V> stored = usable() ? entries.offerIfAbsent(key, entry) : entry;
-        return stored == entry ? null : await(stored);
+        return known == null ? null : await(known);
     }
 
     private @Nullable V await(Entries.Entry<V> entry) {
@@ -171,8 +172,20 @@ public final class ClusterCache<K, V> {
     /** Removes a key here at once, and on the other instances soon. */
     public void invalidate(K key) {
         long identity = digest.of(key);
-        note(identity, cache -> cache.invalidate(key));
-        entries.invalidate(key, identity);
+        if (transaction == null) {
+            recent.add(new Invalidation(entries.nameDigest(), identity), writer);
+            entries.invalidate(key, identity);
+        } else {
+            Entries.Owner owner = transaction.owner();
+            note(identity, cache -> cache.invalidateAgain(key, identity, owner));
+            entries.invalidate(key, identity, owner, false);
+        }
+        publish(identity);
+    }
+
+    private void invalidateAgain(K key, long identity, Entries.Owner owner) {
+        recent.add(new Invalidation(entries.nameDigest(), identity), writer);
+        entries.invalidate(key, identity, owner, true);
         publish(identity);
     }
 
@@ -222,6 +235,9 @@ public final class ClusterCache<K, V> {
 
     /** A transaction that has written a key must not get the old value, which others may have loaded again. */
     private boolean mayUse(K key, Entries.Entry<V> entry) {
+        if (entry.isReleased()) {
+            return false;
+        }
         if (transaction == null) {
             return entry.isCommitted();
         }

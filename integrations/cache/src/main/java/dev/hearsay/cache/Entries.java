@@ -5,8 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A transaction's entries have an {@link Owner}, and count for others only once it has committed. Those of a
  * read-only transaction count at once, until it rolls back.
+ *
+ * <p>An entry of {@code putIfAbsent} is a {@link Claim}, which the application may use as a lock.
  */
 final class Entries<K, V> {
     /** The right to cache values for the keys with one digest, or for one key that has none. */
@@ -54,6 +56,18 @@ final class Entries<K, V> {
         }
     }
 
+    /** Whether an entry comes from {@code putIfAbsent}. */
+    private enum Claim {
+        NONE,
+        HELD,
+
+        /**
+         * Its own transaction has evicted it. It stops other claims until the end, because the repeated eviction would
+         * drop the next winner's.
+         */
+        RELEASED
+    }
+
     /** Stands for the digest of a key that has none. */
     private record LocalKey(Object key) {}
 
@@ -65,10 +79,20 @@ final class Entries<K, V> {
 
         final @Nullable Owner owner;
         private final Lease lease;
+        private final Claim claim;
 
         Entry(Lease lease, @Nullable Owner owner) {
+            this(lease, owner, Claim.NONE);
+        }
+
+        private Entry(Lease lease, @Nullable Owner owner, Claim claim) {
             this.lease = lease;
             this.owner = owner;
+            this.claim = claim;
+        }
+
+        boolean isReleased() {
+            return claim == Claim.RELEASED;
         }
 
         boolean isCommitted() {
@@ -102,8 +126,12 @@ final class Entries<K, V> {
     Lease lease(K key, long digest) {
         return leases.asMap()
                 .compute(
-                        digest == Invalidation.ALL_KEYS ? new LocalKey(key) : digest,
+                        identity(key, digest),
                         (same, known) -> known != null && holds(known) ? known : new Lease(key, generation.get()));
+    }
+
+    private static Object identity(Object key, long digest) {
+        return digest == Invalidation.ALL_KEYS ? new LocalKey(key) : digest;
     }
 
     /** Returns a lease under which nothing is cached. */
@@ -124,17 +152,11 @@ final class Entries<K, V> {
 
     /** Stores the entry unless the key has a better one, and returns the stored one. */
     Entry<V> offer(K key, Entry<V> entry) {
-        return offer(key, entry, known -> known.outranks(entry));
-    }
-
-    /** Like {@link #offer}, but it leaves the entry of an open transaction in place. */
-    Entry<V> offerIfAbsent(K key, Entry<V> entry) {
-        return offer(key, entry, known -> known.owner == null || known.owner.state != Owner.State.ROLLED_BACK);
-    }
-
-    private Entry<V> offer(K key, Entry<V> entry, Predicate<Entry<V>> stays) {
         Entry<V> stored = values.asMap()
-                .merge(key, entry, (known, offered) -> holds(known.lease) && stays.test(known) ? known : offered);
+                .merge(
+                        key,
+                        entry,
+                        (known, offered) -> counts(known, offered.owner) && known.outranks(offered) ? known : offered);
         if (!holds(entry.lease)) {
             remove(key, entry);
         } else if (stored == entry) {
@@ -143,13 +165,58 @@ final class Entries<K, V> {
         return stored;
     }
 
+    /** Stores a claim unless the key has an entry, even one of an open transaction. Returns that entry, or null. */
+    @Nullable Entry<V> claim(K key, long digest, V value, @Nullable Owner owner) {
+        AtomicReference<@Nullable Entry<V>> rival = new AtomicReference<>();
+        values.asMap().compute(key, (same, known) -> {
+            if (known != null
+                    && counts(known, owner)
+                    && (known.owner == null || known.owner.state != Owner.State.ROLLED_BACK)) {
+                rival.set(known);
+                return known;
+            }
+            fills.increment();
+            return newClaim(key, digest, value, owner, Claim.HELD);
+        });
+        return rival.get();
+    }
+
+    private Entry<V> newClaim(K key, long digest, V value, @Nullable Owner owner, Claim claim) {
+        Entry<V> entry = new Entry<>(lease(key, digest), owner, claim);
+        entry.value.complete(value);
+        return entry;
+    }
+
+    private boolean counts(Entry<V> known, @Nullable Owner rival) {
+        return holds(known.lease) && !(known.isReleased() && known.owner == rival);
+    }
+
     void remove(K key, Entry<V> entry) {
         values.asMap().remove(key, entry);
     }
 
     /** Invalidates a key of this instance, which needs no digest. */
     void invalidate(K key, long digest) {
-        revoke(digest == Invalidation.ALL_KEYS ? new LocalKey(key) : digest);
+        revoke(identity(key, digest));
+    }
+
+    /**
+     * Invalidates a key for a transaction, which releases its own claim. The repetition at its end removes a released
+     * claim, and spares one that the transaction has made since.
+     */
+    void invalidate(K key, long digest, Owner owner, boolean repeated) {
+        Entry<V> own = values.policy().getIfPresentQuietly(key);
+        if (own == null || own.owner != owner || own.claim == Claim.NONE || (repeated && own.isReleased())) {
+            invalidate(key, digest);
+            return;
+        }
+        values.asMap().compute(key, (same, known) -> {
+            boolean stays = known == own && holds(own.lease);
+            lease(key, digest).revoked = true;
+            return stays
+                    ? newClaim(key, digest, own.value.join(), owner, repeated ? Claim.HELD : Claim.RELEASED)
+                    : null;
+        });
     }
 
     void invalidate(long digest) {
@@ -165,8 +232,11 @@ final class Entries<K, V> {
         // The lease stays in the map: a concurrent invalidation must not return before it is revoked.
         Lease lease = leases.getIfPresent(digest);
         if (lease != null) {
-            lease.revoked = true;
-            values.invalidate(lease.key);
+            // In one step, or it could remove the claim of a caller that has already found the key absent.
+            values.asMap().compute(lease.key, (same, known) -> {
+                lease.revoked = true;
+                return null;
+            });
         }
     }
 

@@ -53,6 +53,11 @@ public final class Moment {
         return caches.<K, V>cache(name).view(mark, null);
     }
 
+    /** Returns that view, with loads that may read what the source had at this moment. */
+    public <K, V> ClusterCache<K, V> mark(ClusterCache<K, V> view) {
+        return view.since(mark);
+    }
+
     /** Puts a value that was committed after this moment. If anybody else has written the key since, it only invalidates. */
     public <K, V> void put(String cache, K key, V value) {
         put(cache, key, value, null);

@@ -6,6 +6,7 @@ import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.cache.Moment;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,10 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     private final ClusterCache<Object, Object> cache;
     private final @Nullable ConfirmationWait confirmation;
     private final @Nullable Object writer = CachedCall.writer();
+
+    /** Whether it is certain that the application has asked for this handle, and not an annotation. */
+    private final boolean direct;
+
     private volatile boolean used;
     private volatile @Nullable Miss miss;
 
@@ -34,22 +39,33 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     private volatile Outcome outcome = Outcome.NONE;
 
-    /** Evicts what the method may change; null if it only reads. Spring names the key only when it evicts or puts. */
-    private volatile @Nullable Consumer<ClusterCache<Object, Object>> eviction = ClusterCache::invalidateAll;
+    /** The thread of the annotated call, if the caller has a transaction that can write. */
+    private volatile @Nullable Thread transactional;
+
+    /** Whether that thread has made the first use. A future may complete on another one, outside the transaction. */
+    private volatile boolean usedInTransaction;
+
+    /** Evicts what the first use has written; null if there is none, or it has only read. */
+    private volatile @Nullable Consumer<ClusterCache<Object, Object>> eviction;
 
     /** Whether that eviction came before the end of a transaction, as with {@code beforeInvocation}. */
     private volatile boolean evictedEarly;
 
-    static CacheHandle open(String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
-        CacheHandle handle = new CacheHandle(name, caches, confirmation);
+    /** @param followsCalls whether {@link CachedCall} surrounds the annotations */
+    static CacheHandle open(
+            String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation, boolean followsCalls) {
+        CacheHandle handle = new CacheHandle(name, caches, confirmation, followsCalls);
         if (CachedCall.add(handle)) {
             handle.called = Moment.now(caches);
+            handle.transactional = Transactions.canWrite(caches) ? Thread.currentThread() : null;
         }
         return handle;
     }
 
-    private CacheHandle(String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
+    private CacheHandle(
+            String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation, boolean followsCalls) {
         super(true);
+        this.direct = followsCalls && writer == null;
         this.name = name;
         this.caches = caches;
         this.cache = caches.cache(name);
@@ -73,7 +89,9 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         boolean first = !used;
         use(null);
         if (first && stored == null) {
-            miss = new Miss(key, forLoads(view).beginLoad(key));
+            // The application's own value need not come from the session's rows.
+            ClusterCache<Object, Object> filled = direct ? Transactions.ignoringSession(caches, name) : forLoads(view);
+            miss = new Miss(key, filled.beginLoad(key));
         }
         return stored;
     }
@@ -133,9 +151,11 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         // A session's rows may be as old as the session. Any commit, also an automatic one, lets the next writer in.
         Moment opened = OpenSessions.opened(caches);
         Moment since = opened != null && HibernateSessions.holdRows() ? opened : call;
-        if (ended.mayHaveRolledBack() || !Transactions.canTrustReads(caches)) {
+        boolean outside = Transactions.current(caches) == null;
+        // A future's result may arrive outside the caller's transaction, which can still roll back.
+        if (ended.mayHaveRolledBack() || (outside && transactional != null) || !Transactions.canTrustReads(caches)) {
             view().invalidate(key);
-        } else if (Transactions.current(caches) == null) {
+        } else if (outside) {
             // The call's own writes are no race, unless its result may be older: from a session, or before a commit's
             // callbacks.
             since.put(name, key, stored, since.equals(call) && ended == Outcome.NONE ? writer : null);
@@ -178,29 +198,57 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         }
     }
 
+    /** Returns whether the caller of the annotated method has a transaction that can write. */
+    boolean isInTransaction() {
+        return transactional != null;
+    }
+
     void onTransactionEnded(Outcome next) {
         outcome = outcome.and(next);
     }
 
-    /** Evicts where the annotation has acted too early for the method's transaction, or not at all. */
-    void onCallEnded(boolean threw) {
-        boolean skipped = threw && !used;
-        if (skipped || evictedEarly || outcome == Outcome.UNKNOWN) {
-            evictUnlessRolledBack(outcome);
+    /** Evicts again where the annotation acts too early for a transaction. */
+    void onCallEnded() {
+        if (evictedEarly || outcome == Outcome.UNKNOWN) {
+            evictAgain(outcome);
         }
-        if (skipped) {
-            // The caller's transaction may still commit what the method has changed.
-            Transactions.onceAtEnd(caches, name, this::evictUnlessRolledBack);
+        if (transactional != null && !usedInTransaction) {
+            Transactions.atEnd(caches, (ended, transaction) -> evictAgain(ended));
         }
     }
 
-    private void evictUnlessRolledBack(Outcome ended) {
-        Consumer<ClusterCache<Object, Object>> write = eviction;
-        if (write != null && ended.mayHaveCommitted()) {
-            CacheTransaction transaction = caches.beginTransaction();
-            ended.end(transaction, () -> write.accept(transaction.cache(name)));
+    private void evictAgain(Outcome ended) {
+        if (evictUnlessRolledBack(ended, eviction)) {
             confirm();
         }
+    }
+
+    /**
+     * Makes up for a write that Spring has skipped: after the transactions within the call, and after the caller's.
+     *
+     * @param within the outcome of the former, and {@code NONE} if they do not count
+     * @param counts tells by its outcome and name whether the caller's transaction counts
+     */
+    void evictSkipped(
+            Consumer<ClusterCache<Object, Object>> write, Outcome within, BiPredicate<Outcome, String> counts) {
+        Transactions.atEnd(caches, (ended, transaction) -> {
+            if (counts.test(ended, transaction)) {
+                evictUnlessRolledBack(ended, write);
+            }
+        });
+        if (evictUnlessRolledBack(within, write) || Transactions.canWrite(caches)) {
+            confirm();
+        }
+    }
+
+    /** Returns whether it has evicted. */
+    private boolean evictUnlessRolledBack(Outcome ended, @Nullable Consumer<ClusterCache<Object, Object>> write) {
+        if (write == null || !ended.mayHaveCommitted()) {
+            return false;
+        }
+        CacheTransaction transaction = caches.beginTransaction();
+        ended.end(transaction, () -> write.accept(transaction.cache(name)));
+        return true;
     }
 
     /**
@@ -218,7 +266,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     /** Asks for the writer anew, because the application may keep a handle beyond its call. */
     private ClusterCache<Object, Object> forWrites() {
-        return Moment.writingAs(CachedCall.writer(), view());
+        return Moment.writingAs(CachedCall.writer(), Transactions.ignoringSession(caches, name));
     }
 
     private ClusterCache<Object, Object> forLoads(ClusterCache<Object, Object> view) {
@@ -236,6 +284,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         // Threads that share a handle should only read these fields.
         if (!used) {
             used = true;
+            usedInTransaction = transactional == Thread.currentThread();
             eviction = write;
         } else if (miss != null) {
             miss = null;

@@ -1,6 +1,7 @@
 package dev.hearsay.cache.spring;
 
 import org.springframework.aop.Advisor;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,10 +17,10 @@ import org.springframework.context.annotation.Role;
 final class CacheTransactionsAutoConfiguration {
     private CacheTransactionsAutoConfiguration() {}
 
-    @Bean
+    @Bean(CachedCall.ADVISOR)
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static Advisor hearsayCachedCalls(BeanFactoryCacheOperationSourceAdvisor caching) {
-        return CachedCall.around(caching);
+    static Advisor hearsayCachedCalls(BeanFactoryCacheOperationSourceAdvisor caching, BeanFactory beans) {
+        return CachedCall.around(caching, beans);
     }
 
     @Bean

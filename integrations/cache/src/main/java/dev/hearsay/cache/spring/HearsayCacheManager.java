@@ -36,6 +36,7 @@ public final class HearsayCacheManager
     private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final List<Consumer<String>> watchers = new CopyOnWriteArrayList<>();
     private @Nullable BeanFactory beans;
+    private volatile boolean followsCalls;
 
     private HearsayCacheManager(ClusterCaches caches, @Nullable ConfirmationWait confirmation) {
         this.caches = caches;
@@ -88,6 +89,7 @@ public final class HearsayCacheManager
     @Override
     public void setBeanFactory(BeanFactory beans) {
         this.beans = beans;
+        followsCalls = beans.containsBean(CachedCall.ADVISOR);
     }
 
     @Override
@@ -99,7 +101,7 @@ public final class HearsayCacheManager
 
     @Override
     public Cache getCache(String name) {
-        Cache handle = CacheHandle.open(name, caches, confirmation);
+        Cache handle = CacheHandle.open(name, caches, confirmation, followsCalls);
         if (!used.contains(name) && used.add(name)) {
             watchers.forEach(watcher -> watcher.accept(name));
         }

@@ -1,13 +1,14 @@
 package dev.hearsay.cache.spring;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.hearsay.cache.CacheTransaction;
+import dev.hearsay.cache.ClusterCache;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.cache.Moment;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.Ordered;
@@ -42,6 +43,12 @@ final class Transactions {
         return binding == null ? null : binding.transaction;
     }
 
+    /** Returns this thread's view of a cache, without regard to a session that is older than the transaction. */
+    static ClusterCache<Object, Object> ignoringSession(ClusterCaches caches, String name) {
+        Binding binding = PRESENT ? Binding.current(caches) : null;
+        return binding == null ? caches.cache(name) : binding.begun.mark(binding.transaction.cache(name));
+    }
+
     /**
      * Returns false if this thread may read what no commit will store: in the callbacks of a transaction that has ended,
      * and in a session with changes that no transaction is going to flush.
@@ -64,11 +71,17 @@ final class Transactions {
         }
     }
 
-    /** Tells the first action for each cache how this thread's transaction ends, if there is one that can write. */
-    static void onceAtEnd(ClusterCaches caches, String cache, Consumer<Outcome> action) {
+    /** Returns whether this thread has a transaction that can write. */
+    static boolean canWrite(ClusterCaches caches) {
+        Binding binding = PRESENT ? Binding.current(caches) : null;
+        return binding != null && !binding.readOnly;
+    }
+
+    /** Tells the action the outcome and the name of this thread's transaction, if there is one that can write. */
+    static void atEnd(ClusterCaches caches, BiConsumer<Outcome, String> action) {
         Binding binding = PRESENT ? Binding.current(caches) : null;
         if (binding != null && !binding.readOnly) {
-            binding.atEnd.putIfAbsent(cache, action);
+            binding.atEnd.add(action);
         }
     }
 
@@ -146,7 +159,12 @@ final class Transactions {
         private final ClusterCaches caches;
         private final CacheTransaction transaction;
         private final boolean readOnly;
-        private final Map<String, Consumer<Outcome>> atEnd = new LinkedHashMap<>();
+        private final Moment begun;
+        private final List<BiConsumer<Outcome, String>> atEnd = new ArrayList<>();
+
+        /** {@code @Transactional} names a transaction after its class and method. */
+        private final String name =
+                requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "");
 
         /** Whether the database may have got the commit. */
         private boolean committing;
@@ -161,7 +179,8 @@ final class Transactions {
             this.readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                     || !TransactionSynchronizationManager.isActualTransactionActive();
             Moment opened = OpenSessions.opened(caches);
-            this.transaction = (opened == null ? Moment.now(caches) : opened).beginTransaction(readOnly);
+            this.begun = Moment.now(caches);
+            this.transaction = (opened == null ? begun : opened).beginTransaction(readOnly);
         }
 
         static @Nullable Binding current(ClusterCaches caches) {
@@ -217,9 +236,9 @@ final class Transactions {
             }
             Outcome outcome = outcome(status);
             outcome.end(transaction, () -> {});
-            atEnd.values().forEach(action -> action.accept(outcome));
+            atEnd.forEach(action -> action.accept(outcome, name));
             if (!readOnly) {
-                CachedCall.onTransactionEnded(outcome);
+                CachedCall.onTransactionEnded(outcome, name);
             }
         }
 

@@ -3,6 +3,7 @@ package dev.hearsay.cache.spring;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -101,8 +102,53 @@ class TransactionsTest {
         assertEquals(commits ? 1 : 3, prices(0).get("tea", Integer.class));
     }
 
+    private boolean wins() {
+        return prices(0).putIfAbsent("guard", 1) == null;
+    }
+
+    private boolean rivalWins() {
+        return CompletableFuture.supplyAsync(this::wins, task -> new Thread(task).start())
+                .join();
+    }
+
     @ParameterizedTest
-    @CsvSource({"0,evict,put", "0,clear,get", "1,evict,get", "1,evict,retrieve", "1,clear,putIfAbsent"})
+    @CsvSource({"own,false", "own,true", "evict,false", "evict,true", "clear,false"})
+    void putIfAbsentHasOneWinnerAfterAnEviction(String eviction, boolean readOnly) {
+        transaction.setReadOnly(readOnly);
+        transaction.executeWithoutResult(status -> {
+            switch (eviction) {
+                case "own" -> prices(0).evict("guard");
+                case "evict" -> transaction.executeWithoutResult(other -> prices(1).evict("guard"));
+                default -> transaction.executeWithoutResult(other -> prices(1).clear());
+            }
+            sim.run(ofMillis(50));
+            assertEquals(List.of(true, false, false), List.of(wins(), wins(), rivalWins()));
+        });
+        sim.run(ofMillis(50));
+        assertEquals(1, prices(0).get("guard", Integer.class));
+    }
+
+    /** The eviction is repeated at the end, and would drop the value of an earlier winner. */
+    @ParameterizedTest
+    @CsvSource({"false,true", "false,false", "true,true"})
+    void aTransactionThatEvictsItsOwnPutIfAbsentFreesTheKeyAtItsEnd(boolean readOnly, boolean commits) {
+        transaction.setReadOnly(readOnly);
+        transaction.executeWithoutResult(status -> {
+            for (int round = 0; round < 2; round++) {
+                assertEquals(List.of(true, false), List.of(wins(), rivalWins()));
+                prices(0).evict("guard");
+                assertNull(prices(0).get("guard"));
+                assertFalse(rivalWins());
+            }
+            if (!commits) {
+                status.setRollbackOnly();
+            }
+        });
+        assertEquals(List.of(true, false), List.of(rivalWins(), wins()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,evict,put", "0,clear,get", "1,evict,get", "1,evict,retrieve"})
     void aSnapshotFromBeforeAnInvalidationFillsNothing(int writer, String write, String fill) {
         transaction.executeWithoutResult(reader -> {
             transaction.executeWithoutResult(other -> {
@@ -121,7 +167,6 @@ class TransactionsTest {
                             500,
                             handle.retrieve("tea", () -> CompletableFuture.completedFuture(500))
                                     .join());
-                case "putIfAbsent" -> assertNull(handle.putIfAbsent("tea", 500));
                 default -> {
                     assertNull(handle.get("tea"));
                     handle.put("tea", 500);

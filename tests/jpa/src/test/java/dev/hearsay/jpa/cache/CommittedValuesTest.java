@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
+import org.springframework.cache.Cache;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -268,6 +269,7 @@ class CommittedValuesTest {
         return Stream.of(Annotation.values())
                 .filter(Annotation::writes)
                 .flatMap(annotation -> Stream.of(Place.values())
+                        .filter(place -> annotation != Annotation.EVICT_ALL || place == Place.SAME_METHOD)
                         .flatMap(place ->
                                 Stream.of(Failure.values()).map(failure -> Arguments.of(annotation, place, failure))));
     }
@@ -276,6 +278,7 @@ class CommittedValuesTest {
     @MethodSource("failures")
     void aCommitEvictsEvenIfTheMethodThrows(Annotation annotation, Place place, Failure failure) {
         Row row = new Row();
+        annotated(0).load(row.cache, -1, () -> OLD);
         IntSupplier refuse = () -> {
             throw new ArithmeticException();
         };
@@ -293,6 +296,92 @@ class CommittedValuesTest {
 
         assertThat(thrown).isInstanceOfAny(Shop.Refusal.class, ArithmeticException.class);
         row.assertBothRead(NEW);
+        assertThat(annotated(0).load(row.cache, -1, () -> NEW))
+                .as("another key")
+                .isEqualTo(annotation == Annotation.EVICT_ALL ? NEW : OLD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EVICT,SAME_METHOD", "PUT,AROUND", "EVICT_ALL,SAME_METHOD", "EVICT_ALL,AROUND", "EVICT_ALL,INSIDE"})
+    void aRefusedCallKeepsOtherKeysAlthoughAnotherTransactionCommits(Annotation annotation, Place place) {
+        Row row = new Row();
+        annotated(0).load(row.cache, -1, () -> OLD);
+        IntSupplier auditAndRefuse = () -> {
+            bean(0, Transaction.class).runInNew(() -> 0);
+            throw place == Place.INSIDE ? new Shop.Refusal() : new ArithmeticException();
+        };
+
+        assertThatThrownBy(() -> row.call(0, annotation, place, auditAndRefuse))
+                .isInstanceOfAny(Shop.Refusal.class, ArithmeticException.class);
+
+        assertThat(annotated(0).load(row.cache, -1, () -> NEW)).isEqualTo(OLD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false", "condition from the result", "key from the result"})
+    void aMethodThatThrowsAndCommitsEvictsUnlessItsConditionIsFalse(String expression) {
+        Row row = new Row();
+        row.read(0);
+        IntSupplier refuse = () -> {
+            throw new Shop.Refusal();
+        };
+
+        assertThatThrownBy(() -> {
+                    switch (expression) {
+                        case "condition from the result" -> annotated(0).evictIfPositive(row.cache, row.id, refuse);
+                        case "key from the result" -> annotated(0).putByResult(row.cache, refuse);
+                        default -> annotated(0).evictIf(row.cache, row.id, expression.equals("true"), refuse);
+                    }
+                })
+                .isInstanceOf(Shop.Refusal.class);
+
+        assertThat(row.isCached(0)).isEqualTo(expression.equals("false"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT,true", "PUT,false", "EVICT,true", "EVICT,false"})
+    void aFutureThatCompletesOnAnotherThreadFollowsTheCallersTransaction(Annotation annotation, boolean commits) {
+        Row row = new Row();
+        CompletableFuture<Integer> result = new CompletableFuture<>();
+
+        bean(0, Transaction.class).run(() -> {
+            row.item(0).price = NEW;
+            CompletableFuture<Integer> written = annotation == Annotation.PUT
+                    ? annotated(0).putFuture(row.cache, row.id, result)
+                    : annotated(0).evictFuture(row.cache, row.id, result);
+            onAnotherThread(() -> result.complete(NEW) ? written.join() : 0);
+            row.readElsewhere(annotation);
+            if (!commits) {
+                TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+            }
+            return NEW;
+        });
+
+        row.assertBothRead(commits ? NEW : OLD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"putIfAbsent,false", "putIfAbsent,true", "put,false", "get and put,false", "get and put,true"})
+    void aWebRequestStoresItsOwnValueAfterAnEviction(String call, boolean inTransaction) throws IOException {
+        Row row = new Row();
+        HearsayCacheManager manager = bean(0, HearsayCacheManager.class);
+        IntSupplier store = () -> {
+            Cache cache = manager.getCache(row.cache);
+            if (call.equals("putIfAbsent")) {
+                assertThat(cache.putIfAbsent(row.id, NEW)).isNull();
+            } else if (call.equals("put") || cache.get(row.id) == null) {
+                cache.put(row.id, NEW);
+            }
+            return NEW;
+        };
+
+        inWebRequest(() -> {
+            row.item(0).price = NEW;
+            manager.getCache(row.cache).evict(row.id);
+            return inTransaction ? bean(0, Transaction.class).run(store) : store.getAsInt();
+        });
+
+        assertThat(row.isCached(0)).isTrue();
     }
 
     @ParameterizedTest

@@ -80,6 +80,34 @@ class Shop {
             return body.getAsInt();
         }
 
+        @CachePut(key = "#id")
+        public CompletableFuture<Integer> putFuture(String cache, long id, CompletableFuture<Integer> result) {
+            return result;
+        }
+
+        @CacheEvict(key = "#id")
+        public CompletableFuture<Integer> evictFuture(String cache, long id, CompletableFuture<Integer> result) {
+            return result;
+        }
+
+        @Transactional(noRollbackFor = Refusal.class)
+        @CachePut(key = "#result")
+        public long putByResult(String cache, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Transactional(noRollbackFor = Refusal.class)
+        @CacheEvict(key = "#id", condition = "#wanted")
+        public int evictIf(String cache, long id, boolean wanted, IntSupplier body) {
+            return body.getAsInt();
+        }
+
+        @Transactional(noRollbackFor = Refusal.class)
+        @CacheEvict(key = "#id", condition = "#result > 0")
+        public int evictIfPositive(String cache, long id, IntSupplier body) {
+            return body.getAsInt();
+        }
+
         @CacheEvict(key = "#id")
         public int evict(String cache, long id, IntSupplier body) {
             return body.getAsInt();
