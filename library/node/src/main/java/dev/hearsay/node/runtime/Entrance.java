@@ -25,6 +25,9 @@ public final class Entrance {
     /** A kind is guaranteed an eighth of the share. */
     private static final int GUARANTEE_DIVISOR = 8;
 
+    /** What a kind may queue during a shutdown before its callers wait. The loop needs a few milliseconds for that much. */
+    private static final long SHUTDOWN_BYTES = 256 << 10;
+
     /** The kinds of calls, each with the heap that one call takes besides its content. */
     public enum Kind {
         WRITE(400),
@@ -76,6 +79,7 @@ public final class Entrance {
     private final AtomicLong[] bytes = new AtomicLong[Kind.values().length];
     private final Progress ofLoop = new Progress();
     private final Progress ofConfirmations = new Progress();
+    private volatile boolean shuttingDown;
 
     /** @param pause lets the caller sleep for about a millisecond, or returns false if it must not wait */
     public Entrance(HeapBudget budget, BooleanSupplier pause) {
@@ -108,6 +112,11 @@ public final class Entrance {
         }
     }
 
+    /** Keeps the loop's queue short from here on, because each step of a shutdown waits behind it. Refuses no more than before. */
+    public void onShutdown() {
+        shuttingDown = true;
+    }
+
     /** Returns why a call is refused. */
     public String refusal() {
         return "calls that count as " + total() + " bytes wait for the event loop: wait for their futures";
@@ -135,9 +144,14 @@ public final class Entrance {
         return kind == Kind.CONFIRMED_WRITE ? ofConfirmations : ofLoop;
     }
 
+    private boolean isBacklogged(Kind kind) {
+        boolean delaysShutdown = shuttingDown && (kind == Kind.WRITE || kind == Kind.COMMAND);
+        return bytes[kind.ordinal()].get() > (delaysShutdown ? Math.min(SHUTDOWN_BYTES, shareBytes) : shareBytes);
+    }
+
     private void awaitRoom(Kind kind, long counted) {
         Progress progress = progress(kind);
-        for (int idle = 0; bytes[kind.ordinal()].get() > shareBytes || !hasRoom(kind, counted); ) {
+        for (int idle = 0; isBacklogged(kind) || !hasRoom(kind, counted); ) {
             long before = progress.ended.get();
             if (progress.isStalled() || ofLoop.isStalled() || !pause.getAsBoolean()) {
                 return;

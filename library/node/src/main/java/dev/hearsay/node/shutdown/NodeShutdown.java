@@ -151,6 +151,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     /** Any thread. Calls after a plain close have no effect. */
     private void command(Runnable action) {
         work.markCaller();
+        context.promises().entrance().onShutdown();
         loop.command(() -> {
             if (!intent.plain) {
                 action.run();

@@ -88,6 +88,19 @@ class EntranceTest {
         assertEquals(Entrance.MAX_IDLE_PAUSES, pauses);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"WRITE", "COMMAND"})
+    void shutdownSlowsCallersEarlyAndRefusesNoMore(Kind kind) {
+        entrance = new Entrance(new HeapBudget(96_000_000), () -> ++pauses > 0);
+        entrance.onShutdown();
+        for (int i = 0; i < 20_000; i++) {
+            assertTrue(entrance.enter(kind, 0));
+            if (i == 1_000) {
+                assertEquals(Entrance.MAX_IDLE_PAUSES, pauses);
+            }
+        }
+    }
+
     @Test
     void oneHugeWriteLeavesRoomForOthers() {
         assertTrue(entrance.enter(Kind.WRITE, 96_000));
