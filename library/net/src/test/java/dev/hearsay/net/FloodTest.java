@@ -68,7 +68,7 @@ class FloodTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"counter", "map", "register", "putAll"})
+    @ValueSource(strings = {"counter", "map", "register", "putAll", "large", "largePutAll", "longKey"})
     void burstOfConfirmedWritesCompletes(String kind) throws Exception {
         String output = Child.run("export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError", ConfirmedBurst.class, kind);
         assertTrue(output.contains("failed: []"), output);
@@ -143,6 +143,9 @@ class FloodTest {
                 case "counter" -> state.counter("rows").add(1);
                 case "map" -> state.map("rows", Codec.TEXT).put(key, "v");
                 case "register" -> state.register("row", Codec.TEXT).set("v");
+                case "large" -> state.map("rows", Codec.TEXT).put(key, "v".repeat(1_000));
+                case "largePutAll" -> state.map("rows", Codec.TEXT).putAll(Map.of(key, "v".repeat(1_000)));
+                case "longKey" -> state.map("rows", Codec.TEXT).put("k".repeat(500) + key, "v");
                 default -> state.map("rows", Codec.TEXT).putAll(Map.of(key, "v"));
             };
         }

@@ -33,7 +33,7 @@ public final class Entrance {
         WRITE(400),
         /** A {@code putAll}. It counts until it ends, because its later slices wait for the network and the disk. */
         BULK_WRITE(400),
-        /** A write that waits for other members. It counts until it ends. Its entries count as a buffer. */
+        /** A write that waits for other members. See {@link Entrance#enterConfirmed}. */
         CONFIRMED_WRITE(400),
         /** An update of a register. What its function has captured cannot be measured, so this assumes the largest value. */
         UPDATE(64 << 10),
@@ -79,6 +79,7 @@ public final class Entrance {
     private final AtomicLong[] bytes = new AtomicLong[Kind.values().length];
     private final Progress ofLoop = new Progress();
     private final Progress ofConfirmations = new Progress();
+    private final AtomicLong unconfirmedBytes = new AtomicLong();
     private volatile boolean shuttingDown;
 
     /** @param pause lets the caller sleep for about a millisecond, or returns false if it must not wait */
@@ -107,8 +108,29 @@ public final class Entrance {
     /** Ends the count of a call, or of several whose kind has no overhead. */
     public void leave(Kind kind, long contentBytes) {
         bytes[kind.ordinal()].addAndGet(-counted(kind, contentBytes));
-        if (kind.slowsCaller()) {
-            progress(kind).ended.incrementAndGet();
+        if (kind.slowsCaller() && kind != Kind.CONFIRMED_WRITE) {
+            ofLoop.ended.incrementAndGet();
+        }
+    }
+
+    /**
+     * Like {@link #enter}, until {@link #leaveConfirmed}. The entries have a buffer of their own, so they never cause a refusal
+     * here. They only slow the caller before that buffer is full.
+     */
+    public boolean enterConfirmed(int entryBytes) {
+        boolean admitted = enter(Kind.CONFIRMED_WRITE, 0);
+        if (admitted) {
+            unconfirmedBytes.addAndGet(entryBytes);
+        }
+        return admitted;
+    }
+
+    /** Ends the count of a confirmed write. A failure is no progress, or a silent member would hold the caller again and again. */
+    public void leaveConfirmed(int entryBytes, boolean confirmed) {
+        unconfirmedBytes.addAndGet(-entryBytes);
+        leave(Kind.CONFIRMED_WRITE, 0);
+        if (confirmed) {
+            ofConfirmations.ended.incrementAndGet();
         }
     }
 
@@ -140,17 +162,17 @@ public final class Entrance {
         return total;
     }
 
-    private Progress progress(Kind kind) {
-        return kind == Kind.CONFIRMED_WRITE ? ofConfirmations : ofLoop;
-    }
-
     private boolean isBacklogged(Kind kind) {
+        // The last quarter is for what a caller's estimate misses, and for other borrowers.
+        if (kind == Kind.CONFIRMED_WRITE && unconfirmedBytes.get() > budget.maxUnconfirmedBytes() / 4 * 3) {
+            return true;
+        }
         boolean delaysShutdown = shuttingDown && (kind == Kind.WRITE || kind == Kind.COMMAND);
         return bytes[kind.ordinal()].get() > (delaysShutdown ? Math.min(SHUTDOWN_BYTES, shareBytes) : shareBytes);
     }
 
     private void awaitRoom(Kind kind, long counted) {
-        Progress progress = progress(kind);
+        Progress progress = kind == Kind.CONFIRMED_WRITE ? ofConfirmations : ofLoop;
         for (int idle = 0; isBacklogged(kind) || !hasRoom(kind, counted); ) {
             long before = progress.ended.get();
             if (progress.isStalled() || ofLoop.isStalled() || !pause.getAsBoolean()) {

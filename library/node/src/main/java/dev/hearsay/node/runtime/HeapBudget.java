@@ -20,6 +20,9 @@ public final class HeapBudget {
     /** A larger heap gives the entrance no more room. The loop needs seconds to work off that much. */
     private static final long MAX_ENTRANCE_BYTES = 2L << 30;
 
+    /** Beyond this, further writes fail as unconfirmed in any heap. */
+    public static final long MAX_UNCONFIRMED_BYTES = 64 << 20;
+
     /** Loans and some shares are taken after this reserve, which leaves a small heap room for fixed costs and for garbage. */
     private static final long RESERVE_BYTES = 64L << 20;
 
@@ -94,6 +97,11 @@ public final class HeapBudget {
     /** Returns the share of the calls that wait for the loop, which comes on top of the buffers' shares. */
     long entranceBytes() {
         return Math.min(heapBytes / PARTS * ENTRANCE_PARTS, MAX_ENTRANCE_BYTES);
+    }
+
+    /** Returns how much may wait for confirmation if no other buffer borrows. */
+    long maxUnconfirmedBytes() {
+        return Math.min(bytes(Share.CONFIRMATIONS) + maxLentBytes(heapBytes), MAX_UNCONFIRMED_BYTES);
     }
 
     /** Returns what the buffers leave empty of all their shares. */

@@ -26,9 +26,6 @@ final class ConfirmQueue {
     /** A batch has the deadline of its last write, so its first write may fail this much after the timeout. */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Beyond this, further writes fail as unconfirmed. */
-    private static final long MAX_WAITING_BYTES = 64 << 20;
-
     private final NodeLoop loop;
     private final Confirmations confirmations;
     private final Map<Confirmation, Lane> lanes = new HashMap<>();
@@ -54,7 +51,7 @@ final class ConfirmQueue {
 
     /** Queues the entries of one write, which stay together. */
     void add(Confirmation confirmation, List<Entry> entries, Confirmations.Outcome outcome) {
-        if (unconfirmed.bytes() > MAX_WAITING_BYTES || unconfirmed.isOverdrawn()) {
+        if (unconfirmed.bytes() > HeapBudget.MAX_UNCONFIRMED_BYTES || unconfirmed.isOverdrawn()) {
             outcome.accept("more than " + (unconfirmed.bytes() >> 20) + " MiB of earlier writes wait for confirmation");
             return;
         }

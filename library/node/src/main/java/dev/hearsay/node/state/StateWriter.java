@@ -144,7 +144,8 @@ final class StateWriter {
     <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
         return post(promise -> {
             Write made = write.get();
-            return enter(made.contentBytes(), new Call<>(List.of(List.of(made)).iterator(), result, promise));
+            Call<T> call = new Call<>(List.of(List.of(made)).iterator(), result, promise);
+            return enter(made.contentBytes(), entryBytes(made), call);
         });
     }
 
@@ -156,13 +157,16 @@ final class StateWriter {
                     .mapToLong(put -> Entry.OVERHEAD_BYTES + put.contentBytes())
                     .sum();
             Call<Void> call = new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise);
-            return context.promises().admitUntil(promise, Entrance.Kind.BULK_WRITE, bytes) && enter(0, call);
+            int sliceBytes = (int)
+                    Math.min(SLICE_BYTES, all.stream().mapToLong(StateWriter::entryBytes).sum());
+            return context.promises().admitUntil(promise, Entrance.Kind.BULK_WRITE, bytes)
+                    && enter(0, sliceBytes, call);
         });
     }
 
     /** Clears a collection slice by slice, as {@link #putAll} fills one. */
     CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
-        return post(promise -> enter(0, new Call<>(deletions.get(), StateWriter::nothing, promise)));
+        return post(promise -> enter(0, 0, new Call<>(deletions.get(), StateWriter::nothing, promise)));
     }
 
     /** @param posts makes the call and posts it, and returns whether there was room */
@@ -181,21 +185,30 @@ final class StateWriter {
         return promise;
     }
 
-    private boolean enter(long contentBytes, Call<?> call) {
-        return (confirmer == null || admitConfirmed(call.promise))
+    /** Estimates the size of the entry that a write makes. */
+    private static int entryBytes(Write write) {
+        int bytes = Entry.OVERHEAD_BYTES + write.contentBytes();
+        return write instanceof Write.MapPut put
+                ? bytes + put.map().length() + put.key().length()
+                : bytes;
+    }
+
+    /** @param entryBytes about how much of the call waits for confirmation at a time */
+    private boolean enter(long contentBytes, int entryBytes, Call<?> call) {
+        return (confirmer == null || admitConfirmed(call.promise, entryBytes))
                 && context.promises().post(Entrance.Kind.WRITE, contentBytes, call);
     }
 
     /** Counts a confirmed call until it ends, and makes a leave wait for it. Returns whether there is room. */
-    private boolean admitConfirmed(CompletableFuture<?> promise) {
+    private boolean admitConfirmed(CompletableFuture<?> promise, int entryBytes) {
         Entrance entrance = context.promises().entrance();
-        if (!entrance.enter(Entrance.Kind.CONFIRMED_WRITE, 0)) {
+        if (!entrance.enterConfirmed(entryBytes)) {
             return false;
         }
         RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
         var unused = Promises.outcome(promise).whenComplete((done, failure) -> {
             work.close();
-            entrance.leave(Entrance.Kind.CONFIRMED_WRITE, 0);
+            entrance.leaveConfirmed(entryBytes, failure == null);
         });
         return true;
     }
@@ -225,10 +238,7 @@ final class StateWriter {
                 bytes = 0;
             }
             slice.add(put);
-            bytes += Entry.OVERHEAD_BYTES
-                    + put.map().length()
-                    + put.key().length()
-                    + put.value().length();
+            bytes += entryBytes(put);
         }
         slices.add(slice);
         return slices;

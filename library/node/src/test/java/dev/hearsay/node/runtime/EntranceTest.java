@@ -88,6 +88,30 @@ class EntranceTest {
         assertEquals(Entrance.MAX_IDLE_PAUSES, pauses);
     }
 
+    @Test
+    void largeConfirmedWritesWaitBeforeTheirBufferIsFull() {
+        pauseWith(() -> {
+            taken++;
+            entrance.leaveConfirmed(1_000, true);
+            return true;
+        });
+        for (int i = 1; i <= 100; i++) {
+            assertTrue(entrance.enterConfirmed(1_000));
+            assertTrue((i - taken) * 1_000L < budget.maxUnconfirmedBytes());
+        }
+    }
+
+    @Test
+    void largeWritesBesideASilentConfirmerWaitOnlyOnceAndAreAdmitted() {
+        pauseWith(() -> ++pauses > 0);
+        for (int i = 0; i < 20; i++) {
+            assertTrue(entrance.enterConfirmed(10_000));
+            assertTrue(entrance.enterConfirmed(10_000));
+            entrance.leaveConfirmed(10_000, false);
+        }
+        assertEquals(Entrance.MAX_IDLE_PAUSES, pauses);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"WRITE", "COMMAND"})
     void shutdownSlowsCallersEarlyAndRefusesNoMore(Kind kind) {
