@@ -80,7 +80,7 @@ import org.slf4j.LoggerFactory;
  * <h2>Threads</h2>
  *
  * <p>Any thread may call any method, also inside a {@link Listener}. Only {@link #close()} and backups wait for their result.
- * A burst of writes, events or the like slows its caller while an eighth of the heap waits for the member. Reads come from an
+ * A burst of writes, events or the like slows its caller while too many calls wait for the member. Reads come from an
  * immutable snapshot, which the member publishes after each change.
  *
  * <p>{@code get} and {@code join} on a returned future go on as soon as the member knows the result, even if all threads

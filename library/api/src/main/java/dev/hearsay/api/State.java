@@ -26,7 +26,7 @@ import java.util.function.Function;
  * }</pre>
  *
  * <p>Any thread may call any method, also inside a listener. None blocks, except that a write slows its caller while
- * an eighth of the heap waits for the member's event loop. Reads return what this member has received so
+ * too many earlier ones wait for the member's event loop or for confirmation. Reads return what this member has received so
  * far. For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}. A write completes when
  * this member has it, and, with a state store, has saved it. While this member writes faster than it may send, it
  * completes later, which slows a caller that waits. It fails with

@@ -74,6 +74,13 @@ class FloodTest {
         assertTrue(output.contains("failed: []"), output);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"event", "tag", "write"})
+    void shutdownDuringABurstLosesNothing(String kind) throws Exception {
+        String output = Child.run("export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError", BusyShutdown.class, kind);
+        assertTrue(output.contains("lost data: false"), output);
+    }
+
     private static void assertSurvives(Stream<Call> calls) throws Exception {
         String output = Child.run(
                 "export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError",
@@ -147,6 +154,50 @@ class FloodTest {
                 case "largePutAll" -> state.map("rows", Codec.TEXT).putAll(Map.of(key, "v".repeat(1_000)));
                 case "longKey" -> state.map("rows", Codec.TEXT).put("k".repeat(500) + key, "v");
                 default -> state.map("rows", Codec.TEXT).putAll(Map.of(key, "v"));
+            };
+        }
+    }
+
+    /** Fills the entrance, and keeps calling until the member has handed its partitions to a healthy one. */
+    static final class BusyShutdown {
+        private static final int EARLIER_CALLS = 100_000;
+
+        private BusyShutdown() {}
+
+        public static void main(String[] kind) throws Exception {
+            Cluster member = Hearsay.builder().name("a").bind("127.0.0.1", 0).start();
+            Cluster other = Hearsay.builder().name("b").bind("127.0.0.1", 0).start();
+            Nodes.join(member, other);
+            Partitions partitions = partitions(member);
+            var unusedPartitions = partitions(other);
+            for (int i = 0; i < 100; i++) {
+                var unused = partitions.request("k" + i, TYPE, new byte[1]).join();
+            }
+            for (int i = 0; i < EARLIER_CALLS; i++) {
+                var unused = call(member, kind[0], i);
+            }
+            var shutdown = member.shutdown();
+            for (int i = 0; !shutdown.isDone(); i++) {
+                var unused = call(member, kind[0], i);
+            }
+            System.out.println("lost data: " + shutdown.join().lostData());
+            Runtime.getRuntime().halt(0);
+        }
+
+        private static Partitions partitions(Cluster member) {
+            return member.partitions()
+                    .amongHolders()
+                    .onAcquire(Codec.TEXT, (partition, state) -> {})
+                    .onRelease(Codec.TEXT, partition -> "state")
+                    .onRequest(TYPE, request -> request.payload())
+                    .build();
+        }
+
+        private static CompletableFuture<?> call(Cluster member, String kind, int i) {
+            return switch (kind) {
+                case "event" -> member.event("tick", new byte[100]);
+                case "tag" -> member.tag("load", String.valueOf(i));
+                default -> member.state().map("rows", Codec.TEXT).put("k" + i % 100, "v" + i);
             };
         }
     }
