@@ -157,7 +157,7 @@ class NotYetTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "leave\n"})
     void agentsThatRestartOnOneSideOfASplitDenyNoService(String lastLine, @TempDir Path folder) throws Exception {
-        String lost = "# failed: far-1\n# failed: far-2\n" + lastLine;
+        String lost = "# failed: far-1\n# in doubt: far-1\n# failed: far-2\n# in doubt: far-2\n" + lastLine;
         Path own = Files.writeString(folder.resolve("own"), "alive: peer " + PEER + ":7946\n" + lost);
         Path peers = Files.writeString(folder.resolve("peers"), "alive: agent " + HOST + ":7946\n" + lost);
         try (AgentProcess peer =

@@ -140,7 +140,7 @@ public final class Agent {
                 && settings.on(Setting.STATE)
                 && !settings.time(Setting.JOIN_WAIT).isZero()) {
             cluster.feature(NodeServices.class)
-                    .expectFormerMembers(former, cluster.snapshot()::hadFailed, cluster.snapshot()::releaseUnmet);
+                    .expectFormerMembers(former, cluster.snapshot()::wasInDoubt, cluster.snapshot()::releaseUnmet);
         } else {
             cluster.snapshot().releaseUnmet();
         }

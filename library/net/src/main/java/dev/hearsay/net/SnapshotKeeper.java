@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * <p>The file gets no line for the node itself, which would look like another member after a change of name and address.
  * A member that the file names, and that the node does not meet, is forgotten like a failed one: after
  * {@code reapFailedAfter}, or by {@link #giveUp}. But the file keeps an address to rejoin until the node has met another
- * member, because that address may be its only way back. Members that the node does not list, but has in
- * {@link Doubt}, are in the file as failed until that doubt ends.
+ * member, because that address may be its only way back. The file also shows which failed members the node has in
+ * {@link Doubt}, listed or not, until that doubt ends.
  */
 public final class SnapshotKeeper {
     /** How many members are tried at once, until one answers. Serf tries one at a time. */
@@ -56,11 +56,14 @@ public final class SnapshotKeeper {
     /** The unmet members that the node does not rejoin, or has waited for in vain. No event would remove them from the file. */
     private final Set<String> unmet = new ConcurrentSkipListSet<>();
 
-    /** The members that the file listed as failed at the start. */
+    /** The members that the node lists as failed. */
     private final Set<String> failed = new ConcurrentSkipListSet<>();
 
     /** The unlisted members that the node has in doubt. None of them is in {@link #unmet}. */
     private final Set<String> doubted = new ConcurrentSkipListSet<>();
+
+    /** The members in doubt, listed or not. */
+    private Set<String> inDoubt = Set.of();
 
     private String self = "";
     private volatile boolean hasMetOthers;
@@ -96,11 +99,8 @@ public final class SnapshotKeeper {
                 rejoinable.put(known.name(), known.address());
                 giveUpIfAt(node.self().address(), known.name(), known.address());
             }
-            failed.addAll(file.rememberedFailures());
             file.rememberedBeforeLeave().forEach((name, address) -> {
-                if (address == null) {
-                    failed.add(name);
-                } else {
+                if (address != null) {
                     giveUpIfAt(node.self().address(), name, address);
                 }
             });
@@ -144,9 +144,9 @@ public final class SnapshotKeeper {
                 .toList();
     }
 
-    /** Returns whether the node had seen that member fail before this start. Any thread. */
-    public boolean hadFailed(String name) {
-        return failed.contains(name);
+    /** Returns whether the node had that member in {@link Doubt} before this start. Any thread. */
+    public boolean wasInDoubt(String name) {
+        return file != null && file.rememberedDoubts().contains(name);
     }
 
     /** Lets the file forget the members that had failed or were left behind, once the node has company. Any thread. */
@@ -162,10 +162,17 @@ public final class SnapshotKeeper {
         }
     }
 
-    /** Records who may run beyond a split, according to other members. If they restart too, only the file knows. */
+    /** Records who may run beyond a split. If all members on this side restart, only the file knows. */
     synchronized void onDoubt(Doubt doubt) {
         if (file == null) {
             return;
+        }
+        Set<String> before = inDoubt;
+        inDoubt = doubt.members();
+        for (String name : failed) {
+            if (before.contains(name) != inDoubt.contains(name)) {
+                recordFailure(file, name);
+            }
         }
         for (String name : List.copyOf(doubted)) {
             if (!doubt.unlisted().containsKey(name)) {
@@ -176,7 +183,7 @@ public final class SnapshotKeeper {
         for (String name : doubt.unlisted().keySet()) {
             if (doubted.add(name)) {
                 unmet.remove(name);
-                file.failed(name, rejoinable.get(name));
+                file.inDoubt(name, rejoinable.get(name));
             }
         }
     }
@@ -287,12 +294,23 @@ public final class SnapshotKeeper {
         hasMetOthers = true;
         dropUnmet();
         if (event instanceof Event.MemberJoined || event instanceof Event.MemberUpdated) {
+            failed.remove(name);
             file.alive(name, event.member().address());
         } else if (event instanceof Event.MemberFailed) {
-            file.failed(name);
+            failed.add(name);
+            recordFailure(file, name);
         } else if (event instanceof Event.MemberLeft || event instanceof Event.MemberReaped) {
             file.notAlive(name);
+            failed.remove(name);
             company.remove(name);
+        }
+    }
+
+    private void recordFailure(SnapshotFile file, String name) {
+        if (inDoubt.contains(name)) {
+            file.inDoubt(name, null);
+        } else {
+            file.failed(name);
         }
     }
 

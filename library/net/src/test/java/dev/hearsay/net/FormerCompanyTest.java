@@ -85,12 +85,13 @@ class FormerCompanyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "leave\n"})
-    void itRemembersWhoHadFailed(String lastLine) throws Exception {
-        Files.writeString(file(), "alive: a 127.0.0.1:1\n# failed: b\n" + lastLine);
+    void itRemembersWhoWasInDoubt(String lastLine) throws Exception {
+        Files.writeString(file(), "alive: a 127.0.0.1:1\n# failed: b\n# in doubt: b\n# failed: c\n" + lastLine);
         for (int life = 0; life < 2; life++) {
             Cluster node = nodes.start(remembering("me"));
-            assertFalse(keeper(node).hadFailed("a"));
-            assertTrue(keeper(node).hadFailed("b"));
+            assertFalse(keeper(node).wasInDoubt("a"));
+            assertTrue(keeper(node).wasInDoubt("b"));
+            assertFalse(keeper(node).wasInDoubt("c"));
             stop(node);
         }
     }
@@ -151,7 +152,7 @@ class FormerCompanyTest {
         }
         Cluster second = nodes.start(remembering("me"));
         assertEquals(List.of("far-1", "far-2", "near"), company(second, true));
-        assertTrue(keeper(second).hadFailed("far-1") && keeper(second).hadFailed("far-2"));
+        assertTrue(keeper(second).wasInDoubt("far-1") && keeper(second).wasInDoubt("far-2"));
     }
 
     @Test
@@ -163,6 +164,34 @@ class FormerCompanyTest {
         Await.until("the doubt has ended", () -> doubted(first).isEmpty());
         stop(first);
         assertEquals(List.of("near"), company(nodes.start(remembering("me")), true));
+    }
+
+    /** Both others fail, and are remembered. They suggest a split only if they had not announced a restart. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyADoubtOutlastsTheRestart(boolean announced) throws Exception {
+        Cluster first = nodes.start(remembering("me"));
+        List<Cluster> others = List.of(nodes.start("far-1"), nodes.start("far-2"));
+        for (Cluster other : others) {
+            Nodes.join(other, first);
+        }
+        Nodes.awaitAlive(List.of(first, others.get(0), others.get(1)), 3);
+        for (Cluster other : others) {
+            if (announced) {
+                other.announceRestart(Duration.ofSeconds(1)).get(20, TimeUnit.SECONDS);
+            }
+        }
+        for (Cluster other : others) {
+            stop(other);
+        }
+        Nodes.awaitStatus(first, "far-1", Status.FAILED);
+        Nodes.awaitStatus(first, "far-2", Status.FAILED);
+        stop(first);
+
+        Cluster second = nodes.start(remembering("me"));
+        assertEquals(List.of("far-1", "far-2"), company(second, false));
+        assertEquals(!announced, keeper(second).wasInDoubt("far-1"));
+        assertEquals(!announced, keeper(second).wasInDoubt("far-2"));
     }
 
     private Cluster neighborOfLostMembers() throws Exception {

@@ -20,13 +20,22 @@ final class FormerMembers {
 
     private final Set<String> failed = new LinkedHashSet<>();
 
+    /** The failed members, above a {@code leave} line or not, that may run beyond a split. */
+    private final Set<String> inDoubt = new LinkedHashSet<>();
+
     /** Notes that the member has failed, and returns the line for that. Returns nothing beyond the limit. */
     String addFailed(String name) {
         return failed.size() < SnapshotReader.MAX_NAMES && failed.add(name) ? failedLine(name) : "";
     }
 
+    /** Notes that a failed member is in doubt, and returns the line for that. Returns nothing for another member. */
+    String addDoubt(String name) {
+        return failed.contains(name) && inDoubt.add(name) ? doubtLine(name) : "";
+    }
+
     /** Notes later news of a member, and returns whether it was among these. */
     boolean remove(String name) {
+        inDoubt.remove(name);
         boolean wasBeforeLeave = beforeLeave.keySet().remove(name);
         return failed.remove(name) || wasBeforeLeave;
     }
@@ -39,15 +48,24 @@ final class FormerMembers {
         return List.copyOf(failed);
     }
 
+    Set<String> inDoubt() {
+        return Set.copyOf(inDoubt);
+    }
+
     /** Notes a {@code leave} line that makes the node forget these members, and those that have failed. */
     void onLeave(Map<String, Address> alive) {
         alive.forEach(this::keep);
         failed.forEach(name -> keep(name, null));
         failed.clear();
+        inDoubt.retainAll(beforeLeave.keySet());
     }
 
-    private static String failedLine(String name) {
-        return SnapshotReader.FAILED + name + '\n';
+    private String failedLine(String name) {
+        return SnapshotReader.FAILED + name + '\n' + (inDoubt.contains(name) ? doubtLine(name) : "");
+    }
+
+    private static String doubtLine(String name) {
+        return SnapshotReader.IN_DOUBT + name + '\n';
     }
 
     private void keep(String name, @Nullable Address address) {
@@ -66,6 +84,6 @@ final class FormerMembers {
 
     /** Returns the lines of the failed members. They must follow the {@code alive} lines, which would cancel them. */
     String failedLines() {
-        return failed.stream().map(FormerMembers::failedLine).collect(Collectors.joining());
+        return failed.stream().map(this::failedLine).collect(Collectors.joining());
     }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,6 +38,7 @@ public final class SnapshotFile {
 
     private final SnapshotContent remembered;
     private final List<String> rememberedFailures;
+    private final Set<String> rememberedDoubts;
     private final Map<String, @Nullable Address> rememberedBeforeLeave;
     private final SnapshotWriter writer;
     private final AtomicLong notRecorded = new AtomicLong();
@@ -54,6 +56,7 @@ public final class SnapshotFile {
     private SnapshotFile(Path file, SnapshotContent remembered, FormerMembers former, SnapshotLog open) {
         this.remembered = remembered;
         this.rememberedFailures = former.failed();
+        this.rememberedDoubts = former.inDoubt();
         this.rememberedBeforeLeave = former.beforeLeave();
         this.clock = remembered.clock();
         this.eventClock = remembered.eventClock();
@@ -62,7 +65,7 @@ public final class SnapshotFile {
     }
 
     /** The latest news of a member. The address is null if the member is not to be rejoined. */
-    record Change(@Nullable Address address, boolean failed) {}
+    record Change(@Nullable Address address, boolean failed, boolean inDoubt) {}
 
     /** The changes since the last batch, the present clocks, and whether this batch is the last. */
     record Batch(
@@ -152,6 +155,11 @@ public final class SnapshotFile {
         return rememberedFailures;
     }
 
+    /** Returns the names of the failed members that were in doubt at the time of opening. */
+    public Set<String> rememberedDoubts() {
+        return rememberedDoubts;
+    }
+
     /**
      * Returns the members above a {@code leave} line at the time of opening, unless they are rejoined. Those that
      * had failed have no address.
@@ -162,22 +170,26 @@ public final class SnapshotFile {
 
     /** Records that a member has joined or come back. */
     public void alive(String name, Address address) {
-        change(name, new Change(address, false));
+        change(name, new Change(address, false, false));
     }
 
     /** Records that a member has left, or that the node no longer lists it. */
     public void notAlive(String name) {
-        change(name, new Change(null, false));
+        change(name, new Change(null, false, false));
     }
 
     /** Records that a member has failed. It may still run, because this node may be the one that is cut off. */
     public void failed(String name) {
-        failed(name, null);
+        change(name, new Change(null, true, false));
     }
 
-    /** Records that a member has failed, and keeps an address at which the next start tries to rejoin it, if not null. */
-    public void failed(String name, @Nullable Address address) {
-        change(name, new Change(address, true));
+    /**
+     * Records that a member has failed, but may run beyond a split.
+     *
+     * @param address where the next start tries to rejoin it, or null
+     */
+    public void inDoubt(String name, @Nullable Address address) {
+        change(name, new Change(address, true, true));
     }
 
     /**

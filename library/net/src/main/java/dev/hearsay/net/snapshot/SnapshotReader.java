@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   alive: NAME IP:PORT      the last space divides, as names may contain some
  *   not-alive: NAME
  *   # failed: NAME           it has failed, unless one of the two lines above follows for that name
+ *   # in doubt: NAME         that failed member may run beyond a split
  *   clock: N                 event-clock: N, query-clock: N: the last one counts
  *   leave                    forget everything above, unless told to rejoin all the same
  *   # anything               and "coordinate: ...", which old releases wrote: nothing
@@ -46,6 +47,9 @@ final class SnapshotReader {
 
     /** Serf and releases before 0.8 take this line for a comment. */
     static final String FAILED = "# failed: ";
+
+    /** Serf and releases up to 0.8 take this line for a comment. */
+    static final String IN_DOUBT = "# in doubt: ";
 
     private static final String ALIVE = "alive: ";
     private static final String NOT_ALIVE = "not-alive: ";
@@ -157,6 +161,8 @@ final class SnapshotReader {
             former.remove(name);
         } else if (line.startsWith(FAILED)) {
             former.addFailed(line.substring(FAILED.length()));
+        } else if (line.startsWith(IN_DOUBT)) {
+            former.addDoubt(line.substring(IN_DOUBT.length()));
         } else if (line.startsWith(CLOCK)) {
             clock = time(line.substring(CLOCK.length()), clock);
         } else if (line.startsWith(EVENT_CLOCK)) {

@@ -152,7 +152,8 @@ final class SnapshotWriter {
         Address before = alive.remove(name);
         boolean wasFormer = former.remove(name);
         Address address = change.address();
-        String failed = change.failed() ? former.addFailed(name) : "";
+        String failed =
+                (change.failed() ? former.addFailed(name) : "") + (change.inDoubt() ? former.addDoubt(name) : "");
         if (address == null) {
             return (before != null || wasFormer ? notAlive(name) : "") + failed;
         }

@@ -1,18 +1,24 @@
 package dev.hearsay.node.service;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NodeLifecycle;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.Capability;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -20,22 +26,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The members that this one was with before its restart, for as long as it lacks a catalog. That ends with another
- * member's state. But while the live members do not outnumber those that it had seen fail, the other member must have a
- * catalog itself, because members that restart together on one side of a split are equally ignorant. Other unlisted names
- * are no sign of a split: containers return under new names, and a cluster may restart with fewer members. On the loop,
- * unless said otherwise.
+ * member's state. But if it had members in doubt, and those are neither outnumbered nor replaced, the other member must
+ * {@linkplain #knowsBetter know better}: members that restart together on one side of a split are equally ignorant, and
+ * so are those that join them. Other unlisted names are no sign of a split: containers return under new names, and a
+ * cluster may restart with fewer members. On the loop, unless said otherwise.
  */
 final class FormerCompany {
-    /** The reply is 1 if the receiver has a catalog, otherwise 0. */
+    /** Names lost members, one per line. The reply is 1 if the receiver {@linkplain #knowsBetter knows better}, else 0. */
     static final RequestType<byte[], byte[]> HAS_CATALOG =
             RequestType.of("hearsay.has-catalog").withTimeout(Duration.ofSeconds(2));
 
     /** Other members do not announce that they have found a catalog, so one is asked after each pause. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How many lost members a request names. */
+    private static final int MAX_ASKED = 16;
+
+    private static final int MAX_REAPED = 1024;
+
     private final FeatureContext context;
+
+    /** The members that this one has last removed from its list, oldest first. Any thread. */
+    private final Queue<String> reaped = new ConcurrentLinkedQueue<>();
+
     private volatile Supplier<List<String>> former = List::of;
-    private volatile Predicate<String> hadFailed = name -> false;
+    private volatile Predicate<String> wasInDoubt = name -> false;
     private volatile Runnable onCatalog = () -> {};
     private boolean fetches;
     private boolean asks;
@@ -46,18 +61,50 @@ final class FormerCompany {
     }
 
     /** Any thread. */
-    void expect(Supplier<List<String>> names, Predicate<String> failed, Runnable then) {
-        hadFailed = failed;
+    void expect(Supplier<List<String>> names, Predicate<String> inDoubt, Runnable then) {
+        wasInDoubt = inDoubt;
         onCatalog = then;
         former = names;
         context.loop().command(this::seekCatalog);
     }
 
-    /** Returns the members that this one waits for; none if it has a catalog. Any thread. */
+    /** Returns the members that this one waits for, first those that were in doubt; none if it has a catalog. Any thread. */
     List<String> awaited() {
         List<String> names = former.get();
         List<String> unlisted = unlisted(names);
-        return unlisted.isEmpty() ? names : unlisted;
+        if (unlisted.isEmpty()) {
+            return names;
+        }
+        return unlisted.stream()
+                .sorted(Comparator.comparing(name -> !wasInDoubt.test(name)))
+                .toList();
+    }
+
+    void onReaped(String name) {
+        reaped.add(name);
+        if (reaped.size() > MAX_REAPED) {
+            reaped.remove();
+        }
+    }
+
+    /**
+     * Returns whether this member has a catalog that accounts for the lost members of a request. It must have heard of
+     * one of them, or have founded its cluster on purpose. Otherwise it may know only what the asking side knows. Any thread.
+     */
+    boolean knowsBetter(byte[] request) {
+        NodeLifecycle lifecycle = context.lifecycle();
+        if (!lifecycle.hasSettled() || !former.get().isEmpty()) {
+            return false;
+        }
+        return (lifecycle.founded() && !lifecycle.hasBootstrappedUnasked())
+                || new String(request, UTF_8).lines().limit(MAX_ASKED).anyMatch(this::hasHeardOf);
+    }
+
+    private boolean hasHeardOf(String name) {
+        return context.members().find(name).isPresent()
+                || context.feature(NodePresence.class).doubt().members().contains(name)
+                || wasInDoubt.test(name)
+                || reaped.contains(name);
     }
 
     private List<String> unlisted(List<String> names) {
@@ -75,12 +122,14 @@ final class FormerCompany {
         if (sources.isEmpty()) {
             return;
         }
-        long lost = unlisted(names).stream().filter(hadFailed).count();
-        if (lost < context.loop().snapshot().live()) {
+        List<String> lost = unlisted(names).stream().filter(wasInDoubt).toList();
+        long known = names.stream().filter(this::isLive).count();
+        long strangers = context.loop().snapshot().live() - 1 - known;
+        if (lost.size() <= Math.max(known, strangers)) {
             // A stranger may be this member's own predecessor, whose failure is not yet known.
             fetch(sources.get(sources.size() - 1));
         } else if (!asks) {
-            ask(sources.get(Math.floorMod(asked++, sources.size())));
+            ask(sources.get(Math.floorMod(asked++, sources.size())), lost);
         }
     }
 
@@ -101,9 +150,11 @@ final class FormerCompany {
         return member.capabilities().contains(Capability.STATE);
     }
 
-    private void ask(String source) {
+    private void ask(String source, List<String> lost) {
         asks = true;
-        context.whenDone(context.request(source, HAS_CATALOG, new byte[0]), (reply, failure) -> {
+        byte[] names = String.join("\n", lost.subList(0, Math.min(lost.size(), MAX_ASKED)))
+                .getBytes(UTF_8);
+        context.whenDone(context.request(source, HAS_CATALOG, names), (reply, failure) -> {
             if (failure == null ? reply.length > 0 && reply[0] == 1 : cannotBeAsked(Promises.cause(failure))) {
                 fetch(source);
             }

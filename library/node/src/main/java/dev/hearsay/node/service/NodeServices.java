@@ -115,6 +115,8 @@ public final class NodeServices implements Services, HandsOver {
                 catalog.memberChanged(about.member().name(), context.entries());
                 if (about.member().name().equals(context.name())) {
                     preference.checkTag();
+                } else if (about instanceof Event.MemberReaped) {
+                    former.onReaped(about.member().name());
                 }
             }
         }
@@ -220,19 +222,19 @@ public final class NodeServices implements Services, HandsOver {
      * {@linkplain FormerCompany knows better}, or the supplier names nobody. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do
      * {@link #instancesWithFailed} and {@link #discover} if they find nothing. Any thread calls this and the supplier.
      *
-     * @param hadFailed tests whether this member had seen one of them fail before its restart
+     * @param wasInDoubt tests whether this member had one of them in {@link Doubt} before its restart
      * @param onCatalog runs on the loop once that state is here
      */
-    public void expectFormerMembers(Supplier<List<String>> names, Predicate<String> hadFailed, Runnable onCatalog) {
-        former.expect(names, hadFailed, onCatalog);
+    public void expectFormerMembers(Supplier<List<String>> names, Predicate<String> wasInDoubt, Runnable onCatalog) {
+        former.expect(names, wasInDoubt, onCatalog);
     }
 
     /** Registers the handler that tells a restarted member whether this one has a catalog. Any thread. */
     public static void answer(FeatureContext context, Requests requests) {
         requests.register(FormerCompany.HAS_CATALOG, request -> {
             NodeServices services = context.started(NodeServices.class);
-            boolean has = context.lifecycle().hasSettled()
-                    && (services == null || services.former.awaited().isEmpty());
+            FormerCompany own = services == null ? new FormerCompany(context) : services.former;
+            boolean has = own.knowsBetter(request.payload());
             return CompletableFuture.completedFuture(new byte[] {(byte) (has ? 1 : 0)});
         });
     }

@@ -80,7 +80,7 @@ class RestartedCatalogTest {
         clusters.await(() -> answers(services(clusters, 0)) && answers(services(clusters, 2)), MINUTE);
     }
 
-    /** Each member remembers the same names, and had seen those fail that begin with "lost". */
+    /** Each member remembers the same names, and had those in doubt that begin with "lost". */
     @ParameterizedTest(name = "{0} members remember {1}")
     @CsvSource({
         "3, old-1 old-2",
@@ -98,6 +98,66 @@ class RestartedCatalogTest {
             join(clusters, i, 0);
         }
         clusters.await(() -> IntStream.range(0, size).allMatch(i -> answers(services(clusters, i))), MINUTE);
+    }
+
+    /** Two members miss the far side, and new ones join them. They answer once those could replace the far side. */
+    @ParameterizedTest(name = "{0} are lost, {1} are new, with a snapshot: {2}")
+    @CsvSource({
+        "3, 1, false, false",
+        "3, 2, false, false",
+        "2, 1, false, false",
+        "3, 1, true, false",
+        "3, 3, false, true",
+        "2, 2, false, true"
+    })
+    void newcomers_know_no_better(int lost, int fresh, boolean restarted, boolean answer) {
+        SimulatedClusters clusters = SimulatedClusters.of(2 + fresh).seed(1).start();
+        for (int i = 0; i < 2; i++) {
+            List<String> names = new ArrayList<>(List.of(clusters.name(1 - i)));
+            IntStream.range(0, lost).forEach(far -> names.add("far-" + far));
+            services(clusters, i).expectFormerMembers(() -> names, name -> name.startsWith("far"), () -> {});
+        }
+        join(clusters, 1, 0);
+        for (int i = 2; i < 2 + fresh; i++) {
+            clusters.run(MINUTE);
+            if (restarted) {
+                services(clusters, i).expectFormerMembers(() -> List.of("n0", "n1"), name -> false, () -> {});
+            }
+            join(clusters, i, 0);
+        }
+        clusters.run(MINUTE);
+        assertEquals(answer, answers(services(clusters, 0)));
+        assertEquals(answer, answers(services(clusters, 1)));
+    }
+
+    @ParameterizedTest(name = "pruned: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_neighbor_that_has_given_up_the_lost_members_knows_better(boolean prune) {
+        SimulatedClusters clusters = SimulatedClusters.of(4).seed(1).start();
+        assertTrue(answers(services(clusters, 1)));
+        join(clusters, 1, 2);
+        join(clusters, 3, 2);
+        clusters.run(MINUTE);
+        clusters.pause(2);
+        clusters.pause(3);
+        clusters.run(MINUTE);
+        for (String name : List.of("n2", "n3")) {
+            var unused = clusters.cluster(1).forceLeave(name, prune);
+        }
+        clusters.run(MINUTE);
+        remember(clusters, 0, List.of("n1", "n2", "n3"));
+        join(clusters, 0, 1);
+        clusters.await(() -> answers(services(clusters, 0)), MINUTE);
+    }
+
+    @Test
+    void a_refusal_names_the_lost_members_first() {
+        NodeServices services = services(SimulatedClusters.of(1).seed(1).start(), 0);
+        services.expectFormerMembers(
+                () -> List.of("a", "b", "c", "d", "e", "lost-1", "lost-2"), name -> name.startsWith("lost"), () -> {});
+        String refusal =
+                assertThrows(CatalogUnknown.class, services::requireCatalog).getMessage();
+        assertTrue(refusal.endsWith("force-leave each: lost-1, lost-2, a, b, c and 2 more"), refusal);
     }
 
     @Test
