@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * cluster may restart with fewer members. On the loop, unless said otherwise.
  */
 final class FormerCompany {
-    /** Names lost members, one per line. The reply is 1 if the receiver {@linkplain #knowsBetter knows better}, else 0. */
+    /** Names lost members, one per line. The reply is 1 if {@link #knowsBetter} holds, otherwise 0. */
     static final RequestType<byte[], byte[]> HAS_CATALOG =
             RequestType.of("hearsay.has-catalog").withTimeout(Duration.ofSeconds(2));
 
@@ -68,7 +68,7 @@ final class FormerCompany {
         context.loop().command(this::seekCatalog);
     }
 
-    /** Returns the members that this one waits for, first those that were in doubt; none if it has a catalog. Any thread. */
+    /** Returns whom this member waits for, first those that were in doubt; none if it has a catalog. Any thread. */
     List<String> awaited() {
         List<String> names = former.get();
         List<String> unlisted = unlisted(names);
@@ -89,7 +89,8 @@ final class FormerCompany {
 
     /**
      * Returns whether this member has a catalog that accounts for the lost members of a request. It must have heard of
-     * one of them, or have founded its cluster on purpose. Otherwise it may know only what the asking side knows. Any thread.
+     * one of them, or have founded its cluster on purpose. Otherwise it may know only what the asking side knows.
+     * Any thread.
      */
     boolean knowsBetter(byte[] request) {
         NodeLifecycle lifecycle = context.lifecycle();
