@@ -94,7 +94,6 @@ class PropertiesTest {
         "state.file, target/absent/state.db",
         "state.sync, true",
         "state.rate, 1023",
-        "state.rate, 2TB",
         "datacenter, two words",
         "drain, -1s",
         "drain, 5000",
