@@ -118,7 +118,8 @@ class TransactionsTest {
         transaction.executeWithoutResult(status -> {
             switch (eviction) {
                 case "own" -> prices(0).evict("guard");
-                case "evict" -> transaction.executeWithoutResult(other -> prices(1).evict("guard"));
+                case "evict" ->
+                    transaction.executeWithoutResult(other -> prices(1).evict("guard"));
                 default -> transaction.executeWithoutResult(other -> prices(1).clear());
             }
             sim.run(ofMillis(50));

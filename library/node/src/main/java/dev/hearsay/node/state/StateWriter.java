@@ -157,8 +157,8 @@ final class StateWriter {
                     .mapToLong(put -> Entry.OVERHEAD_BYTES + put.contentBytes())
                     .sum();
             Call<Void> call = new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise);
-            int sliceBytes = (int)
-                    Math.min(SLICE_BYTES, all.stream().mapToLong(StateWriter::entryBytes).sum());
+            int sliceBytes = (int) Math.min(
+                    SLICE_BYTES, all.stream().mapToLong(StateWriter::entryBytes).sum());
             return context.promises().admitUntil(promise, Entrance.Kind.BULK_WRITE, bytes)
                     && enter(0, sliceBytes, call);
         });
