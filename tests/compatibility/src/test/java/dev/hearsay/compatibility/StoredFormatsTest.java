@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,15 +24,16 @@ class StoredFormatsTest {
 
     /** Each is from the seed of four agents, of which two were killed. */
     @ParameterizedTest
-    @CsvSource({"0.8.0, 0", "0.9.0, 1"})
-    void aSnapshotHasItsFailedMembersAndItsClock(String release, long clock) throws Exception {
+    @CsvSource({"0.8.0, 0, false", "0.9.0, 1, true"})
+    void aSnapshotHasItsFailedMembersAndItsClock(String release, long clock, boolean marksDoubt) throws Exception {
         SnapshotFile file = SnapshotFile.open(copy(release + "/hearsay.snapshot"), false, Thread::new);
         file.close().get(20, TimeUnit.SECONDS);
         SnapshotContent content = file.remembered();
         assertEquals(
                 List.of("n2"),
                 content.alive().stream().map(SnapshotContent.Known::name).toList());
-        assertEquals(List.of("n3", "n4"), file.rememberedFailures());
+        assertEquals(Set.of("n3", "n4"), Set.copyOf(file.rememberedFailures()));
+        assertEquals(marksDoubt ? Set.of("n3", "n4") : Set.of(), file.rememberedDoubts());
         assertEquals(clock, content.clock());
         assertEquals(0, content.ignored());
     }
