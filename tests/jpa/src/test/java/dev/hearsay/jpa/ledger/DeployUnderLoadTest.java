@@ -76,13 +76,17 @@ class DeployUnderLoadTest {
 
     private Void makeDeposits(Deployment deployment, Random random) throws Exception {
         while (!deployed) {
-            List<String> targets = List.copyOf(balanced);
             String account = ACCOUNTS.get(random.nextInt(ACCOUNTS.size()));
-            deployment.deposit(targets.get(random.nextInt(targets.size())), account);
+            deployment.deposit(target(random), account);
             // Fills the cache of any instance.
-            deployment.balance(targets.get(random.nextInt(targets.size())), account);
+            deployment.balance(target(random), account);
         }
         return null;
+    }
+
+    private String target(Random random) {
+        List<String> targets = List.copyOf(balanced);
+        return targets.get(random.nextInt(targets.size()));
     }
 
     private void replace(Deployment deployment, String old, String next) throws Exception {
