@@ -25,7 +25,7 @@ public final class Entrance {
     /** A kind is guaranteed an eighth of the share. */
     private static final int GUARANTEE_DIVISOR = 8;
 
-    /** What a kind may queue during a shutdown before its callers wait. The loop needs a few milliseconds for that much. */
+    /** What writes and commands may queue during a shutdown before their callers wait. That is a few milliseconds of work. */
     private static final long SHUTDOWN_BYTES = 256 << 10;
 
     /** The kinds of calls, each with the heap that one call takes besides its content. */
@@ -81,6 +81,7 @@ public final class Entrance {
     private final Progress ofConfirmations = new Progress();
     private final AtomicLong unconfirmedBytes = new AtomicLong();
     private volatile boolean shuttingDown;
+    private volatile boolean draining;
 
     /** @param pause lets the caller sleep for about a millisecond, or returns false if it must not wait */
     public Entrance(HeapBudget budget, BooleanSupplier pause) {
@@ -167,8 +168,13 @@ public final class Entrance {
         if (kind == Kind.CONFIRMED_WRITE && unconfirmedBytes.get() > budget.maxUnconfirmedBytes() / 4 * 3) {
             return true;
         }
-        boolean delaysShutdown = shuttingDown && (kind == Kind.WRITE || kind == Kind.COMMAND);
-        return bytes[kind.ordinal()].get() > (delaysShutdown ? Math.min(SHUTDOWN_BYTES, shareBytes) : shareBytes);
+        if (shuttingDown && (kind == Kind.WRITE || kind == Kind.COMMAND)) {
+            // All wait until the queue is empty, because Netty reads its sockets only once a second while it has tasks.
+            long queued = bytes[Kind.WRITE.ordinal()].get() + bytes[Kind.COMMAND.ordinal()].get();
+            draining = queued > (draining ? 0 : Math.min(SHUTDOWN_BYTES, shareBytes));
+            return draining;
+        }
+        return bytes[kind.ordinal()].get() > shareBytes;
     }
 
     private void awaitRoom(Kind kind, long counted) {

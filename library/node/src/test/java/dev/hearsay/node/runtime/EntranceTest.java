@@ -125,6 +125,21 @@ class EntranceTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"WRITE", "COMMAND"})
+    void shutdownLetsTheQueueRunEmpty(Kind kind) {
+        pauseWith(() -> {
+            takeWrite();
+            return true;
+        });
+        entrance.onShutdown();
+        assertEquals(13, write(13));
+        assertEquals(0, taken);
+
+        assertTrue(entrance.enter(kind, 0));
+        assertEquals(13, taken);
+    }
+
     @Test
     void oneHugeWriteLeavesRoomForOthers() {
         assertTrue(entrance.enter(Kind.WRITE, 96_000));
