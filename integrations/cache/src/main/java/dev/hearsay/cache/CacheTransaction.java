@@ -9,7 +9,7 @@ import java.util.Set;
  * The caches as one transaction of the source uses them. {@linkplain ClusterCaches#beginTransaction Begin} it before
  * the transaction's first query, and end it after the commit or rollback. Not thread-safe.
  *
- * <p>A transaction may read its own changes, so others get the values that it loads or puts only after its commit. It may
+ * <p>A transaction may read its own changes, so others get the values that it loads only after its commit. It may
  * also read from a snapshot, so a value that it loads is not kept if its key was invalidated after the begin. Its
  * invalidations take effect at once, and again at the end. If the member leaves between a write and the end, the other
  * instances clear their caches.

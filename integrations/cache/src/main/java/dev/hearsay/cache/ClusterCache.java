@@ -152,6 +152,9 @@ public final class ClusterCache<K, V> {
         requireNonNull(value, "value is null");
         if (transaction == null) {
             putUnlessWrittenSince(RecentInvalidations.NO_MARK, key, value);
+        } else if (entries.isClaimed(key, transaction.owner())) {
+            invalidate(key);
+            putIfAbsent(key, value);
         } else {
             invalidate(key);
             beginLoad(key).accept(value);
@@ -162,11 +165,10 @@ public final class ClusterCache<K, V> {
     void putUnlessWrittenSince(long since, K key, V value) {
         long identity = digest.of(key);
         long written = recent.addOwn(new Invalidation(entries.nameDigest(), identity), since, writer);
-        entries.invalidate(key, identity);
+        long current = since == RecentInvalidations.NO_MARK ? since : written;
+        boolean kept = usable() && keepsLoad.getAsBoolean();
+        entries.replace(key, identity, value, () -> kept && !recent.hasSince(current, entries.nameDigest(), identity));
         publish(identity);
-        view(since == RecentInvalidations.NO_MARK ? since : written, null)
-                .beginLoad(key)
-                .accept(value);
     }
 
     /** Removes a key here at once, and on the other instances soon. */

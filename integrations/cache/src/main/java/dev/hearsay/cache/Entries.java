@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,12 +177,35 @@ final class Entries<K, V> {
                 return known;
             }
             fills.increment();
-            return newClaim(key, digest, value, owner, Claim.HELD);
+            return newEntry(key, digest, value, owner, Claim.HELD);
         });
         return rival.get();
     }
 
-    private Entry<V> newClaim(K key, long digest, V value, @Nullable Owner owner, Claim claim) {
+    /** Returns whether that transaction holds a claim on the key. */
+    boolean isClaimed(K key, Owner owner) {
+        Entry<V> entry = values.policy().getIfPresentQuietly(key);
+        return entry != null && entry.owner == owner && entry.claim == Claim.HELD && holds(entry.lease);
+    }
+
+    /**
+     * Invalidates a key and stores its new value in one step, so that no claim finds the key absent in between.
+     *
+     * @param kept tells whether to store the value, once its lease is taken. It must not use this cache
+     */
+    void replace(K key, long digest, V value, BooleanSupplier kept) {
+        values.asMap().compute(key, (same, known) -> {
+            lease(key, digest).revoked = true;
+            Entry<V> entry = newEntry(key, digest, value, null, Claim.NONE);
+            if (!kept.getAsBoolean()) {
+                return null;
+            }
+            fills.increment();
+            return entry;
+        });
+    }
+
+    private Entry<V> newEntry(K key, long digest, V value, @Nullable Owner owner, Claim claim) {
         Entry<V> entry = new Entry<>(lease(key, digest), owner, claim);
         entry.value.complete(value);
         return entry;
@@ -214,7 +238,7 @@ final class Entries<K, V> {
             boolean stays = known == own && holds(own.lease);
             lease(key, digest).revoked = true;
             return stays
-                    ? newClaim(key, digest, own.value.join(), owner, repeated ? Claim.HELD : Claim.RELEASED)
+                    ? newEntry(key, digest, own.value.join(), owner, repeated ? Claim.HELD : Claim.RELEASED)
                     : null;
         });
     }

@@ -11,6 +11,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,30 @@ class ClusterCacheTest {
         assertEquals(2, here.getIfPresent(second));
         assertNull(there.getIfPresent(first));
         assertEquals(0, app.rows(1).getIfPresent(1));
+    }
+
+    @Test
+    void putIfAbsent_never_wins_a_key_whose_value_is_being_replaced() {
+        rows.put(1, 0);
+        AtomicBoolean replacing = new AtomicBoolean(true);
+        CompletableFuture<Integer> wins = CompletableFuture.supplyAsync(
+                () -> {
+                    int count = 0;
+                    while (replacing.get()) {
+                        count += rows.putIfAbsent(1, -1) == null ? 1 : 0;
+                    }
+                    return count;
+                },
+                task -> new Thread(task).start());
+        try {
+            for (int value = 1; value <= 50_000; value++) {
+                rows.put(1, value);
+            }
+        } finally {
+            replacing.set(false);
+        }
+        assertEquals(0, wins.join());
+        assertEquals(50_000, rows.getIfPresent(1));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -127,6 +128,25 @@ class TransactionsTest {
         });
         sim.run(ofMillis(50));
         assertEquals(1, prices(0).get("guard", Integer.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"commit,2", "rollback,", "evict here,", "evict there,"})
+    void theWinnerOfPutIfAbsentCanReplaceItsValue(String then, Integer kept) {
+        transaction.executeWithoutResult(status -> {
+            assertTrue(wins());
+            prices(0).put("guard", 2);
+            assertFalse(rivalWins());
+            switch (then) {
+                case "rollback" -> status.setRollbackOnly();
+                case "evict here" -> prices(0).evict("guard");
+                case "evict there" ->
+                    transaction.executeWithoutResult(other -> prices(1).evict("guard"));
+                default -> {}
+            }
+        });
+        sim.run(ofMillis(50));
+        assertEquals(kept, prices(0).get("guard", Integer.class));
     }
 
     /** The eviction is repeated at the end, and would drop the value of an earlier winner. */
