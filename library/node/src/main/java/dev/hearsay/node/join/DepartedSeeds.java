@@ -28,7 +28,9 @@ final class DepartedSeeds {
     private final Prng random;
     private final BiConsumer<String, Consumer<List<SeedOutcome>>> join;
     private final BooleanSupplier noSeedRuns;
-    private final Set<String> retried = new TreeSet<>();
+
+    /** The seeds whose next attempt is scheduled. An attempt under way does not count, as it may hang until its timeout. */
+    private final Set<String> scheduled = new TreeSet<>();
 
     /** The function joins through one seed, and reports no outcome if that is no seed any more. */
     DepartedSeeds(
@@ -48,30 +50,33 @@ final class DepartedSeeds {
         boolean wasLastSeed =
                 lastRound.stream().anyMatch(each -> each.result().address().equals(text)) && noSeedRuns.getAsBoolean();
         for (SeedOutcome outcome : lastRound) {
-            if ((wasLastSeed || outcome.result().address().equals(text))
-                    && retried.add(outcome.result().seed())) {
-                retry(outcome.result().seed(), text, loop.nanoTime());
+            if (wasLastSeed || outcome.result().address().equals(text)) {
+                schedule(outcome.result().seed(), text, loop.nanoTime());
             }
         }
     }
 
+    private void schedule(String seed, String address, long since) {
+        if (scheduled.add(seed)) {
+            long mean = PACE_NANOS * Math.max(1, loop.snapshot().live());
+            loop.schedule(
+                    () -> retry(seed, address, since), PACE_NANOS + random.delayBelow(2 * (mean - PACE_NANOS) + 1));
+        }
+    }
+
     private void retry(String seed, String address, long since) {
-        long mean = PACE_NANOS * Math.max(1, loop.snapshot().live());
-        loop.schedule(
-                () -> join.accept(seed, outcomes -> {
-                    boolean missing = outcomes.stream()
-                            .anyMatch(each -> (each.tried() || each.kind().unanswered())
-                                    && each.result().address().equals(address));
-                    boolean absent = !outcomes.isEmpty()
-                            && outcomes.stream()
-                                    .allMatch(each -> each.kind().unanswered()
-                                            || each.kind().refused());
-                    if ((missing && loop.nanoTime() - since < WINDOW_NANOS) || (absent && noSeedRuns.getAsBoolean())) {
-                        retry(seed, address, since);
-                    } else {
-                        retried.remove(seed);
-                    }
-                }),
-                PACE_NANOS + random.delayBelow(2 * (mean - PACE_NANOS) + 1));
+        scheduled.remove(seed);
+        join.accept(seed, outcomes -> {
+            boolean missing = outcomes.stream()
+                    .anyMatch(each -> (each.tried() || each.kind().unanswered())
+                            && each.result().address().equals(address));
+            boolean absent = !outcomes.isEmpty()
+                    && outcomes.stream()
+                            .allMatch(each ->
+                                    each.kind().unanswered() || each.kind().refused());
+            if ((missing && loop.nanoTime() - since < WINDOW_NANOS) || (absent && noSeedRuns.getAsBoolean())) {
+                schedule(seed, address, since);
+            }
+        });
     }
 }

@@ -78,6 +78,28 @@ class SecondClusterTest {
         }
     }
 
+    /** The other member is still waiting for an answer to the retry that it began during the outage. */
+    @Test
+    void soleSeedThatRestartsJustAfterAnOutageIsFoundAgain() {
+        for (int seed = 1; seed <= 20; seed++) {
+            clusters = SimulatedClusters.of(2).seed(seed).bootstrapWaits().start();
+            start(Setup.DEFAULTS, "n0", 0, 1);
+            clusters.run(ofSeconds(10));
+            order(OLD_ORDERS, 0, 1);
+
+            var report = clusters.isolate(0).cluster(0).shutdown();
+            clusters.run(ofMillis(10_000 + 200L * seed)).heal();
+            assertFalse(clusters.await(report, MINUTE).lostData());
+            clusters.run(ofMillis(10)).exit(0);
+            clusters.run(ofMillis(100)).restart(0);
+            start(Setup.DEFAULTS, "n0", 0);
+            clusters.await(clusters.cluster(0).ready(), MINUTE);
+
+            assertEquals(2, clusters.cluster(0).members().size(), "seed " + seed);
+            assertOrders(OLD_ORDERS, 0, 1);
+        }
+    }
+
     @Test
     void lastMemberWaitsOnlyBrieflyForASilentSeed() {
         clusters = SimulatedClusters.of(2).seed(1).start().powerOff(1);
