@@ -177,7 +177,9 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();
-        snapshot.connect(feature(NodeLifecycle.class), feature(NodePresence.class));
+        if (resources.settings().delegate == null) {
+            snapshot.connect(feature(NodeLifecycle.class), feature(NodePresence.class));
+        }
         snapshot.rejoin(this, loop, resources.settings().config);
     }
 

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.HearsayFailure;
@@ -21,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A pool of applications on bare memberlist: metadata, user messages in all three ways, state in push/pulls. */
 class MemberlistOverSocketsTest {
@@ -55,6 +59,20 @@ class MemberlistOverSocketsTest {
         public void onRemoteState(MemberlistCluster cluster, byte[] remote, boolean join) {
             states.add(new String(remote, StandardCharsets.UTF_8) + (join ? " (join)" : ""));
         }
+    }
+
+    @Test
+    void no_task_of_the_event_loop_fails_at_a_start() throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger("io.netty.util.concurrent.AbstractEventExecutor");
+        ListAppender<ILoggingEvent> failures = new ListAppender<>();
+        failures.start();
+        logger.addAppender(failures);
+        try {
+            start("a", new Recorder("")).meta(Bytes.of(bytes("started"))).get(20, TimeUnit.SECONDS);
+        } finally {
+            logger.detachAppender(failures);
+        }
+        assertEquals(List.of(), failures.list);
     }
 
     @Test
