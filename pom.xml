@@ -37,18 +37,19 @@
     <module>library/api</module>
     <module>library/node</module>
     <module>library/net</module>
-    <module>library/gossipsub</module>
+    <module>extras/gossipsub</module>
     <module>integrations/spring-boot-starter</module>
     <module>simulator/sim</module>
-    <module>simulator/gossipsub</module>
+    <module>extras/gossipsub-sim</module>
     <module>simulator/epidemic</module>
-    <module>library/learning</module>
+    <module>extras/learning</module>
     <module>simulator/lab</module>
     <module>integrations/cache</module>
     <module>simulator/experiment</module>
     <module>simulator/spark</module>
     <module>agent/web</module>
     <module>agent/server</module>
+    <module>agent/assistants</module>
     <module>agent/cli</module>
     <module>deploy/packaging</module>
     <module>examples/embedded</module>
@@ -281,6 +282,11 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-agent-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-agent-assistants</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -582,29 +588,16 @@
               <sourceFileInclude>dev/hearsay/core/Bytes.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/Config.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/ConfigBuilder.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/Counters.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/Event.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/Health.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/HeartbeatConfig.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/Message.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/Node.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/Reach.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/SerfConfig.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/StreamFailure.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/StreamMessage.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/Suspected.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/Versions.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/Vitals.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/coordinate/Coordinate.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/coordinate/package-info.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/membership/Member.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/membership/MemberState.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/membership/MemberTable.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/membership/package-info.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/package-info.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/state/StateConfig.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/state/StateOverrun.java</sourceFileInclude>
-              <sourceFileInclude>dev/hearsay/core/state/StateVitals.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/core/state/package-info.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/gossipsub/*.java</sourceFileInclude>
               <sourceFileInclude>dev/hearsay/gossipsub/testing/*.java</sourceFileInclude>
@@ -627,12 +620,20 @@
             </sourceFileIncludes>
             <sourceFileExcludes>
               <sourceFileExclude>dev/hearsay/cache/Moment.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/gossipsub/DropReason.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/Adversary.java</sourceFileExclude>
               <sourceFileExclude>dev/hearsay/sim/Agreement.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/Codec.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/Command.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/Damage.java</sourceFileExclude>
               <sourceFileExclude>dev/hearsay/sim/FrameHash.java</sourceFileExclude>
               <sourceFileExclude>dev/hearsay/sim/Invariants.java</sourceFileExclude>
               <sourceFileExclude>dev/hearsay/sim/TcpModel.java</sourceFileExclude>
-              <sourceFileExclude>dev/hearsay/sim/rumor/EverybodyTable.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/WireCodec.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/cluster/StoreCopy.java</sourceFileExclude>
               <sourceFileExclude>dev/hearsay/sim/cluster/VirtualFuture.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/rumor/EverybodyTable.java</sourceFileExclude>
+              <sourceFileExclude>dev/hearsay/sim/rumor/RumorRun.java</sourceFileExclude>
             </sourceFileExcludes>
             <!-- Where the tool finds the classes that are left out. -->
             <additionalOptions>

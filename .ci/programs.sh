@@ -8,8 +8,10 @@ network=(ip nft curl dig haproxy nginx openssl redis-server)
 surroundings=(tini faketime gradle strace systemd-notify)
 # For shell scripts, the alert rules (conda-forge's Prometheus lacks promtool), and the model of leases.
 checkers=(shellcheck promtool spin gcc)
+# For building the container image.
+image=(mmdebstrap umoci)
 # Debian 12 determines their versions. Its archive drops a build after a security update, so an exact pin would break.
-from_debian=("${real_peers[@]}" "${browser[@]}" "${network[@]}" "${surroundings[@]}" "${checkers[@]}")
+from_debian=("${real_peers[@]}" "${browser[@]}" "${network[@]}" "${surroundings[@]}" "${checkers[@]}" "${image[@]}")
 
 # Debian has no Helm, Consul, Traefik, Nomad or Kubo, builds Prometheus without consul_sd_configs, and its Node.js is too old for MCP's
 # conformance suite.

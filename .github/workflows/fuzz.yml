@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The system tests build earlier releases from their commits.
+          # The system tests build the last release from its commit.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:

@@ -1,4 +1,4 @@
-# Publishes the release that a tag names. CONTRIBUTING.md lists the settings and secrets.
+# Publishes the release that a tag names. RELEASING.md lists the settings and secrets.
 # Maven Central never takes a version back, so the packages, the image and the chart are built and checked first.
 name: Release
 
@@ -39,7 +39,7 @@ jobs:
             [[ $version != *-SNAPSHOT ]] || fail "The version $version is a snapshot. Set <revision> in pom.xml."
             [ "$GITHUB_REF_NAME" = "v$version" ] || fail "The tag is $GITHUB_REF_NAME, but pom.xml has the version $version."
             grep -qxF "version: $version" deploy/helm/hearsay/Chart.yaml || fail "Set the version $version in Chart.yaml."
-            if grep -qF "## $version (unreleased)" CHANGELOG.md; then fail "CHANGELOG.md calls $version unreleased."; fi
+            if grep -qx "## Unreleased" CHANGELOG.md; then fail "CHANGELOG.md still has the heading Unreleased. Replace it with $version."; fi
           fi
           deploy/set-owner --check --repository="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
           echo "version=${version%-SNAPSHOT}" >>"$GITHUB_OUTPUT"

@@ -93,7 +93,6 @@
           <include>docs/**/*.md</include>
           <include>docs/**/*.svg</include>
           <include>docs/**/*.png</include>
-          <include>docs/redirects.txt</include>
           <include>examples/*/*.md</include>
           <include>examples/*/*.py</include>
           <include>examples/*/*.yaml</include>

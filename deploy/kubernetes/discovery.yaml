@@ -94,7 +94,7 @@ spec:
         app.kubernetes.io/instance: "hearsay"
         app.kubernetes.io/version: "0.9.0"
     spec:
-      # Covers the drain, the leave's budget (35s), and the end of the process.
+      # Covers -shutdown-timeout and the end of the process.
       terminationGracePeriodSeconds: 45
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -114,13 +114,13 @@ spec:
             - -environment
             - -probe-addr=0.0.0.0:7475
             - -leave-on-terminate
-            - -leave-budget=35s
+            - -shutdown-timeout=40s
             - -drain=5s
             - -services-file=/data/services
             - -rotated-keys-file=/data/keys
             - -bootstrap=majority
             - -consul-addr=0.0.0.0:8500
-            - -http-token-file=/run/hearsay/token
+            - -token-file=/run/hearsay/token
             - -dns-addr=0.0.0.0:8600
           env:
             - name: POD_NAMESPACE
@@ -137,6 +137,8 @@ spec:
               value: "$(POD_NAMESPACE)/hearsay"
             - name: HEARSAY_ENCRYPT
               valueFrom: {secretKeyRef: {name: "hearsay", key: key}}
+            - name: HEARSAY_TOKEN_FILE
+              value: /run/hearsay/token
             - name: HEARSAY_OPTS
               value: "-XX:MaxRAMPercentage=70"
           ports:

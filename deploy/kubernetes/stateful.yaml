@@ -77,7 +77,7 @@ spec:
         app.kubernetes.io/instance: "hearsay"
         app.kubernetes.io/version: "0.9.0"
     spec:
-      # Covers the drain, the leave's budget (35s), and the end of the process.
+      # Covers -shutdown-timeout and the end of the process.
       terminationGracePeriodSeconds: 45
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -97,7 +97,7 @@ spec:
             - -environment
             - -probe-addr=0.0.0.0:7475
             - -leave-on-terminate
-            - -leave-budget=35s
+            - -shutdown-timeout=40s
             - -drain=5s
             - -services-file=/data/services
             - -rotated-keys-file=/data/keys

@@ -98,7 +98,7 @@
                 <argument>leave_on_terminate=true</argument>
                 <argument>rejoin_after_leave=true</argument>
                 <!-- systemd kills a service that has not stopped after 90 s. -->
-                <argument>leave_budget=80s</argument>
+                <argument>shutdown_timeout=80s</argument>
               </arguments>
             </configuration>
           </execution>

@@ -68,14 +68,14 @@ groups:
           summary: "The members of {{ $labels.job }} disagree on how many are alive"
           description: "The network is split, or a member has not joined."
 
-      # This also finds a split into equal halves. Members that were replaced do not count.
+      # This also finds a split into equal halves. Members that a complete list of seeds has dropped do not count.
       - alert: HearsayMemberFailed
         expr: max by (job) (hearsay_members{status="failed"} unless ignoring (status) hearsay_members_missing == 0) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} has failed members: {{ $value }}"
-          description: "Restart them, or run `hearsay force-leave NAME` if they are gone for good."
+          description: "Check the network first: they may be running beyond a split. If their processes have stopped, restart them, or run `hearsay force-leave NAME`."
 
       - alert: HearsayFalseSuspicions
         expr: increase(hearsay_refutations_total[15m]) > 5

@@ -27,7 +27,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.hearsay.core</Automatic-Module-Name>
-              <Public-Packages>dev.hearsay.core,dev.hearsay.core.coordinate,dev.hearsay.core.membership,dev.hearsay.core.state</Public-Packages>
+              <Public-Packages>dev.hearsay.core,dev.hearsay.core.coordinate,dev.hearsay.core.state</Public-Packages>
             </manifestEntries>
           </archive>
         </configuration>

@@ -78,6 +78,11 @@
       <artifactId>netty-transport-classes-epoll</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Only its reader of text files, for the node's UnicodeText. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

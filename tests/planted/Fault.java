@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** A patch with its header, which {@code run --help} describes. An absent field is empty. */
 record Fault(Path patch, String promise, Pattern expected, String test, String first, List<String> files) {
-    private static final Pattern PRODUCT = Pattern.compile("(library|integrations|agent)/.*/src/main/java/.*");
+    private static final Pattern PRODUCT = Pattern.compile("(library|integrations|extras|agent)/.*/src/main/java/.*");
 
     static Fault read(Path patch) throws IOException {
         List<String> lines = Files.readAllLines(patch);

@@ -54,8 +54,7 @@ def locate(build: str) -> Path:
         if not (folder / "built").exists():
             print(f"building {name} in {folder}", file=sys.stderr)
             run("sh", "-ec", 'git archive "$0" | tar x -C "$1"', commit, folder, cwd=ROOT)
-            # The last option turns Error Prone off in releases up to 0.4.
-            run(*PACKAGE, "-Dspotless.check.skip", "-Dcompiler.checks=-g", cwd=folder, timeout=1800)
+            run(*PACKAGE, "-Dspotless.check.skip", cwd=folder, timeout=1800)
             (folder / "built").touch()
     return folder
 
@@ -73,15 +72,7 @@ class Build:
                 f"{self.archives[0] if tarballs else f'The tarball of {self.source}'} is missing. Run: {' '.join(PACKAGE)}"
             )
         self.tarball = max(tarballs, key=os.path.getmtime)
-        # Releases before 0.5 promise less about a member that joins or leaves.
-        self.legacy = bool(re.match(r"hearsay-0\.[0-4]\.", self.tarball.name))
-        self.before_0_6 = bool(re.match(r"hearsay-0\.[0-5]\.", self.tarball.name))
-        self.before_0_7 = bool(re.match(r"hearsay-0\.[0-6]\.", self.tarball.name))
-        self.before_0_8 = bool(re.match(r"hearsay-0\.[0-7]\.", self.tarball.name))
-        self.state_format = 1 if self.before_0_7 else 2
-        folders = ["", "before-0.6" if self.before_0_6 else "current", "before-0.7" if self.before_0_7 else "since-0.7"]
-        folders += [] if self.before_0_8 else ["since-0.8"]
-        self.applications = sorted(file for each in folders for file in (HERE / "applications" / each).glob("*.java"))
+        self.applications = sorted((HERE / "applications").glob("*.java"))
         inputs = [self.tarball, *self.archives, *self.applications, Path(__file__), JDK / "release"]
         digest = hashlib.sha256(b"".join(file.read_bytes() for file in inputs)).hexdigest()
         self.home = ROOT / "target/system-builds" / digest[:12]

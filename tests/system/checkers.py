@@ -33,7 +33,6 @@ class Process:
     program: str
     leaves: bool  # An agent may announce a restart instead.
     store: bool
-    legacy: bool  # Of an earlier release, before 0.5.
     ready: float = math.inf
     resumed: float = -math.inf
     stop: Event = field(default_factory=dict)
@@ -78,7 +77,7 @@ class Context:
 
     def on_start(self, event: Event) -> None:
         self.processes[event["process"]] = Process(
-            event["name"], event["program"], event["leaves"], event["store"], event["legacy"]
+            event["name"], event["program"], event["leaves"], event["store"]
         )
 
     def on_ready(self, event: Event) -> None:
@@ -107,9 +106,7 @@ class Context:
 
     def excuse_since(self, time: float) -> str:
         """Why members may have been out of reach between that time and the present."""
-        if time < self.disturbed_until:
-            return "fault"
-        return "release before 0.5" if any(p.legacy and time < p.exited for p in self.processes.values()) else ""
+        return "fault" if time < self.disturbed_until else ""
 
     def on_exit(self, event: Event) -> None:
         self.of(event).exited = event["at"]
@@ -144,11 +141,7 @@ class Context:
 
     def excuse_for_loss(self, write: Event) -> str:
         writer = self.of(write)
-        if writer.killed and not writer.store:
-            return "killed without a store"
-        if writer.legacy and writer.stop and write["at"] > writer.stop["at"]:
-            return "leave before 0.5"
-        return ""
+        return "killed without a store" if writer.killed and not writer.store else ""
 
 
 class Checker:
@@ -197,19 +190,16 @@ class Processes(Checker):
             code = 143 if process.application else 0 if process.leaves else 1
             self.require(event["code"] == code, f"the exit code after TERM is not {code}", event)
             in_time = event["at"] - process.stop["at"] <= GRACE_PERIOD
-            self.require(in_time, f"a process has outlived TERM by {GRACE_PERIOD} s", event, excuse=self.excuse(event))
+            self.require(in_time, f"a process has outlived TERM by {GRACE_PERIOD} s", event)
 
     def on_log(self, event: Event) -> None:
-        self.require(not event["errors"], "a process has logged an error", event, excuse=self.excuse(event))
+        self.require(not event["errors"], "a process has logged an error", event)
 
     def on_damaged(self, event: Event) -> None:
         self.require(False, "a payload has arrived damaged", event)
 
     def on_stuck(self, event: Event) -> None:
         self.require(False, "the operator could not go on", event)
-
-    def excuse(self, event: Event) -> str:
-        return "release before 0.5" if self.context.of(event).legacy else ""
 
 
 class Success(Checker):
@@ -226,8 +216,6 @@ class Success(Checker):
             excuse = "the process stops"
         elif operation["status"] is None and operation["began"] < self.context.of(operation).resumed:
             excuse = "paused"
-        elif self.context.of(operation).legacy:
-            excuse = "release before 0.5"
         self.require(
             operation["outcome"] == "ok", f"an operation has failed: {operation['type']}", operation, excuse=excuse
         )
@@ -358,7 +346,6 @@ class Readiness(Checker):
                 "a ready member lacks the pool's state",
                 excerpt(audit, "map", read["key"]),
                 read,
-                excuse="release before 0.5" if self.context.of(read).legacy else "",
             )
 
 
@@ -386,7 +373,7 @@ class Watches(Checker):
             due = self.due(audit["bank"], view)
             for key in {**due, **view["heard"]}:
                 current = matches(view["heard"].get(key), view["map"].get(key))
-                if not current and not self.context.processes[process].legacy:
+                if not current:
                     proof = [due.get(key, {}), excerpt(audit, "map", key), excerpt(audit, "heard", key)]
                     yield f"the watcher at {process} has missed a change", proof
 
@@ -422,7 +409,6 @@ class Services(Checker):
                 "a look-up returns an instance that was gone",
                 excerpt(audit, "service"),
                 lookup,
-                excuse="release before 0.5" if self.context.of(lookup).legacy else "",
             )
 
     def unsettled(self, audit: Event) -> Iterator[Violation]:
@@ -470,8 +456,6 @@ class Requests(Checker):
     def excuse(self, call: Event, run: Event) -> str:
         if self.context.of(call).stop:
             return "the caller stops"
-        if self.context.of(call).legacy or self.context.of(run).legacy:
-            return "release before 0.5"
         return "fault" if call["began"] < self.context.disturbed_until else ""
 
     def unsettled(self, audit: Event) -> Iterator[Violation]:
@@ -557,12 +541,12 @@ class Partitions(Checker):
 
     def on_acquired(self, event: Event) -> None:
         others = self.holders(event["partition"])
-        self.require(not others, "a partition has two holders", *others, event, excuse=self.excuse(event, *others))
+        self.require(not others, "a partition has two holders", *others, event, excuse=self.excuse())
         self.acquired[event["partition"]][event["process"]] = event
         written_off = self.written_off.pop(event["partition"], "")
         if last := self.last.get(event["partition"]):
             kept = last["type"] == "released" and event["state"] == last["state"]
-            excuse = "" if kept else self.excuse(event, last) or written_off
+            excuse = "" if kept else self.excuse() or written_off
             self.require(kept, "a partition has lost its state", last, event, excuse=excuse)
         self.last[event["partition"]] = event
         if self.context.of(event).killed:
@@ -589,9 +573,7 @@ class Partitions(Checker):
         if "partition" in run:
             self.require(run["process"] in self.acquired[run["partition"]], "a request ran at no holder", run)
 
-    def excuse(self, *events: Event) -> str:
-        if any(self.context.of(event).legacy for event in events):
-            return "release before 0.5"
+    def excuse(self) -> str:
         if self.context.outage >= FAILOVER_DELAY:
             return "long outage"
         return "no seed runs" if self.context.fault["name"] in COLD_STARTS else ""

@@ -110,10 +110,8 @@ def upgrade(pool: Pool) -> None:
 
 
 def downgrade(pool: Pool) -> None:
-    """Follows docs/migrate/upgrading.md: a release that cannot read the state file gets the state from other members."""
     assert pool.earlier
-    keeps_file = pool.setup.stores and pool.earlier.state_format == pool.build.state_format
-    roll(pool, Revision(pool.earlier, pool.secrets), new_names=pool.setup.lone and not keeps_file)
+    roll(pool, Revision(pool.earlier, pool.secrets), new_names=pool.setup.lone and not pool.setup.stores)
 
 
 BY_NAME: dict[str, Fault] = {
@@ -252,8 +250,6 @@ def roll(pool: Pool, revision: Revision, new_names: bool, outage: bool = False) 
             overlap = Overlap(pool, old, new)
         if new == old:
             stop(old)
-            if pool.setup.stores and revision.build.state_format < old.revision.build.state_format:
-                (old.disk / "state").replace(old.disk / "state.newer")
         if overlap:
             overlap.before_start(new)
         pool.start(new, revision)

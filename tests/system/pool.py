@@ -20,8 +20,7 @@ from values import MAX_STATE
 
 # The error level of the agent and of Logback, an uncaught exception, and a JVM's own errors.
 LOGGED_ERROR = re.compile(r"\[ERR\]| ERROR |^Exception in thread|java\.lang\.\w+Error\b")
-# Hearsay's default, and the number for releases before 0.6, which can lose states in a long handover.
-DEFAULT_PARTITIONS, FEW_PARTITIONS = 1024, 16
+PARTITIONS = 1024  # Hearsay's default.
 
 
 @dataclass(frozen=True)
@@ -76,7 +75,6 @@ class Pool:
         self.folder, self.setup, self.build, self.earlier, self.random = folder, setup, build, earlier, chance
         self.history = History(folder / "history.jsonl")
         self.workload = Workload(self.history, large=not setup.soak)
-        self.partitions = DEFAULT_PARTITIONS
         self.numbers = itertools.count(1)
         self.members: list[Member] = []
         for kind in ("agent",) * setup.agents + setup.applications:
@@ -131,7 +129,6 @@ class Pool:
             program=member.kind,
             leaves="-leave-on-terminate=false" not in command,
             store=self.setup.stores,
-            legacy=revision.build.legacy and revision.build != self.build,
         )
         with open(self.folder / f"{member.id}.log", "w") as log:
             print(*command, variables, file=log, flush=True)
@@ -164,15 +161,10 @@ class Pool:
 
     def application_properties(self, revision: Revision) -> list[str]:
         largest = MAX_STATE // 16 if self.workload.large else 0
-        late = revision.build.before_0_6 and revision.build != self.build
-        jobs = "late" if revision.build.before_0_8 and revision.build != self.build else "early"
-        count = [] if self.partitions == DEFAULT_PARTITIONS else [f"-Dpartitions={self.partitions}"]
         return [
-            f"-DsubscribesLate={late}",
-            f"-Djobs={jobs}",
+            "-Djobs=true",
             f"-DslowDatabase={self.setup.slow_database}",
             f"-DstateBytes={largest}",
-            *count,
         ]
 
     def plain_command(self, revision: Revision) -> list[str]:

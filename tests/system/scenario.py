@@ -14,6 +14,9 @@ from pathlib import Path
 import builds
 from hosts import PATIENCE, Failure, Host, Http, enter_sandbox, wait_until
 
+# The gossip key of the scenarios. It is public, and applications/Routes.java has it too.
+KEY = "AAECAwQFBgcICQoLDA0ODw=="
+
 # Takes the build, a folder for logs and the number of repetitions. Returns a summary, or raises Failure.
 Scenario = Callable[[builds.Build, Path, int], str]
 

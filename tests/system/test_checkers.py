@@ -33,7 +33,7 @@ def kill(process: str) -> Event:
 def start(name: str) -> Event:
     program = {"app": "plain", "app2": "plain", "spring": "spring"}.get(name, "agent")
     return event(
-        "start", name, name=name, program=program, leaves=name != "stored", store=name == "stored", legacy=name == "old"
+        "start", name, name=name, program=program, leaves=name != "stored", store=name == "stored"
     )
 
 
@@ -59,7 +59,7 @@ SHORT_OUTAGE = event("outage", seconds=8)
 def judged(*events: Event) -> Judge:
     """Events are two seconds apart."""
     judge = Judge()
-    names = ["a", "b", "stored", *({"old"} & {each["process"] for each in events})]
+    names = ["a", "b", "stored"]
     history = [event("setup", partitions=1), *map(start, names), event("fault", name="terminate"), *events]
     judge.read({"began": 2 * i, "at": 2 * i + 0.5, **each} for i, each in enumerate(history))
     return judge
@@ -87,10 +87,9 @@ class CheckersTest(unittest.TestCase):
         self.expect("Maps", put("stored"), kill("stored"), audit())
         self.expect("Maps", put("b"), audit(map={"k": "1"}), kill("b"), audit())
 
-    def test_legacy_release_excuses_only_its_own_leave(self) -> None:
-        self.expect("", term("old"), put("old"), audit())
-        self.expect("Maps", put("old"), term("old"), audit())
-        self.expect("Maps", term("old"), term("b"), put("b"), audit())
+    def test_leave_excuses_no_loss(self) -> None:
+        self.expect("Maps", term("b"), put("b"), audit())
+        self.expect("Maps", put("b"), term("b"), audit())
 
     def test_views_must_be_current(self) -> None:
         self.expect("Members", audit(alive=["a", "b"]))

@@ -14,6 +14,7 @@ image:
 imagePullSecrets: []
 
 encrypt:
+  # With false and without TLS, anyone who reaches a pod can join the cluster.
   enabled: true
   # A secret whose entry "key" has the output of "hearsay keygen". Default: the workload's name.
   existingSecret: ""
@@ -30,7 +31,7 @@ tls:
   peers: []
   # Serves Consul's API and the agent's own with the same certificate. Probes and metrics stay plain.
   https: false
-# A secret whose entry "access" has named tokens for HTTP.
+# A secret whose entry "access" has named tokens. Without consul.enabled, it also needs the entry "token": an admin token for commands in the pods.
 accessSecret: ""
 # Keeps clusters apart when a pod's address is reused. A template. Use "" in a pool with Serf's agents.
 label: "$(POD_NAMESPACE)/{{ .Release.Name }}"
@@ -64,7 +65,7 @@ persistence:
   # Default: the cluster's default class.
   storageClass: ""
 
-# How long a pod keeps answering after TERM. Its grace period is 40 seconds longer.
+# How long a pod keeps answering after TERM. Its grace period is 40 seconds longer, and at least twice as long.
 drainSeconds: 5
 # A pod that finds no cluster is ready after join_wait, 15s. This pause gives slow DNS more time before a rollout continues.
 minReadySeconds: 10

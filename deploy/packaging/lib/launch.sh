@@ -49,7 +49,8 @@ find_java() {
 # it all works, slower. The first run lists the classes, the second archives them: older Javas cannot do it in one for all.
 make_archive() {
     _hs_new=$_hs_archives/.new.$$
-    if "$_hs_java" -Xshare:off -XX:DumpLoadedClassList="$_hs_new.classes" -XX:+UseSerialGC -jar "$_hs_jar" "warm-up$_hs_kind" &&
+    # The warm-up runs a cluster of its own, which the user's secrets do not fit.
+    if env -u HEARSAY_ENCRYPT -u HEARSAY_TOKEN_FILE -u SERF_RPC_AUTH "$_hs_java" -Xshare:off -XX:DumpLoadedClassList="$_hs_new.classes" -XX:+UseSerialGC -jar "$_hs_jar" "warm-up$_hs_kind" &&
         dump_archive "$_hs_archive"; then
         # An agent uses most of the classes, so it gains if they are linked ahead of time. A short command loses.
         # -XX:AOTCache links them too, but up to Java 25.0.3 it runs the old code after the jar has changed.

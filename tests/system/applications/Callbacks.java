@@ -1,7 +1,6 @@
 package system;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Pool;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.Request;
@@ -10,7 +9,6 @@ import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,11 +22,8 @@ final class Callbacks {
     static final boolean SLOW_DATABASE = Boolean.getBoolean("slowDatabase");
 
     private static final int SLOW_PARTITIONS = 16;
-    /** Whether the Spring application subscribes only once it has joined, as it does with a release before 0.6. */
-    private static final boolean SUBSCRIBES_LATE = Boolean.getBoolean("subscribesLate");
 
-    /** When the jobs start: {@code early} as in the manual, or {@code late}, after the join, as Spring needs with 0.7. */
-    private static final String JOBS = System.getProperty("jobs", "never");
+    private static final boolean JOBS = Boolean.getBoolean("jobs");
 
     /** The least size of the next state that is released, in bytes. */
     static final AtomicInteger NEXT_STATE = new AtomicInteger();
@@ -45,8 +40,10 @@ final class Callbacks {
     }
 
     static Partitions partitions(Cluster cluster) {
-        Partitions.Builder builder = Release.partitions(cluster);
-        Optional.ofNullable(Integer.getInteger("partitions")).ifPresent(builder::count);
+        Partitions.Builder builder = cluster.partitions();
+        if (SLOW_DATABASE) {
+            builder.concurrency(32);
+        }
         return builder.amongService(SERVICE)
                 .onAcquire(Callbacks::acquire)
                 .onRelease(Callbacks::release)
@@ -88,23 +85,14 @@ final class Callbacks {
         }
     }
 
-    static void beforeJoin(Cluster cluster) {
-        if (!SUBSCRIBES_LATE) {
-            subscribe(cluster);
-        }
-        if (JOBS.equals("early")) {
-            Jobs.start(Leases.of(cluster));
+    static void subscribeAndStartJobs(Cluster cluster) {
+        subscribe(cluster);
+        if (JOBS) {
+            Jobs.start(cluster.leases());
         }
     }
 
-    /** For the plain application, which has joined when {@code open()} returns. */
-    static void startJobs(Cluster cluster) {
-        if (!JOBS.equals("never")) {
-            Jobs.start(Leases.of(cluster));
-        }
-    }
-
-    static void subscribe(Cluster cluster) {
+    private static void subscribe(Cluster cluster) {
         cluster.topic("news").subscribe(new TopicListener<>() {
             @Override
             public void onMessage(TopicMessage<byte[]> message) {
@@ -123,18 +111,12 @@ final class Callbacks {
         });
     }
 
-    /** Returns false if the process is stopped before it has joined. */
-    static boolean awaitJoin(Cluster cluster) {
+    /** Returns false if the process is stopped before it is ready. */
+    static boolean awaitReady(Cluster cluster) {
         try {
-            Pool.of(cluster).joined().join();
+            cluster.ready().join();
         } catch (CompletionException closed) {
             return false;
-        }
-        if (SUBSCRIBES_LATE) {
-            subscribe(cluster);
-        }
-        if (JOBS.equals("late")) {
-            Jobs.start(Leases.of(cluster));
         }
         return true;
     }

@@ -6,7 +6,6 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.TlsConfig;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.service.Service;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,19 +21,18 @@ public final class PlainService {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.INFO);
         Cluster cluster;
         try {
-            cluster = Release.open(configure());
+            cluster = configure().open();
         } catch (HearsayException neverReady) {
             // An operator stops such a process. The checkers notice one that ends by itself.
             System.out.println(neverReady.getMessage());
             return;
         }
         cluster.onRequest("echo", Callbacks::echo);
-        Callbacks.subscribe(cluster);
-        Callbacks.startJobs(cluster);
+        Callbacks.subscribeAndStartJobs(cluster);
         Routes routes = new Routes(cluster, Callbacks.partitions(cluster));
         cluster.services().register(Service.of(Callbacks.SERVICE, Routes.PORT)).join();
         routes.serve(() -> true);
-        Callbacks.compete(Leases.of(cluster));
+        Callbacks.compete(cluster.leases());
     }
 
     private static Hearsay.Builder configure() {

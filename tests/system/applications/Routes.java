@@ -31,6 +31,9 @@ record Routes(Cluster cluster, Partitions partitions) {
     static final int PORT = 7474;
 
     private static final RequestType<byte[], byte[]> ECHO = RequestType.of("echo");
+    /** The gossip key of the fixed scenarios. It is public. */
+    static final String KEY = "AAECAwQFBgcICQoLDA0ODw==";
+
     /** Encrypting the largest request and its reply takes seconds on a busy machine. */
     private static final RequestType<byte[], byte[]> LARGE_ECHO = ECHO.withTimeout(Duration.ofMinutes(3));
 

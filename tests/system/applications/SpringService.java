@@ -2,7 +2,6 @@ package system;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.spring.HearsayListener;
@@ -29,8 +28,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 public class SpringService {
     public static void main(String[] arguments) throws InterruptedException {
         Cluster cluster = SpringApplication.run(SpringService.class, arguments).getBean(Cluster.class);
-        if (Callbacks.awaitJoin(cluster)) {
-            Callbacks.compete(Leases.of(cluster));
+        if (Callbacks.awaitReady(cluster)) {
+            Callbacks.compete(cluster.leases());
         }
     }
 
@@ -46,7 +45,7 @@ public class SpringService {
 
     @Bean
     InitializingBean newsAndJobs(Cluster cluster) {
-        return () -> Callbacks.beforeJoin(cluster);
+        return () -> Callbacks.subscribeAndStartJobs(cluster);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 {{- define "hearsay.container" -}}
 {{- $name := include "hearsay.name" . -}}
 {{- $bundle := or ((.Values.tls).caBundle).configMap ((.Values.tls).caBundle).secret -}}
+{{- $token := or .Values.consul.enabled .Values.accessSecret -}}
 {{- $domain := "" -}}
 {{- with .Values.clusterDomain }}{{ $domain = printf ".$(POD_NAMESPACE).svc.%s." (trimSuffix "." .) }}{{ end -}}
 {{- /* A flag would override a choice in config or extraEnv, which the chart's default must not do. */ -}}
@@ -13,7 +14,7 @@
     - -environment
     - -probe-addr=0.0.0.0:7475
     - -leave-on-terminate
-    - -leave-budget=35s
+    - -shutdown-timeout={{ include "hearsay.shutdownSeconds" . }}s
     - -drain={{ int .Values.drainSeconds }}s
     - -services-file=/data/services
     {{- if .Values.encrypt.enabled }}
@@ -48,7 +49,9 @@
     {{- end }}
     {{- if .Values.consul.enabled }}
     - -consul-addr=0.0.0.0:8500
-    - -http-token-file=/run/hearsay/token
+    {{- end }}
+    {{- if $token }}
+    - -token-file=/run/hearsay/token
     {{- end }}
     {{- if .Values.dns.enabled }}
     - -dns-addr=0.0.0.0:8600
@@ -73,6 +76,14 @@
     {{- if .Values.encrypt.enabled }}
     - name: HEARSAY_ENCRYPT
       valueFrom: {secretKeyRef: {name: {{ .Values.encrypt.existingSecret | default $name | quote }}, key: key}}
+    {{- else if not (.Values.tls).existingSecret }}
+    {{- /* Unlike HEARSAY_ENCRYPT=none, this also suits an image of 0.9.0. */}}
+    - name: HEARSAY_ALLOW_UNENCRYPTED
+      value: "true"
+    {{- end }}
+    {{- if $token }}
+    - name: HEARSAY_TOKEN_FILE
+      value: /run/hearsay/token
     {{- end }}
     - name: HEARSAY_OPTS
       value: {{ quote .Values.javaOptions }}
@@ -119,7 +130,7 @@
     {{- if .Values.config }}
     - {name: config, mountPath: /etc/hearsay, readOnly: true}
     {{- end }}
-    {{- if .Values.consul.enabled }}
+    {{- if $token }}
     - {name: token, mountPath: /run/hearsay, readOnly: true}
     {{- end }}
 {{- end }}

@@ -35,3 +35,8 @@ metadata:
   labels:
     {{- include "hearsay.labels" . | nindent 4 }}
 {{- end }}
+
+{{/* The drain may take at most half of a shutdown, and the other steps get at least 35 s. */}}
+{{- define "hearsay.shutdownSeconds" -}}
+{{ add .Values.drainSeconds (max .Values.drainSeconds 35) }}
+{{- end }}

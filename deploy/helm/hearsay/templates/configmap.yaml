@@ -3,7 +3,7 @@
 {{- range $key, $_ := .Values.config }}
 {{- if hasKey $instead (lower $key) }}
 {{- fail (printf "config.%s is set by the chart: use the value %s" $key (get $instead (lower $key))) }}
-{{- else if has (lower $key) (list "node_name" "bind" "advertise" "probe_addr" "leave_on_terminate" "leave_budget") }}
+{{- else if has (lower $key) (list "node_name" "bind" "advertise" "probe_addr" "leave_on_terminate" "shutdown_timeout" "leave_budget") }}
 {{- fail (printf "config.%s is set by the chart: remove it" $key) }}
 {{- end }}
 {{- end -}}

@@ -36,8 +36,8 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      # Covers the drain, the leave's budget (35s), and the end of the process.
-      terminationGracePeriodSeconds: {{ add .Values.drainSeconds 40 }}
+      # Covers -shutdown-timeout and the end of the process.
+      terminationGracePeriodSeconds: {{ add (include "hearsay.shutdownSeconds" .) 5 }}
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -83,10 +83,10 @@ spec:
         {{- if .Values.config }}
         - {name: config, configMap: {name: {{ $name }}}}
         {{- end }}
-        {{- if .Values.consul.enabled }}
+        {{- if or .Values.consul.enabled .Values.accessSecret }}
         - name: token
           secret:
-            secretName: {{ .Values.consul.existingSecret | default $name | quote }}
+            secretName: {{ ternary (.Values.consul.existingSecret | default $name) .Values.accessSecret .Values.consul.enabled | quote }}
             defaultMode: {{ $secretMode }}
             items: [{key: token, path: token}]
         {{- end }}

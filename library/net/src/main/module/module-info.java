@@ -21,6 +21,7 @@ module dev.hearsay {
     requires java.management;
     requires org.pcollections;
     requires org.slf4j;
+    requires org.yaml.snakeyaml;
     // For JdbcSeeds.
     requires transitive java.sql;
     // For gRPC checks, if the application requires it.

@@ -38,7 +38,7 @@ async function cooperate(oldest, one, other) {
 const all = (transport) => Promise.all(Object.keys(REVISIONS).map((revision) => connect(revision, transport())));
 await cooperate(...(await all(() => new StdioClientTransport(mcp))));
 
-const { url } = await agent(1, "-mcp=on", `-http-token=${TOKEN}`);
+const { url } = await agent(1, "-mcp=on", `-http-token=${TOKEN}`, `-rpc-auth=${TOKEN}`);
 const requestInit = { headers: { Authorization: `Bearer ${TOKEN}` } };
 await cooperate(...(await all(() => new StreamableHTTPClientTransport(new URL(`${url}/mcp`), { requestInit }))));
 process.exit(0);

@@ -10,7 +10,6 @@ import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
-import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestInterceptor;
 import dev.hearsay.api.service.Prefer;
@@ -22,20 +21,20 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.AdmissionRules;
 import dev.hearsay.core.membership.AllowList;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.net.Confinement;
 import dev.hearsay.net.HearsayRuntime;
 import dev.hearsay.net.NetCluster;
 import dev.hearsay.net.NetMemberlist;
 import dev.hearsay.net.NodeSettings;
 import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
+import dev.hearsay.node.feature.Metadata;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
-import dev.hearsay.wire.Tags;
-import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -54,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * Starts a member of a cluster in this JVM.
  *
  * <pre>{@code
- * try (Cluster cluster = Hearsay.builder().name("orders-1").seeds("orders-gossip").open()) {
+ * try (Cluster cluster = Hearsay.builder().name("orders-1").encrypt(key).seeds("orders-gossip").open()) {
  *     cluster.state().map("flags", Codec.TEXT).put("dark-mode", "on").get();
  * }
  * }</pre>
@@ -66,8 +65,8 @@ public final class Hearsay {
     private Hearsay() {}
 
     /**
-     * Returns a builder with the defaults: this host's name, all interfaces, port {@value #DEFAULT_PORT}, the LAN
-     * preset.
+     * Returns a builder with the defaults: this host's name, port {@value #DEFAULT_PORT}, the LAN preset. The member stays
+     * on loopback until it has a {@linkplain Builder#encrypt key} or {@linkplain Builder#tls TLS}.
      */
     public static Builder builder() {
         return new Builder();
@@ -79,6 +78,8 @@ public final class Hearsay {
 
         private final NodeSettings settings = new NodeSettings();
         private @Nullable String name;
+        private @Nullable String bindHost;
+        private boolean declinesKey;
         private @Nullable Versions versions;
         private final Map<String, String> tags = new LinkedHashMap<>();
         private @Nullable AllowList allowed;
@@ -88,12 +89,11 @@ public final class Hearsay {
         private Seeds seeds = Seeds.of();
         private final List<SeedSource> sources = new ArrayList<>();
         private Prefer prefer = Prefer.NONE;
-        private Duration leaveOnClose = Duration.ZERO;
         private Bootstrap bootstrap = Bootstrap.AUTO;
         private Duration shutdownTimeout = Duration.ZERO;
         private @Nullable Duration drain;
         private @Nullable Duration readyTimeout;
-        private @Nullable Boolean shutdownHook;
+        private boolean shutdownHook = true;
 
         private Builder() {
             settings.bindPort = DEFAULT_PORT;
@@ -107,17 +107,17 @@ public final class Hearsay {
 
         /**
          * The address to listen on: an IP address or a name of this machine, or {@code 0.0.0.0} or {@code ::} for all
-         * interfaces. Default {@code 0.0.0.0}. It may have a port: {@code host:port}, {@code [ipv6]:port}, or {@code :port} for all
-         * interfaces.
+         * interfaces. It may have a port: {@code host:port}, {@code [ipv6]:port}, or {@code :port} for the default address.
+         * Default: {@code 0.0.0.0} with a {@linkplain #encrypt key} or TLS, and otherwise {@code 127.0.0.1}.
          *
          * @throws IllegalArgumentException if the port is not 0 to 65535
          */
         public Builder bind(String host) {
             HostPort address = split("bind", host);
             if (address.port() != NO_PORT) {
-                return bind(address.host().isEmpty() ? "0.0.0.0" : address.host(), address.port());
+                return bind(address.host(), address.port());
             }
-            settings.bindHost = host;
+            bindHost = host.isEmpty() ? null : host;
             return this;
         }
 
@@ -179,12 +179,45 @@ public final class Hearsay {
         }
 
         /**
+         * Names the seeds that the program passes to {@link Cluster#seeds} after the start, and asks none of them. Until a
+         * member knows its seeds, it merges with any cluster that calls it or that its snapshot names. Call it after
+         * {@link #encrypt} and {@link #tls}.
+         *
+         * @throws IllegalArgumentException if a seed is malformed, or beyond loopback for a member that must stay there
+         */
+        public Builder expectSeeds(String... addresses) {
+            List<String> expected = List.of(requireNonNull(addresses, "addresses is null"));
+            Seed.parse(expected, DEFAULT_PORT);
+            confinement().checkSeeds(expected, List.of());
+            settings.expectedSeeds = expected;
+            return this;
+        }
+
+        /**
          * Adds a source of seeds, such as {@link JdbcSeeds}, beside the {@linkplain #seeds fixed ones}. See
          * {@link dev.hearsay.api.Pool#seeds}.
          */
         public Builder seedSource(SeedSource source) {
             sources.add(requireNonNull(source, "source is null"));
             return this;
+        }
+
+        /**
+         * Internal: cuts the member off from the cluster that earlier calls describe, for a test that shares the application's
+         * set-up. It forgets seeds, seed sources, voters, the bootstrap mode, the advertised address, the state file and
+         * the snapshot file, and listens on a free port of loopback. Later calls apply as usual.
+         */
+        public Builder isolate() {
+            seeds = Seeds.of();
+            sources.clear();
+            settings.expectedSeeds = List.of();
+            bootstrap = Bootstrap.AUTO;
+            settings.voters = settings.voters.withNames(List.of());
+            settings.advertiseHost = null;
+            settings.advertisePort = 0;
+            settings.stateStore = null;
+            settings.snapshotFile = null;
+            return bind("127.0.0.1", 0);
         }
 
         /** Which instances {@linkplain dev.hearsay.api.service.Services#prefer look-ups prefer}. Default {@link Prefer#NONE}. */
@@ -197,7 +230,7 @@ public final class Hearsay {
          * The members that vote on {@linkplain dev.hearsay.api.lease.Lease leases}: usually three or five, with names
          * that outlast restarts. Give the same names to the voters and to every member that takes leases. A member that
          * joins with another list gets no lease. One string may have several names, with commas
-         * between them. The setting takes 8 bytes from the {@linkplain #tag tags}. Default: none, and so no leases.
+         * between them. The setting takes 14 bytes from the {@linkplain #tag tags}. Default: none, and so no leases.
          *
          * @throws IllegalArgumentException if a name is repeated, or there are more than nine
          */
@@ -244,8 +277,8 @@ public final class Hearsay {
         }
 
         /**
-         * Adds a tag, or replaces the one with this key. All tags together have at most 512 bytes when encoded. The
-         * member needs 5 of them to announce its {@linkplain dev.hearsay.wire.Capability capabilities}.
+         * Adds a tag, or replaces the one with this key. All tags together have at most 487 bytes when encoded, and less
+         * beside a datacenter, voters, TCP or partitions. The start refuses longer ones, and names the excess.
          */
         public Builder tag(String key, String value) {
             tags.put(requireNonNull(key, "key is null"), requireNonNull(value, "value is null"));
@@ -267,7 +300,7 @@ public final class Hearsay {
 
         /**
          * Takes settings from environment variables, which a pod can fill from Kubernetes' downward API. Without this
-         * call, the member reads none of them.
+         * call, the member reads none of these.
          *
          * <ul>
          *   <li>{@code HEARSAY_NAME}: {@link #name}
@@ -359,12 +392,25 @@ public final class Hearsay {
          * keys, or to introduce encryption step by step, give {@link #wire} a keyring instead. If both calls name keys,
          * the later call wins.
          *
-         * @param key 16, 24 or 32 bytes in Base64; {@code hearsay keygen} makes one
-         * @throws IllegalArgumentException if the key is malformed; the message does not repeat it
+         * <p>Without a key or {@linkplain #tls TLS}, the member stays on loopback. Its start, and a later
+         * {@link Cluster#seeds} or {@link Cluster#join}, then refuse a seed source, and any host but {@code localhost} or
+         * a loopback address. The key {@code "none"} lifts that, and admits anyone who can reach the port. So does the
+         * environment variable {@code HEARSAY_ALLOW_UNENCRYPTED=true}, which is always read. Neither removes a key.
+         *
+         * @param key 16, 24 or 32 bytes in Base64, as {@code hearsay keygen} makes them; or {@code "none"}
+         * @throws IllegalArgumentException if the key is malformed, or is {@code "none"} after a key; the message does not
+         *     repeat it
          */
         public Builder encrypt(String key) {
-            GossipKey parsed = GossipKey.parse(requireNonNull(key, "key is null"));
             Keyring earlier = settings.wire.keyring();
+            if (Confinement.isNoKey(requireNonNull(key, "key is null"))) {
+                if (earlier != null) {
+                    throw new IllegalArgumentException("encrypt is 'none', but a key is set: remove one of the two");
+                }
+                declinesKey = true;
+                return this;
+            }
+            GossipKey parsed = GossipKey.parse(key);
             if (earlier != null && !earlier.keys().equals(List.of(parsed))) {
                 warn(
                         "encrypt(...) discards the keys that were set before. To use several keys, give wire(...) one keyring with all of them");
@@ -525,8 +571,8 @@ public final class Hearsay {
         }
 
         /**
-         * Whether the member may start a new cluster if it finds none. Use {@link Bootstrap#MAJORITY} for services in
-         * production, and {@link Bootstrap#NEVER} for jobs. Default {@link Bootstrap#AUTO}.
+         * Whether the member may start a new cluster if it finds none. Use {@link Bootstrap#NEVER} for jobs.
+         * Default {@link Bootstrap#AUTO}.
          */
         public Builder bootstrap(Bootstrap mode) {
             bootstrap = requireNonNull(mode, "mode is null");
@@ -534,9 +580,7 @@ public final class Hearsay {
         }
 
         /**
-         * How long {@link #open} waits until the member is ready. Default 3 minutes. {@link Bootstrap#AUTO} waits for a
-         * majority of the seeds for 10 s, or for half of this time if that is less. A silent seed still gets 10 s to answer, because it may have
-         * the cluster's data. With 10 s or less, {@code open} then throws, unless another seed leads to a ready member.
+         * How long {@link #open} waits until the member is ready. Default 3 minutes.
          *
          * @throws IllegalArgumentException unless the time is positive
          */
@@ -558,7 +602,7 @@ public final class Hearsay {
 
         /**
          * How long a member that shuts down keeps serving, so that callers and load balancers notice. At most half of
-         * the {@link #shutdownTimeout}. Default: 2 seconds after {@link #open} or in {@link Cluster#shutdown} if the
+         * the {@link #shutdownTimeout}. Default: 2 seconds if the
          * member has a service, a request handler or a {@linkplain Cluster#onShutdown server}, and otherwise zero.
          *
          * @throws IllegalArgumentException if the time is negative
@@ -572,27 +616,11 @@ public final class Hearsay {
         }
 
         /**
-         * Whether {@link #open} installs a JVM shutdown hook that closes the member at SIGTERM, SIGINT and
+         * Whether {@link #open} and {@link #start} install a JVM shutdown hook that closes the member at SIGTERM, SIGINT and
          * {@code System.exit}. Turn the hook off if a framework closes the member. Default true.
          */
         public Builder shutdownHook(boolean install) {
             shutdownHook = install;
-            return this;
-        }
-
-        /**
-         * Has {@link Cluster#close()} leave the cluster first, as {@link Cluster#leave()} does, so that the others see
-         * this member as left and not as failed. An idle member leaves within a second. The time limits all steps, and
-         * counts from the call of {@code close}: 25 seconds fit Kubernetes' default grace period.
-         * Default zero: only a member from {@link #open} leaves.
-         *
-         * @throws IllegalArgumentException if the time is negative
-         */
-        public Builder leaveOnClose(Duration atMost) {
-            if (requireNonNull(atMost, "atMost is null").isNegative()) {
-                throw new IllegalArgumentException("leaveOnClose is " + atMost + ": must be zero or more");
-            }
-            leaveOnClose = atMost;
             return this;
         }
 
@@ -633,27 +661,26 @@ public final class Hearsay {
          * @throws IllegalArgumentException if a setting breaks its rule; the message names setting, value and rule
          */
         public Cluster open() {
-            return Opening.open(startMember(), readyTimeout, shutdownHook == null || shutdownHook);
+            return Opening.open(startMember(), readyTimeout);
         }
 
         /**
-         * Starts the member and waits until its ports are bound. Unlike {@link #open}, this call neither waits until the
-         * member is ready nor arranges a graceful shutdown. Must not be called on an event loop of the runtime. The
-         * member is alone until it joins others.
+         * Does what {@link #open} does, but returns as soon as the ports are bound. Until the member has its cluster's
+         * data, reads of shared state and services throw; {@link Cluster#ready} ends that time. Must not be called on an
+         * event loop of the runtime.
          *
          * @throws HearsayException if an address cannot be resolved or bound, or a file cannot be used; the message is
          *     one line for people
          * @throws IllegalArgumentException if a setting breaks its rule; the message names setting, value and rule
          */
         public Cluster start() {
-            refuseSettingsOfOpen();
+            refuseReadyTimeout();
             return startMember();
         }
 
-        private void refuseSettingsOfOpen() {
-            if (readyTimeout != null || Boolean.TRUE.equals(shutdownHook)) {
-                throw new IllegalArgumentException((readyTimeout != null ? "readyTimeout" : "shutdownHook")
-                        + " is set: it has an effect only with open()");
+        private void refuseReadyTimeout() {
+            if (readyTimeout != null) {
+                throw new IllegalArgumentException("readyTimeout is set: it has an effect only with open()");
             }
         }
 
@@ -667,10 +694,12 @@ public final class Hearsay {
                         + ": must not be set for a member that takes no part in shared state");
             }
             NodeSettings node = settings(Versions.SERF);
-            Bytes encoded = Tags.encode(tags, NodeSetup.capabilities(node.config, node.state, node.interceptor));
-            node.meta = NodeSetup.meta(
-                    node.name, encoded, node.voters, node.transport != TransportMode.UDP, node.datacenter);
-            node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());
+            Metadata metadata = new Metadata(
+                    NodeSetup.capabilities(node.config, node.state, node.interceptor),
+                    node.voters,
+                    node.transport != TransportMode.UDP,
+                    node.datacenter);
+            node.meta = metadata.encode(node.name, tags, new SecureRandom().nextInt(), 0);
             return begin(NetCluster.start(node));
         }
 
@@ -683,7 +712,7 @@ public final class Hearsay {
          */
         public MemberlistCluster startMemberlist(Delegate delegate) {
             requireNonNull(delegate, "delegate is null");
-            refuseSettingsOfOpen();
+            refuseReadyTimeout();
             if (bootstrap != Bootstrap.AUTO) {
                 throw new IllegalArgumentException("bootstrap is " + bootstrap.label()
                         + ": must be auto on bare memberlist, whose members are always ready");
@@ -718,15 +747,13 @@ public final class Hearsay {
             NodeSettings node = settings(Versions.MEMBERLIST);
             node.wire = node.wire.toBuilder().serf(false).build();
             node.delegate = delegate;
-            return begin(NetMemberlist.start(node));
+            return (MemberlistCluster) begin(NetMemberlist.start(node));
         }
 
         private NodeSettings settings(Versions usual) {
-            for (Duration limit : List.of(shutdownTimeout, leaveOnClose)) {
-                if (drain != null && !limit.isZero() && drain.compareTo(limit.dividedBy(2)) > 0) {
-                    throw new IllegalArgumentException(
-                            "drain is " + drain + ": must be at most half of the shutdown's time, " + limit);
-                }
+            if (drain != null && !shutdownTimeout.isZero() && drain.compareTo(shutdownTimeout.dividedBy(2)) > 0) {
+                throw new IllegalArgumentException(
+                        "drain is " + drain + ": must be at most half of the shutdown's time, " + shutdownTimeout);
             }
             NodeSettings node = settings.copy();
             node.name = name == null ? hostName() : name;
@@ -736,8 +763,18 @@ public final class Hearsay {
                 throw new IllegalArgumentException("transport is udp: must be tcp or mixed with TLS");
             }
             node.transport = transport != null ? transport : tls == null ? TransportMode.UDP : TransportMode.TCP;
+            node.confinement = confinement();
+            node.bindHost = node.confinement.bindHost(bindHost, node.advertiseHost);
+            node.confinement.checkSeeds(seeds.addresses(), sources);
+            node.expectedSeeds = seeds.addresses().isEmpty() ? node.expectedSeeds : seeds.addresses();
+            node.expectsSources = !sources.isEmpty();
             node.credentials = tls == null ? null : tls.load(node.name);
             return node;
+        }
+
+        /** Internal: returns what the key and TLS that are set so far allow, so that a framework can refuse its seeds early. */
+        public Confinement confinement() {
+            return Confinement.of(tls != null || settings.wire.keyring() != null, declinesKey);
         }
 
         private static void warn(String message) {
@@ -752,10 +789,7 @@ public final class Hearsay {
             }
         }
 
-        private <C extends NetCluster> C begin(C cluster) {
-            if (readyTimeout != null) {
-                BootstrapWaits.within(readyTimeout).applyTo(cluster);
-            }
+        private NetCluster begin(NetCluster cluster) {
             if (bootstrap != Bootstrap.AUTO) {
                 cluster.lifecycle().bootstrap(bootstrap);
             }
@@ -768,10 +802,12 @@ public final class Hearsay {
             if (prefer != Prefer.NONE) {
                 cluster.services().prefer(prefer);
             }
-            cluster.leaveOnClose(leaveOnClose);
             cluster.gracefulLeave().timeout(shutdownTimeout);
             if (drain != null) {
                 cluster.gracefulLeave().drainPeriod(drain);
+            }
+            if (shutdownHook) {
+                ShutdownHook.install(cluster);
             }
             return cluster;
         }

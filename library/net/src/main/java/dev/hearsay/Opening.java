@@ -2,7 +2,6 @@ package dev.hearsay;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.JvmExit;
-import dev.hearsay.net.NetCluster;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -16,24 +15,15 @@ final class Opening {
 
     private Opening() {}
 
-    static Cluster open(NetCluster cluster, @Nullable Duration readyTimeout, boolean shutdownHook) {
-        cluster.closeGracefully();
+    static Cluster open(Cluster cluster, @Nullable Duration readyTimeout) {
         try {
-            if (shutdownHook) {
-                installHook(cluster);
-            }
             awaitReady(cluster, readyTimeout == null ? READY_TIMEOUT : readyTimeout);
             return cluster;
         } catch (RuntimeException e) {
-            abort(cluster);
-            if (JvmExit.hasBegun()) {
-                ignoreIfUncaught(e);
-            }
-            throw e;
+            throw abort(cluster, e);
         } catch (InterruptedException e) {
-            abort(cluster);
             Thread.currentThread().interrupt();
-            throw new HearsayException("interrupted while waiting until the member is ready", e);
+            throw abort(cluster, new HearsayException("interrupted while waiting until the member is ready", e));
         }
     }
 
@@ -52,9 +42,14 @@ final class Opening {
         }
     }
 
-    private static void abort(Cluster cluster) {
+    /** Closes a member whose start has failed, and returns the failure. */
+    static RuntimeException abort(Cluster cluster, RuntimeException failure) {
         cluster.gracefulLeave().drainPeriod(Duration.ZERO);
         cluster.close();
+        if (JvmExit.hasBegun()) {
+            ignoreIfUncaught(failure);
+        }
+        return failure;
     }
 
     /**
@@ -66,24 +61,6 @@ final class Opening {
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             if (!expected.equals(failure)) {
                 usual.uncaughtException(thread, failure);
-            }
-        });
-    }
-
-    private static void installHook(NetCluster cluster) {
-        String advice = "Hearsay's shutdown hook has stopped the member. If a framework finishes requests at SIGTERM,"
-                + " set shutdownHook(false), and have the framework close the cluster";
-        Thread hook = new Thread(() -> cluster.closeWithAdvice(advice), "hearsay-shutdown");
-        try {
-            Runtime.getRuntime().addShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            throw new HearsayException("member '" + cluster.self().name() + "' cannot start while the JVM exits", e);
-        }
-        var unused = cluster.closed().whenComplete((closed, failure) -> {
-            try {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException jvmIsExiting) {
-                // The hook is running, and returns at once.
             }
         });
     }

@@ -113,7 +113,8 @@ public final class TlsConfig {
 
     /**
      * Returns a copy that shuts out the certificates that this file lists, and closes their connections. Its lines have
-     * names or SHA-256 fingerprints, as in {@link #withPeers}. A wrong line raises a condition, and the others apply.
+     * names or SHA-256 fingerprints, as in {@link #withPeers}. A wrong line prevents the start. In a running member it
+     * raises a condition, and until it is corrected, entries can be added but not removed.
      */
     public TlsConfig withDenyFile(Path file) {
         return new TlsConfig(
@@ -128,7 +129,7 @@ public final class TlsConfig {
     /**
      * Reads and checks the sources as the start of that member would. Blocks; any thread.
      *
-     * @return the wrong entries of the peers and the deny file, which do not prevent a start
+     * @return the wrong entries of the peers, which do not prevent a start
      * @throws HearsayException with the file and the cause, if the member would not start
      * @throws IllegalArgumentException if no peers are set
      */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.net.Await;
+import dev.hearsay.net.Crash;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,7 +48,7 @@ class JdbcSeedsTest {
 
     @AfterEach
     void close() throws SQLException {
-        nodes.forEach(Cluster::close);
+        Crash.now(nodes);
         admin.close();
     }
 

@@ -92,6 +92,12 @@ public final class AgentProcess implements AutoCloseable {
         return start(command, name, host, token, more);
     }
 
+    /** Starts ours, whose flags must make this token valid. */
+    public static AgentProcess startHearsayWithToken(String name, String host, String token, String... more)
+            throws IOException {
+        return start(hearsay("agent", "-stop-with-parent"), name, host, token, more);
+    }
+
     /** Starts Serf's, and waits until it answers. It compresses what it sends. */
     public static AgentProcess startSerf(String name, String host, String... more) throws IOException {
         return start(new ArrayList<>(List.of("serf", "agent")), name, host, "", more);

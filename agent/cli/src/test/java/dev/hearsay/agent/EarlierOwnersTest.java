@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Unready owners of entities beside an owner of an earlier release, 0.8 or later. No request may fail, whichever release sends it.
+ * Unready owners of entities beside an owner of the last release. No request may fail, whichever release sends it.
  * {@code -Dhearsay.earlier} names that release's {@code hearsay.jar}.
  */
 @EnabledIfSystemProperty(

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Agents of an earlier release share a pool with ours. {@code -Dhearsay.earlier} names that release's {@code hearsay.jar}. */
+/** Agents of the last release share a pool with ours. {@code -Dhearsay.earlier} names that release's {@code hearsay.jar}. */
 @EnabledIfSystemProperty(
         named = "hearsay.earlier",
         matches = ".+",
@@ -127,23 +127,6 @@ class EarlierReleaseTest {
         }
     }
 
-    @Test
-    void oldKeysThatEarlierMembersRefuseReachThemAfterTheirUpgrade(@TempDir Path folder) throws Exception {
-        try (StorePool pool = new StorePool(folder, "127.0.89.")) {
-            joinEmptyMembersWithAgedKeys(pool);
-            pool.awaitExchanges(1);
-            pool.killAll();
-            for (int member = 3; member >= 1; member--) {
-                pool.start(member, THIS_BUILD, 0);
-            }
-            pool.awaitAllKeys("after all are upgraded");
-        }
-    }
-
-    /**
-     * Empty members of 0.2 can refuse old keys if the monotonic clock shows over an hour. On such a machine, run this
-     * under {@code unshare --time --monotonic=-SECONDS}.
-     */
     @Test
     void anUpgradedMemberKeepsItsOldKeysAmongEmptyMembersAndSharesLaterChanges(@TempDir Path folder) throws Exception {
         try (StorePool pool = new StorePool(folder, "127.0.89.")) {

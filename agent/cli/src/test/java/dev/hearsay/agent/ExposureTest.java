@@ -1,20 +1,13 @@
 package dev.hearsay.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.config.ConfigException;
-import dev.hearsay.agent.config.ConfigSource;
-import dev.hearsay.agent.config.Setting;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,18 +46,6 @@ class ExposureTest {
             Await.until("it warns", Duration.ofSeconds(30), () -> agent.log().contains("was an empty file"));
             assertEquals("rw-r--r--", mode(store));
         }
-    }
-
-    @Test
-    void rpcBeyondLoopbackWithoutASecretGetsAWarning() throws Exception {
-        assertTrue(warns(Map.of(Setting.RPC_ADDR, List.of("0.0.0.0:7373"))));
-        assertFalse(warns(Map.of(Setting.RPC_ADDR, List.of("127.0.0.1:7373"))));
-        assertFalse(warns(Map.of(Setting.RPC_ADDR, List.of("0.0.0.0:7373"), Setting.RPC_AUTH, List.of("secret"))));
-    }
-
-    private static boolean warns(Map<Setting, List<String>> flags) throws ConfigException {
-        return new ConfigSource(List.of(), flags)
-                .read().warnings().stream().anyMatch(text -> text.contains("rpc_auth"));
     }
 
     private static String mode(Path path) throws IOException {

@@ -1,5 +1,6 @@
 package dev.hearsay.agent;
 
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.cli.Cli;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
@@ -47,7 +48,7 @@ public final class InsideAgent implements AutoCloseable {
         AgentCluster cluster = NodeStart.start(new ConfigSource(List.of(), all).read());
         cluster.startServices();
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        return new InsideAgent(cluster, RpcServer.start(free, cluster, new LogRing(), "", () -> {}));
+        return new InsideAgent(cluster, RpcServer.start(free, cluster, new LogRing(), Tokens.NONE, () -> {}));
     }
 
     /** Joins the other; returns when both see so many alive. */
@@ -55,6 +56,7 @@ public final class InsideAgent implements AutoCloseable {
         cluster.join("127.0.0.1:" + other.cluster.self().address().getPort())
                 .join()
                 .orThrow();
+        cluster.ready().join();
         for (InsideAgent each : List.of(this, other)) {
             Await.until(
                     members + " members alive",

@@ -10,7 +10,6 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -28,8 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +35,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What each interface of a real agent says before it has the cluster's data. */
@@ -50,13 +48,13 @@ class NotYetTest {
     private static final String PEER = "127.0.74.2";
     private static final int SERVFAIL = 2;
     private static final int NXDOMAIN = 3;
-    private static final String WAY_OUT = "force-leave each: peer";
+    private static final String WAY_OUT = "force-leave it if it is gone for good";
 
     private final HttpClient client = HttpClient.newHttpClient();
 
     @Test
     void anAgentThatRejoinsFromItsSnapshotGivesErrorsUntilItHasTheData(@TempDir Path folder) throws Exception {
-        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n");
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\nclock: 1\n");
         try (AgentProcess peer = AgentProcess.startHearsay("peer", PEER)) {
             type(peer, "map", "put", "m", "k", "v");
             type(peer, "services", "register", "-name=web", "-port=80");
@@ -79,115 +77,44 @@ class NotYetTest {
         }
     }
 
+    /** The peer is on loopback, so {@code majority} stands for what {@code auto} does on a network. */
     @ParameterizedTest
-    @ValueSource(strings = {"", "not-alive: peer\n# failed: peer\n", "leave\n"})
-    void anAgentThatRestartsWhileCutOffDeniesNoService(String lastLine, @TempDir Path folder) throws Exception {
-        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n" + lastLine);
-        try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1s", "-retry-join=" + PEER)) {
-            Await.until(
-                    "it is ready", BOUND, () -> send("GET 7474 /readyz").join().statusCode() == 200);
-            type(agent, "services", "register", "-name=own", "-port=80");
-            for (String route : List.of(
-                    "7474 /v1/services/",
-                    "7474 /v1/instances?service=",
-                    "8500 /v1/health/service/",
-                    "8500 /v1/health/checks/",
-                    "8500 /v1/catalog/service/")) {
-                assertEquals(503, send("GET " + route + "web").join().statusCode(), route);
-                assertEquals(200, send("GET " + route + "own").join().statusCode(), route);
-            }
-            for (String route : List.of(
-                    "7474 /v1/services",
-                    "7474 /v1/services/own?tag=other",
-                    "7474 /v1/instances",
-                    "7474 /v1/sd/prometheus",
-                    "7474 /v1/sd/prometheus?service=own",
-                    "8500 /v1/catalog/services",
-                    "8500 /v1/catalog/nodes",
-                    "8500 /v1/catalog/node/peer",
-                    "8500 /v1/health/node/peer",
-                    "8500 /v1/health/state/any")) {
-                HttpResponse<String> answer = send("GET " + route).join();
-                assertEquals(503, answer.statusCode(), route);
-                assertTrue(answer.body().contains(WAY_OUT), answer.body());
-            }
-            assertEquals(200, send("GET 8500 /v1/catalog/node/agent").join().statusCode());
-            assertEquals(200, send("GET 8500 /v1/agent/services").join().statusCode());
-            URI feed = URI.create("http://" + HOST + ":7474/v1/stream?kind=service");
-            HttpResponse<InputStream> changes =
-                    client.send(HttpRequest.newBuilder(feed).build(), HttpResponse.BodyHandlers.ofInputStream());
-            changes.body().close();
-            assertEquals(200, changes.statusCode());
-            for (String command : List.of("services web", "services list", "services watch")) {
-                String said = type(agent, command.split(" ", -1));
-                assertTrue(said.contains(WAY_OUT), said);
-            }
-            assertEquals(SERVFAIL, dnsCode());
-            agent.awaitLog(WAY_OUT);
-            assertTrue(type(agent, "doctor").contains("catalog_unknown"));
-
-            try (Cluster peer = Hearsay.builder().name("peer").bind(PEER, 0).start()) {
-                type(agent, "join", PEER + ":" + peer.self().address().getPort());
-                Await.until("it knows that there is no such service", BOUND, () -> dnsCode() == NXDOMAIN);
-            }
+    @ValueSource(strings = {"-retry-join=" + PEER, "-join=" + HOST + "," + PEER, "-log-level=info"})
+    void anAgentThatRestartsWhileCutOffDeniesNothing(String seeds, @TempDir Path folder) throws Exception {
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\nclock: 1\n");
+        try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=0", "-bootstrap=majority", seeds)) {
+            agent.awaitLog("until more than half of");
+            assertEverythingRefuses(agent);
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"clock: 1\n", "not-alive: peer\n# failed: peer\n"})
-    void aForcedLeaveEndsTheRefusalsForGood(String lastLine, @TempDir Path folder) throws Exception {
-        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: peer " + PEER + ":7946\n" + lastLine);
+    @Test
+    void aForcedLeaveEndsTheWaitForGood(@TempDir Path folder) throws Exception {
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "clock: 1\n# failed: peer\n# in doubt: peer\n");
         try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1s")) {
             Await.until(
-                    "it refuses",
+                    "the doctor says what to do",
                     BOUND,
-                    () -> send("GET 7474 /v1/services").join().body().contains(WAY_OUT));
+                    () -> type(agent, "doctor").contains(WAY_OUT));
+            assertEquals(SERVFAIL, dnsCode());
             String said = type(agent, "force-leave", "peer");
             assertFalse(said.contains("knows no member"), said);
-            assertEquals(NXDOMAIN, dnsCode());
+            Await.until("it knows that there is no such service", BOUND, () -> dnsCode() == NXDOMAIN);
             Await.until("it is healthy", BOUND, () -> type(agent, "doctor").contains("Problems found: 0"));
             agent.signal("TERM");
             agent.exitCode();
         }
         try (AgentProcess agent = start("-snapshot=" + snapshot)) {
-            assertEquals(200, send("GET 7474 /v1/services").join().statusCode(), agent.log());
+            assertEquals(200, send("GET 7474 /readyz").join().statusCode(), agent.log());
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "leave\n"})
-    void agentsThatRestartOnOneSideOfASplitDenyNoService(String lastLine, @TempDir Path folder) throws Exception {
-        String lost = "# failed: far-1\n# in doubt: far-1\n# failed: far-2\n# in doubt: far-2\n" + lastLine;
-        Path own = Files.writeString(folder.resolve("own"), "alive: peer " + PEER + ":7946\n" + lost);
-        Path peers = Files.writeString(folder.resolve("peers"), "alive: agent " + HOST + ":7946\n" + lost);
-        try (AgentProcess peer =
-                AgentProcess.startHearsay("peer", PEER, "-snapshot=" + peers, "-join-wait=1s", "-retry-join=" + HOST)) {
-            for (int life = 0; life < 2; life++) {
-                try (AgentProcess agent = start("-snapshot=" + own, "-join-wait=1s", "-retry-join=" + PEER)) {
-                    Await.until("they have met", BOUND, () -> agent.view("peer").startsWith("alive"));
-                    Await.until(
-                            "it is ready",
-                            BOUND,
-                            () -> send("GET 7474 /readyz").join().statusCode() == 200);
-                    String said = send("GET 7474 /v1/services").join().body();
-                    assertTrue(said.contains("force-leave each: far-1, far-2"), said);
-                    assertEquals(SERVFAIL, dnsCode());
-                    if (life == 1) {
-                        type(peer, "force-leave", "far-1");
-                        type(peer, "force-leave", "far-2");
-                        Await.until("it knows that there is no such service", BOUND, () -> dnsCode() == NXDOMAIN);
-                    }
-                    agent.signal("TERM");
-                    agent.exitCode();
-                }
-            }
-        }
-        try (AgentProcess agent = start("-snapshot=" + own, "-join-wait=1s", "-retry-join=" + PEER)) {
-            Await.until(
-                    "it misses only its peer",
-                    BOUND,
-                    () -> send("GET 7474 /v1/services").join().body().contains(WAY_OUT));
-            assertFalse(send("GET 7474 /v1/services").join().body().contains("far-"), agent.log());
+    @CsvSource({"'# failed: peer', -state=false", "alive: old-name " + PEER + ":7946, -state=true"})
+    void anAgentWithoutStateOrCompanyStartsAtOnce(String line, String state, @TempDir Path folder) throws Exception {
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), line + "\n");
+        try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1h", state)) {
+            assertEquals(200, send("GET 7474 /readyz").join().statusCode(), agent.log());
         }
     }
 
@@ -197,6 +124,8 @@ class NotYetTest {
         try (AgentProcess agent = start("-snapshot=" + snapshot);
                 Cluster job = Hearsay.builder().name("job").bind(PEER, 0).start()) {
             type(agent, "join", PEER + ":" + job.self().address().getPort());
+            Await.until(
+                    "it is ready", BOUND, () -> send("GET 7474 /readyz").join().statusCode() == 200);
             job.leave().join();
             Await.until("the job has left", BOUND, () -> agent.view("job").startsWith("left"));
             agent.signal("TERM");
@@ -217,20 +146,11 @@ class NotYetTest {
     }
 
     @Test
-    void anAgentWhoseSeedRefusesIsReadyOnlyAfterItsWait() throws Exception {
-        try (AgentProcess agent = start("-retry-join=" + PEER, "-join-wait=2s")) {
-            Await.until(
-                    "it is ready", BOUND, () -> send("GET 7474 /readyz").join().statusCode() == 200);
-            Await.until("it says why", BOUND, () -> hasGuessedAfter(agent, 2));
-        }
-    }
-
-    @Test
     void aRequestOverHttpOutlastsAnOrdinaryWait() throws Exception {
         try (AgentProcess agent = start("-retry-join=" + PEER, "-join-wait=10s")) {
             assertEquals(200, send("GET 7474 /v1/members").join().statusCode());
             assertEquals(200, send("GET 7474 /readyz").join().statusCode());
-            Await.until("it says why", BOUND, () -> hasGuessedAfter(agent, 10));
+            agent.awaitLog("starts a new one when join_wait has passed");
         }
     }
 
@@ -246,12 +166,6 @@ class NotYetTest {
                         () -> send("GET 7474 /readyz").join().statusCode() == 200);
             }
         }
-    }
-
-    private static boolean hasGuessedAfter(AgentProcess agent, int seconds) throws IOException {
-        Matcher warning =
-                Pattern.compile("guesses .* after (\\d+) s \\(join_wait\\)").matcher(agent.log());
-        return warning.find() && Integer.parseInt(warning.group(1)) >= seconds;
     }
 
     private void assertEverythingRefuses(AgentProcess agent) throws IOException {

@@ -5,7 +5,6 @@ import static dev.hearsay.agent.StorePool.THIS_BUILD;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.jar.JarFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -61,7 +60,6 @@ class RestoredStoreTest {
             pool.start(3, thirdJar, 0);
             pool.start(2, THIS_BUILD, 0);
             pool.start(1, THIS_BUILD, 0);
-            upgradeIfItIgnoresFloors(pool, thirdJar);
 
             pool.awaitAllKeys("after the clocks are corrected");
         }
@@ -89,25 +87,7 @@ class RestoredStoreTest {
             pool.start(3, System.getProperty("hearsay.earlier"), 0);
             pool.awaitExchanges(3);
             pool.start(2, THIS_BUILD, 0);
-            upgradeIfItIgnoresFloors(pool, System.getProperty("hearsay.earlier"));
             pool.awaitAllKeys("after the restore");
-        }
-    }
-
-    /** Releases before 0.3 compare only stamps, so after a wrong clock the third member is right only once it is upgraded. */
-    private static void upgradeIfItIgnoresFloors(StorePool pool, String jar) throws Exception {
-        if (jar.equals(THIS_BUILD)) {
-            return;
-        }
-        try (JarFile classes = new JarFile(jar)) {
-            String version = classes.getManifest().getMainAttributes().getValue("Implementation-Version");
-            // Release 0.3 calls itself 0.2.0-SNAPSHOT, and is the only one with this class.
-            if (version.matches("0\\.[12]\\..*")
-                    && classes.getEntry("dev/hearsay/core/state/VersionOrder.class") == null) {
-                pool.awaitExchanges(2);
-                pool.kill(3);
-                pool.start(3, THIS_BUILD, 0);
-            }
         }
     }
 }

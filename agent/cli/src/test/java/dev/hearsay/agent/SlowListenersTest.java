@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.hearsay.Hearsay;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.http.FakeHost;
 import dev.hearsay.agent.http.HttpServer;
 import dev.hearsay.agent.http.Site;
@@ -196,8 +197,8 @@ class SlowListenersTest {
     }
 
     private void watchOverRpc() throws Exception {
-        RpcServer server = open(
-                RpcServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), node, log, "", () -> {}));
+        RpcServer server = open(RpcServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), node, log, Tokens.NONE, () -> {}));
         RpcClient events = open(RpcClient.connect(server.address(), ""));
         events.stream("member-join,gap");
         reads("the RPC stream", () -> events.next().has("Gap"));

@@ -76,7 +76,11 @@ final class StorePool implements AutoCloseable {
             under.addAll(List.of("sh", "-c", OTHER_JAR, jar));
         }
         List<String> flags = new ArrayList<>(List.of("-state-file=" + store(member)));
-        running.keySet().forEach(other -> flags.add("-retry-join=" + network + other));
+        // The seeds stay the same, because a state file does not follow new seeds into a new cluster.
+        List.of(1, 2, 3).forEach(seed -> flags.add("-retry-join=" + network + seed));
+        if (running.isEmpty()) {
+            flags.addAll(List.of("-bootstrap=always", "-join-wait=0s"));
+        }
         running.put(
                 member,
                 AgentProcess.startHearsayUnder(under, "n" + member, network + member, flags.toArray(String[]::new)));

@@ -2,6 +2,7 @@ package dev.hearsay.agent;
 
 import dev.hearsay.HearsayException;
 import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigSource;
 import dev.hearsay.agent.config.SecuritySettings;
@@ -13,6 +14,7 @@ import dev.hearsay.agent.dns.DnsServer;
 import dev.hearsay.agent.dns.Naming;
 import dev.hearsay.agent.handler.EventHandlers;
 import dev.hearsay.agent.handler.HandlerSpec;
+import dev.hearsay.agent.http.routes.ExtraRoutes;
 import dev.hearsay.agent.log.AgentLog;
 import dev.hearsay.agent.log.ConsoleLog;
 import dev.hearsay.agent.log.DetachedOutput;
@@ -24,19 +26,20 @@ import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.internal.LeaveBudget;
 import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +59,7 @@ public final class Agent {
     private final CurrentSettings current;
 
     private final ConfigSource source;
+    private final ExtraRoutes extraRoutes;
 
     /** The standard output itself, which can block. Only the log's own thread writes to it. */
     private final PrintStream console;
@@ -74,6 +78,7 @@ public final class Agent {
     private Agent(
             AgentSettings settings,
             ConfigSource source,
+            ExtraRoutes extraRoutes,
             ReloadSignal hangUp,
             PrintStream console,
             PrintStream out,
@@ -81,6 +86,7 @@ public final class Agent {
         this.hangUp = hangUp;
         this.settings = settings;
         this.source = source;
+        this.extraRoutes = extraRoutes;
         this.console = console;
         this.out = out;
         this.err = err;
@@ -92,12 +98,18 @@ public final class Agent {
      * Runs an agent until there is a reason to stop; returns the exit code.
      *
      * @param source where the settings came from; a reload reads it again
+     * @param extraRoutes what the HTTP interface serves besides its own routes
      */
     public static int run(
-            AgentSettings settings, ConfigSource source, ReloadSignal hangUp, PrintStream stdout, PrintStream stderr) {
+            AgentSettings settings,
+            ConfigSource source,
+            ExtraRoutes extraRoutes,
+            ReloadSignal hangUp,
+            PrintStream stdout,
+            PrintStream stderr) {
         try (PrintStream out = DetachedOutput.start(stdout, "stdout");
                 PrintStream err = DetachedOutput.start(stderr, "stderr")) {
-            return new Agent(settings, source, hangUp, stdout, out, err).run();
+            return new Agent(settings, source, extraRoutes, hangUp, stdout, out, err).run();
         }
     }
 
@@ -118,14 +130,13 @@ public final class Agent {
         }
     }
 
-    @SuppressWarnings("deprecation") // The setting leave_budget needs it.
     private int startAndWait() {
         startSyslog();
         security = new SecuritySettings(settings).http();
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
         cluster.gracefulLeave().timeout(settings.time(Setting.SHUTDOWN_TIMEOUT));
-        cluster.gracefulLeave().budget(settings.time(Setting.LEAVE_BUDGET));
+        cluster.feature(LeaveBudget.class).budget(settings.time(Setting.LEAVE_BUDGET));
         started.push(security.watch(cluster.conditionList()));
         Joining joining = new Joining(cluster, settings, lifecycle);
         started.push(joining);
@@ -134,28 +145,26 @@ public final class Agent {
                     .expectOthers(
                             "it has discovered no other member", "check that multicast gets through, or give it seeds");
         }
-        // Before the gate begins the search, or this agent would claim a catalog meanwhile.
-        Supplier<List<String>> former = () -> cluster.snapshot().formerCompany(joining.seeksOthers());
-        if (!former.get().isEmpty()
-                && settings.on(Setting.STATE)
-                && !settings.time(Setting.JOIN_WAIT).isZero()) {
-            cluster.feature(NodeServices.class)
-                    .expectFormerMembers(former, cluster.snapshot()::wasInDoubt, cluster.snapshot()::releaseUnmet);
-        } else {
-            cluster.snapshot().releaseUnmet();
-        }
+        Bootstrap mode = Bootstrap.parse(settings.text(Setting.BOOTSTRAP));
+        // An agent without shared state has no data to wait for, and starts as Serf does.
+        boolean atOnce = mode == Bootstrap.AUTO && !settings.on(Setting.STATE);
         JoinGate gate = new JoinGate(
                 cluster,
-                Bootstrap.parse(settings.text(Setting.BOOTSTRAP)),
-                joining.seeksOthers() || cluster.snapshot().rejoins(),
-                settings.time(Setting.JOIN_WAIT),
+                atOnce ? Bootstrap.ALWAYS : mode,
+                joining.seeksOthers()
+                        || cluster.feature(NodeLifecycle.class).remembered().expectsOthers(),
+                atOnce ? Duration.ZERO : settings.time(Setting.JOIN_WAIT),
                 cluster::certificateExpired);
         cluster.startServices();
         if (settings.has(Setting.A2A_CARD)) {
             A2aCards.publish(cluster, settings.file(Setting.A2A_CARD));
         }
         listen(cluster);
-        EventHandlers handlers = startHandlers(cluster);
+        Tokens tokens = new Tokens(
+                () -> current.get().text(Setting.HTTP_TOKEN),
+                () -> current.get().text(Setting.RPC_AUTH),
+                security);
+        EventHandlers handlers = startHandlers(cluster, tokens);
         Reloading reloading = new Reloading(source, cluster, handlers, current);
         if (!hangUp.deliverTo(reloading::run)) {
             LOG.warn("This process cannot hear SIGHUP, perhaps because of nohup. Reload it with 'hearsay reload'");
@@ -166,10 +175,10 @@ public final class Agent {
             started.push(stats);
         }
         out.println("==> Starting Hearsay agent RPC...");
-        RpcServer rpc = startRpc(cluster, handlers, gate, reloading);
+        RpcServer rpc = startRpc(cluster, tokens, handlers, gate, reloading);
         dnsServer = ListenFailure.orWarning(settings, Setting.DNS_ADDR, "DNS", at -> startDns(at, cluster, gate));
         HttpHost host = new HttpHost(
-                cluster, settings, lifecycle, gate, current, security, () -> figures(cluster, handlers, rpc));
+                cluster, settings, lifecycle, gate, tokens, () -> figures(cluster, handlers, rpc), extraRoutes);
         HttpServers http = HttpServers.start(cluster, host, reloading);
         started.push(http);
         Banner.print(out, settings, cluster, rpc.address(), http);
@@ -226,21 +235,22 @@ public final class Agent {
         }
     }
 
-    private EventHandlers startHandlers(AgentCluster cluster) {
+    private EventHandlers startHandlers(AgentCluster cluster, Tokens tokens) {
         List<HandlerSpec> scripts = settings.list(Setting.EVENT_HANDLER);
         if (!scripts.isEmpty() && ProcessHandle.current().pid() == 1) {
             LOG.warn(
                     "The agent is its container's first process, so background processes of event handlers will remain as "
                             + "zombies. Start the agent under an init, as with 'docker run --init'");
         }
-        EventHandlers handlers =
-                EventHandlers.start(cluster, cluster.conditionList(), scripts, settings.time(Setting.HANDLER_TIMEOUT));
+        EventHandlers handlers = EventHandlers.start(
+                cluster, cluster.conditionList(), scripts, settings.time(Setting.HANDLER_TIMEOUT), tokens::own);
         started.push(handlers);
         Signals.on("USR1", () -> logFigures(cluster, handlers));
         return handlers;
     }
 
-    private RpcServer startRpc(AgentCluster cluster, EventHandlers handlers, JoinGate gate, Reloading reloading) {
+    private RpcServer startRpc(
+            AgentCluster cluster, Tokens tokens, EventHandlers handlers, JoinGate gate, Reloading reloading) {
         InetSocketAddress at = settings.address(Setting.RPC_ADDR).resolved();
         RpcServer.Host host = new RpcServer.Host() {
             @Override
@@ -274,7 +284,7 @@ public final class Agent {
             }
         };
         try {
-            RpcServer rpc = RpcServer.start(at, cluster, ring, settings.text(Setting.RPC_AUTH), host);
+            RpcServer rpc = RpcServer.start(at, cluster, ring, tokens, host);
             started.push(rpc);
             return rpc;
         } catch (IOException e) {

@@ -25,7 +25,6 @@ import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.net.NetCluster;
 import dev.hearsay.net.PacketWatcher;
-import dev.hearsay.net.SnapshotKeeper;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Reading;
@@ -76,10 +75,6 @@ final class AgentCluster implements Cluster {
         return file == null
                 ? changed
                 : changed.thenRun(() -> save(file, node.self().tags()));
-    }
-
-    SnapshotKeeper snapshot() {
-        return node.snapshotKeeper();
     }
 
     boolean certificateExpired() {
@@ -191,6 +186,11 @@ final class AgentCluster implements Cluster {
         return node.join(seeds, replay);
     }
 
+    /** See {@link NetCluster#joinSeeds}. */
+    CompletableFuture<JoinResult> joinSeeds(Collection<String> seeds, boolean replay) {
+        return node.joinSeeds(seeds, replay);
+    }
+
     @Override
     public void seeds(Seeds seeds) {
         node.seeds(seeds);
@@ -223,8 +223,7 @@ final class AgentCluster implements Cluster {
 
     @Override
     public CompletableFuture<Boolean> forceLeave(String name, boolean prune) {
-        boolean remembered = node.member(name).isEmpty() && snapshot().giveUp(name);
-        return node.forceLeave(name, prune).thenApply(listed -> listed || remembered);
+        return node.forceLeave(name, prune);
     }
 
     @Override
@@ -302,12 +301,13 @@ final class AgentCluster implements Cluster {
         return node.closed();
     }
 
+    /** The {@link Lifecycle} has chosen the goodbye, if there is one. */
     @Override
     public void close() {
         AgentServices made = services;
         if (made != null) {
             made.close();
         }
-        node.close();
+        node.closeWithoutGoodbye();
     }
 }

@@ -8,9 +8,9 @@ import dev.hearsay.net.host.UserLocale;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.ByteArrayOutputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -90,8 +90,8 @@ final class CommandSeeds implements SeedSource, AutoCloseable {
         }
         try {
             return UnicodeText.decode(output.toByteArray());
-        } catch (CharacterCodingException e) {
-            throw new IOException("it printed bytes that are not UTF-8", e);
+        } catch (CharConversionException e) {
+            throw new IOException("it printed bytes that are not UTF-8, or a NUL character", e);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.hearsay.agent;
 
-import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.config.AgentSettings;
-import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.http.routes.ExtraRoutes;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.PacketWatcher;
@@ -17,16 +17,15 @@ import org.jspecify.annotations.Nullable;
  * The agent as its HTTP server sees it.
  *
  * @param settings the settings at the start
- * @param current the settings in force
  */
 record HttpHost(
         AgentCluster cluster,
         AgentSettings settings,
         Lifecycle lifecycle,
         JoinGate gate,
-        CurrentSettings current,
-        HttpSecurity security,
-        Supplier<Map<String, ?>> counted)
+        Tokens tokens,
+        Supplier<Map<String, ?>> counted,
+        ExtraRoutes extraRoutes)
         implements RunningAgent {
 
     @Override
@@ -69,10 +68,5 @@ record HttpHost(
     @Override
     public Map<String, ?> figures() {
         return counted.get();
-    }
-
-    @Override
-    public String token() {
-        return current.get().text(Setting.HTTP_TOKEN);
     }
 }

@@ -55,8 +55,7 @@ record HttpServers(
         return new ConsulHost(
                 host.settings().text(Setting.DATACENTER),
                 host.cluster().services(),
-                host::token,
-                host.security(),
+                host.tokens(),
                 host.gate()::isOpen,
                 host.settings().on(Setting.CONSUL_ALLOW_CONSISTENT),
                 host.settings().value(Setting.CONSUL_CONFIRM, Confirm.class),

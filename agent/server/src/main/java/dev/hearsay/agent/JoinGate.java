@@ -33,23 +33,22 @@ final class JoinGate {
     private final boolean waits;
     private volatile boolean opened;
 
-    /** Makes a gate, which is open at once if the agent may bootstrap, and expects nobody or may guess without a wait. */
+    /** Makes a gate, which is open at once if the agent may bootstrap, and expects nobody or is told to start without a wait. */
     JoinGate(
             Cluster cluster, Bootstrap mode, boolean expectsOthers, Duration wait, BooleanSupplier certificateExpired) {
         this.node = cluster.feature(NodeLifecycle.class);
         this.state = cluster.feature(NodeSharedState.class);
         this.wait = wait;
         this.certificateExpired = certificateExpired;
-        this.waits = mode == Bootstrap.NEVER || (expectsOthers && (mode == Bootstrap.MAJORITY || !wait.isZero()));
-        new BootstrapWaits(waits ? wait : Duration.ZERO, Duration.ZERO, Duration.ZERO, "join_wait").applyTo(cluster);
+        this.waits = mode == Bootstrap.NEVER || (expectsOthers && (mode != Bootstrap.ALWAYS || !wait.isZero()));
+        new BootstrapWaits(waits ? wait : Duration.ZERO, Duration.ZERO, "join_wait", false).applyTo(cluster);
         this.untilSeeded = expectsOthers ? node.hold() : () -> {};
         node.bootstrap(mode);
         var unused = node.ready();
         if (waits) {
             node.watch(this::onPhase);
         } else {
-            opened = true;
-            node.ignoreRefusals();
+            open();
         }
     }
 
@@ -60,9 +59,15 @@ final class JoinGate {
 
     private void onPhase(Phase phase) {
         if (phase == Phase.READY && !opened) {
-            opened = true;
-            node.ignoreRefusals();
+            open();
         }
+    }
+
+    /** From then on this gate alone decides, so that a join to a mistyped address cannot stop the answers. */
+    private void open() {
+        node.allowEarlyReads();
+        opened = true;
+        node.ignoreRefusals();
     }
 
     /** Returns why the agent cannot answer for the cluster; empty if it can. Scripts know these texts. */
@@ -112,7 +117,9 @@ final class JoinGate {
     }
 
     private boolean isFetching() {
-        return node.phase().arriving() && node.obstacle() == null && state.isInFirstFetch();
+        // A fetch whose source has failed leaves the agent searching.
+        boolean fetches = opened ? node.phase().arriving() : node.phase() == Phase.FETCHING;
+        return fetches && node.obstacle() == null && state.isInFirstFetch();
     }
 
     /** Returns whether the agent can answer for the cluster. Does not block. */

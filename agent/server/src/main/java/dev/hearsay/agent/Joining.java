@@ -1,9 +1,9 @@
 package dev.hearsay.agent;
 
+import dev.hearsay.Hearsay;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.SeedCommand;
 import dev.hearsay.agent.config.Setting;
-import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Seeds;
 import java.io.IOException;
@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class Joining implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
-    private final Cluster cluster;
+    private final AgentCluster cluster;
     private final AgentSettings settings;
     private final List<String> seeds;
     private final List<String> retrySeeds;
@@ -31,7 +32,7 @@ final class Joining implements AutoCloseable {
     /** The number of rounds in which no seed answered. */
     private final AtomicInteger failures = new AtomicInteger();
 
-    Joining(Cluster cluster, AgentSettings settings, Lifecycle lifecycle) {
+    Joining(AgentCluster cluster, AgentSettings settings, Lifecycle lifecycle) {
         this.cluster = cluster;
         this.settings = settings;
         this.lifecycle = lifecycle;
@@ -42,6 +43,18 @@ final class Joining implements AutoCloseable {
                 .map(entry -> new CommandSeeds(SeedCommand.words(entry)))
                 .toList();
         this.replay = settings.on(Setting.REPLAY);
+    }
+
+    /** Names the seeds before the start, so that no former cluster gets in before the first join. */
+    static void expect(Hearsay.Builder builder, AgentSettings settings) {
+        try {
+            builder.expectSeeds(Stream.of(Setting.JOIN, Setting.RETRY_JOIN)
+                    .flatMap(setting -> settings.<String>list(setting).stream())
+                    .filter(entry -> !SeedCommand.matches(entry))
+                    .toArray(String[]::new));
+        } catch (IllegalArgumentException malformed) {
+            LOG.debug("The join will refuse a seed", malformed);
+        }
     }
 
     /** Returns whether the agent has seeds or discovery. */
@@ -56,7 +69,7 @@ final class Joining implements AutoCloseable {
         }
         out.println("==> Joining cluster...(replay: " + replay + ")");
         try {
-            JoinResult result = join(seeds);
+            JoinResult result = await(seeds, cluster.joinSeeds(seeds, replay));
             if (lifecycle.ending() && result.seeds().isEmpty()) {
                 out.println("    Join interrupted: the agent is shutting down");
                 return;
@@ -88,8 +101,12 @@ final class Joining implements AutoCloseable {
 
     /** Makes one attempt. If the agent stops meanwhile, returns early with nobody contacted. */
     JoinResult join(List<String> seeds) throws JoinResult.JoinException {
+        return await(seeds, cluster.join(seeds, replay));
+    }
+
+    private JoinResult await(List<String> seeds, CompletableFuture<JoinResult> attempt)
+            throws JoinResult.JoinException {
         LOG.info("joining: {} replay: {}", seeds, replay);
-        CompletableFuture<JoinResult> attempt = cluster.join(seeds, replay);
         if (!lifecycle.await(attempt)) {
             // The attempt goes on, because a seed that already lists this agent must learn of its shutdown.
             return new JoinResult(List.of());

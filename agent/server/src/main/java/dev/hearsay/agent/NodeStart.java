@@ -19,6 +19,7 @@ import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,6 +44,8 @@ final class NodeStart {
         }
         HostPort bind = settings.address(Setting.BIND);
         Hearsay.Builder builder = Hearsay.builder()
+                .shutdownHook(false)
+                .drain(Duration.ZERO)
                 .bind(bind.host(), bind.port())
                 .tags(settings.tags())
                 .prefer(Prefer.valueOf(settings.text(Setting.PREFER).toUpperCase(Locale.ROOT)))
@@ -55,6 +58,9 @@ final class NodeStart {
                 .validateNames(settings.on(Setting.VALIDATE_NODE_NAMES))
                 .scriptChecks(settings.scriptChecks() != ScriptChecks.OFF)
                 .state(settings.state());
+        if (settings.declinesKey()) {
+            builder.encrypt("none");
+        }
         SecuritySettings security = new SecuritySettings(settings);
         builder.transport(security.transport());
         Optional.ofNullable(security.tls()).ifPresent(builder::tls);
@@ -80,12 +86,13 @@ final class NodeStart {
         } else if (settings.has(Setting.ENCRYPT) && settings.has(Setting.ROTATED_KEYS_FILE)) {
             keepRotatedKeys(builder, settings);
         }
-        if (!settings.isDefault(Setting.DATACENTER) && !settings.on(Setting.ALLOW_MIXED_DATACENTERS)) {
-            builder.datacenter(settings.text(Setting.DATACENTER));
+        if (!settings.announcedDatacenter().isEmpty()) {
+            builder.datacenter(settings.announcedDatacenter());
         }
         if (settings.has(Setting.SNAPSHOT)) {
             builder.snapshotFile(settings.file(Setting.SNAPSHOT), settings.on(Setting.REJOIN));
         }
+        Joining.expect(builder, settings);
         AgentCluster cluster = new AgentCluster((NetCluster) builder.start(), settings);
         reportExposure(settings, cluster.conditionList());
         return cluster;
@@ -120,6 +127,7 @@ final class NodeStart {
                         Setting.SERVICES_FILE,
                         Setting.HTTP_ACCESS_FILE,
                         Setting.HTTP_TOKEN_FILE,
+                        Setting.TOKEN_FILE,
                         Setting.TLS_KEY,
                         Setting.TLS_PASSWORD_FILE,
                         Setting.HTTPS_KEY)
@@ -134,13 +142,6 @@ final class NodeStart {
                     ConditionKind.FILES_EXPOSED,
                     "every user may read " + readable,
                     "run chmod o-rwx on each. A restart clears this");
-        }
-        if (settings.isRpcOpen()) {
-            conditions.raiseQuietly(
-                    ConditionKind.RPC_OPEN,
-                    "anyone who reaches RPC at " + settings.address(Setting.RPC_ADDR)
-                            + " can control this agent and read its keys",
-                    "set rpc_auth, or use a loopback address");
         }
     }
 

@@ -81,6 +81,9 @@ final class Reloading {
         if (!before.text(Setting.HTTP_TOKEN).equals(now.text(Setting.HTTP_TOKEN))) {
             changes.add("the token for HTTP");
         }
+        if (!before.text(Setting.RPC_AUTH).equals(now.text(Setting.RPC_AUTH))) {
+            changes.add("rpc_auth");
+        }
         if (!before.dnsOptions().equals(now.dnsOptions())) {
             changes.add("the choice of instances in DNS");
         }

@@ -36,7 +36,8 @@ class CommandSeedsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             echo 127.0.0.1; echo denied >&2; exit 3 | exit code 3; the log has its output
             echo None                               | it must print only IP addresses
-            printf 'ab\\377'                        | it printed bytes that are not UTF-8
+            printf 'ab\\377'                        | it printed bytes that are not UTF-8, or a NUL character
+            printf 'ab\\000'                        | it printed bytes that are not UTF-8, or a NUL character
             yes 127.0.0.1                           | it printed more than 65536 bytes
             """)
     void aFailureIsNoAnswer(String script, String error) {

@@ -103,7 +103,9 @@ public final class FakeCluster implements Cluster {
                     status,
                     1,
                     Versions.SERF,
-                    capabilities);
+                    capabilities,
+                    false,
+                    false);
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(e);
         }
@@ -157,7 +159,8 @@ public final class FakeCluster implements Cluster {
         List<JoinResult.Seed> results = new ArrayList<>();
         for (String seed : seeds) {
             boolean ok = !seed.contains("dead");
-            results.add(new JoinResult.Seed(seed, seed, ok, ok ? members.size() : 0, ok ? "" : "connection refused"));
+            results.add(new JoinResult.Seed(
+                    seed, seed, ok, ok ? members.size() : 0, ok ? "" : "connection refused", false));
         }
         return CompletableFuture.completedFuture(new JoinResult(results));
     }
@@ -297,9 +300,8 @@ public final class FakeCluster implements Cluster {
     }
 
     private static final class IdleLeave implements GracefulLeave {
-        @Deprecated
         @Override
-        public void budget(Duration time) {}
+        public void timeout(Duration time) {}
 
         @Override
         public void drainPeriod(Duration time) {}

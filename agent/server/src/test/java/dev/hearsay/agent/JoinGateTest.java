@@ -8,6 +8,7 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -33,8 +34,9 @@ class JoinGateTest {
     }
 
     @Test
-    void aWaitOfZeroIsNone() {
-        assertTrue(gate(1, true, Duration.ZERO).isOpen());
+    void aWaitOfZeroIsNoneOnlyWithBootstrapAlways() {
+        assertTrue(new JoinGate(nodes.cluster(1), Bootstrap.ALWAYS, true, Duration.ZERO, () -> false).isOpen());
+        assertFalse(gate(2, true, Duration.ZERO).isOpen());
     }
 
     @Test
@@ -49,9 +51,8 @@ class JoinGateTest {
 
     @Test
     void theFirstMemberOfAClusterWaitsAsLongAsStated() {
-        nodes.crash(0);
         JoinGate gate = gate(1, true, WAIT);
-        seeds(1, 0, 1);
+        seeds(1, 1);
         assertEquals(WAIT.toSeconds(), nodes.await(gate::isOpen, BOUND).toSeconds());
     }
 
@@ -88,7 +89,7 @@ class JoinGateTest {
         JoinGate one = gate(1, true, WAIT);
         gate(2, true, WAIT);
         seeds(1, 2);
-        nodes.await(nodes.cluster(1).state().caughtUp(), BOUND);
+        nodes.await(nodes.cluster(1).feature(NodeSharedState.class).caughtUp(), BOUND);
         nodes.network(Network.fixed(Duration.ofMillis(100)));
         seeds(1, 0);
         nodes.await(() -> opensWith(50, 1, one), BOUND);
@@ -114,14 +115,16 @@ class JoinGateTest {
     }
 
     @Test
-    void aFetchThatStallsDoesNotKeepItClosed() {
+    void aFetchWhoseOnlySourceFailsKeepsItClosed() {
         write(1500, 2000);
         nodes.network(SLOW);
         JoinGate gate = gate(1, true, WAIT);
         seeds(1, 0);
         nodes.await(() -> gate.reason().contains("fetching"), BOUND);
         nodes.crash(0);
-        assertTrue(nodes.await(gate::isOpen, BOUND).compareTo(WAIT.plusMinutes(1)) < 0);
+        nodes.run(BOUND);
+        assertFalse(gate.isOpen());
+        assertTrue(gate.completesStart(true));
     }
 
     @Test
@@ -196,7 +199,8 @@ class JoinGateTest {
         nodes.crash(1);
         JoinGate gate = gate(0, true, WAIT);
         seeds(0, 1);
-        nodes.await(gate::isOpen, BOUND);
+        nodes.run(WAIT.multipliedBy(4));
+        assertFalse(gate.isOpen());
         write(1, 10);
 
         assertTrue(nodes.await(nodes.cluster(0).shutdown(), BOUND).lostData());
@@ -204,9 +208,9 @@ class JoinGateTest {
 
     @Test
     void refusedJoinLeavesALoneAgentReady() {
-        nodes.crash(1).wrongKey(2, true);
+        nodes.wrongKey(2, true);
         JoinGate gate = gate(0, true, WAIT);
-        seeds(0, 1);
+        seeds(0, 0);
         nodes.await(gate::isOpen, BOUND);
         nodes.run(WAIT);
 

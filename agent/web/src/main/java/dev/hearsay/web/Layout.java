@@ -9,7 +9,7 @@ import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 
-/** The HTML around the manual's text: the header, the navigation, the front page and redirects. */
+/** The HTML around the manual's text: the header, the navigation and the front page. */
 final class Layout {
     private static final String HEAD = """
             <!doctype html>
@@ -81,19 +81,6 @@ final class Layout {
                 </main>
                 """.formatted(
                         summary, escape(firstGuide), program, sections));
-    }
-
-    /** Renders a page that forwards to {@code target}, because a static host cannot answer with a redirect. */
-    static String redirect(String path, String target) {
-        return HEAD + """
-                  <title>This page has moved · Hearsay</title>
-                  <link rel="canonical" href="%1$s%2$s">
-                  <script type="module" src="%1$sdocument/redirect.js"></script>
-                  <noscript><meta http-equiv="refresh" content="0; url=%1$s%2$s"></noscript>
-                </head>
-                <body><a href="%1$s%2$s">This page has moved.</a></body>
-                </html>
-                """.formatted(rootOf(path), escape(target));
     }
 
     private static String page(String path, String title, String body) {

@@ -20,7 +20,6 @@ final class Manual {
     /** The document whose headings and links are the navigation. */
     private static final String INDEX = "docs/README.md";
 
-    private static final String REDIRECTS = "docs/redirects.txt";
     /** Generated from the examples' own READMEs. */
     private static final String EXAMPLES = "examples/README.md";
 
@@ -38,13 +37,6 @@ final class Manual {
     /** Returns a renderer for each path in the site. */
     Map<String, Supplier<byte[]>> files() {
         Map<String, Supplier<byte[]>> files = new TreeMap<>();
-        read(REDIRECTS)
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .forEach(line -> {
-                    String[] move = line.replace(".md", ".html").split(" -> ", 2);
-                    files.put("docs/" + move[0], () -> utf8(Layout.redirect("docs/" + move[0], "docs/" + move[1])));
-                });
         pages.forEach((file, page) ->
                 files.put(page, () -> isImage(file) ? reader.apply(file) : utf8(render(file, page))));
         files.put(FRONT_PAGE, () -> utf8(Layout.frontPage(parse("README.md", FRONT_PAGE), parse(INDEX, FRONT_PAGE))));

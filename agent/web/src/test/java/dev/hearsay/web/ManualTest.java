@@ -20,7 +20,6 @@ class ManualTest {
             "README.md", "# Hearsay\n\nWhat it is.\n\nMore.\n\n```java\nclass First {}\n```\n",
             "docs/README.md",
                     "# Manual\n## Start & more\n[Overview](../README.md), [Gone](gone.md), [Guide](../a/b/guide.md)",
-            "docs/redirects.txt", "# A comment\nold.md -> run/new.md#part\n",
             "examples/shop/README.md", "# A shop\n\nSells things.\n",
             "examples/shop/src/Shop.java", "class Shop<T> {}\n"));
 
@@ -93,11 +92,6 @@ class ManualTest {
         assertHas(render("examples/README.html"), "examples/shop/README.html\">A shop", "Sells things.");
         assertHas(render("examples/shop/README.html"), "examples/shop/src/Shop.java.html");
         assertHas(render("examples/shop/src/Shop.java.html"), "language-java\">class Shop&lt;T&gt;");
-    }
-
-    @Test
-    void anOldAddressRedirects() {
-        assertHas(render("docs/old.html"), "rel=\"canonical\" href=\"../docs/run/new.html#part\"");
     }
 
     @Test

@@ -21,6 +21,7 @@ public final class HearsayReplica implements Replica {
         cluster = builder(number).start();
         if (number > 0) {
             cluster.join("127.0.0.1:" + PORTS).join().orThrow();
+            cluster.ready().join();
         }
         map = cluster.state().map("m", Codec.TEXT);
     }

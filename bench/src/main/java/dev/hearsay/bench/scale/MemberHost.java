@@ -85,7 +85,7 @@ public final class MemberHost {
         Hearsay.Builder builder =
                 Hearsay.builder().name(Testbed.name(number)).bind(Testbed.address(number), LoopbackAgent.PORT);
         if (role == Role.REPLACEMENT) {
-            builder.seedSource(new RunningMembers(number));
+            builder.encrypt("none").seedSource(new RunningMembers(number));
         } else {
             builder.seeds(Testbed.seeds(Testbed::address));
         }

@@ -184,7 +184,10 @@ public final class StateLoad {
         long cpu = Machine.cpuNanos();
         Cluster late = start(size);
         double joined = Machine.seconds(began);
-        await("the last one has all keys", () -> late.state().snapshot().size() >= keys);
+        await(
+                "the last one has all keys",
+                () -> !late.lifecycle().phase().arriving()
+                        && late.state().snapshot().size() >= keys);
         double caughtUp = Machine.seconds(began);
         members.add(late);
         System.out.println(String.format(

@@ -20,7 +20,7 @@ final class HearsayPubSub implements PubSub {
         return Hearsay.builder()
                 .name("n" + number)
                 .bind("127.0.0.1", port)
-                .leaveOnClose(Duration.ZERO)
+                .drain(Duration.ZERO)
                 .start();
     }
 

@@ -89,7 +89,7 @@ class PackagesIT {
             snapshot_path: /var/lib/hearsay/snapshot
             rejoin_after_leave: true
             state_file: /var/lib/hearsay/state
-            leave_budget: 80s
+            shutdown_timeout: 80s
             leave_on_terminate: true\
             """, inForce);
     }

@@ -74,7 +74,7 @@ public class ReadmeExamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/migrate/serf-compatibility.md", "library/gossipsub/README.md"})
+    @ValueSource(strings = {"docs/migrate/serf-compatibility.md", "extras/gossipsub/README.md"})
     void the_examples_print_what_the_page_shows(String page) throws Exception {
         int programs = 0;
         for (String section : Files.readString(ROOT.resolve(page)).split("(?m)^## ")) {

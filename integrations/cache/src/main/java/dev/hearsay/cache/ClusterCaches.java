@@ -12,6 +12,7 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
+import dev.hearsay.api.internal.LocalState;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class ClusterCaches implements AutoCloseable {
     private final Confirmer confirmer;
     private final UnknownCommits unknownCommits;
 
-    /** Null on a wrapper of a cluster that lacks what it needs. The instance then works like one before 0.5. */
+    /** Null on a wrapper of a cluster that lacks what it needs. The instance then has no collectors. */
     private volatile @Nullable Reporter reporter;
 
     private ClusterCaches(Builder builder) {
@@ -112,7 +113,7 @@ public final class ClusterCaches implements AutoCloseable {
         }
         onClose.push(() -> open.put(group.name(), false));
         startReporter();
-        onClose.push(cluster.state().watch(this::onChange)::close);
+        onClose.push(LocalState.of(cluster).watch(this::onChange)::close);
         onClose.push(cluster.listen(this::onMember)::close);
         onClose.push(cluster.beforeLeave(publisher::retire)::close);
         onClose.push(local::close);
@@ -147,16 +148,16 @@ public final class ClusterCaches implements AutoCloseable {
         List<Integer> hashes = hashes(failed);
         Reporter current = reporter;
         if (current == null) {
-            publisher.tick(Mode.LEGACY, hashes);
+            publisher.tick(Mode.NO_COLLECTORS, hashes);
             return;
         }
         List<String> suspected = freshness.awaited(status -> status == ClusterMember.Status.SUSPECT);
         boolean stranded = publisher.active() && !current.tick(hashes, hashes(suspected));
-        boolean legacy = freshness.count(Mode.LEGACY) > 0;
+        boolean uncollected = freshness.count(Mode.NO_COLLECTORS) > 0;
         int strandedPeers = freshness.count(Mode.STRANDED);
-        Mode mode = stranded ? Mode.STRANDED : legacy || strandedPeers > 0 ? Mode.ASSISTING : Mode.QUIET;
+        Mode mode = stranded ? Mode.STRANDED : uncollected || strandedPeers > 0 ? Mode.ASSISTING : Mode.QUIET;
         int senders = 1 + (stranded ? strandedPeers : freshness.count(Mode.values()));
-        if (legacy || budget.allows(mode.periodic(), senders) || !mode.periodic()) {
+        if (uncollected || budget.allows(mode.periodic(), senders) || !mode.periodic()) {
             publisher.tick(mode, hashes);
         }
         freshness.checkGone(failed);
@@ -251,8 +252,7 @@ public final class ClusterCaches implements AutoCloseable {
      * one request to each instance, and does not block. Dependent actions run on the member's executor.
      *
      * @param timeout positive, and at most a day
-     * @return fails with {@link UnconfirmedInvalidationException} if an instance does not answer in time, or runs a
-     *     release before 0.6
+     * @return fails with {@link UnconfirmedInvalidationException} if an instance does not answer in time, or its caches are not open
      * @throws IllegalArgumentException if the timeout is out of range
      */
     public CompletableFuture<Void> confirm(Duration timeout) {

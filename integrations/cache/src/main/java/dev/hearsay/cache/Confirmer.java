@@ -86,7 +86,8 @@ final class Confirmer {
             throw new UnconfirmedInvalidationException(
                     List.copyOf(failures.keySet()),
                     first instanceof NoHandlerException
-                            ? "'" + failures.firstKey() + "' runs a release before 0.6, or its caches are not open"
+                            ? "the caches of '" + failures.firstKey()
+                                    + "' are not open, or its cluster is a wrapper that does not forward feature and requests"
                             : String.valueOf(first.getMessage()),
                     failures.values().stream()
                             .allMatch(each -> each instanceof HearsayFailure own && own.retryMayHelp()));

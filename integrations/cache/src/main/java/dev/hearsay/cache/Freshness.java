@@ -33,7 +33,6 @@ final class Freshness {
     private final BooleanSupplier retired;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Newcomers newcomers;
-    private final Reconnections reconnections;
     private final Wills wills;
     private final Startup startup;
     private final Set<String> checking = ConcurrentHashMap.newKeySet();
@@ -55,7 +54,6 @@ final class Freshness {
         this.caches = caches;
         this.retired = retired;
         this.newcomers = new Newcomers(group);
-        this.reconnections = new Reconnections(group);
         this.wills = new Wills(group, caches);
         this.startup = new Startup(group, caches);
         this.clearedNanos = group.ticker().read();
@@ -121,7 +119,7 @@ final class Freshness {
     synchronized List<String> collectors() {
         return peers.entrySet().stream()
                 .filter(each -> each.getValue().awaited()
-                        && each.getValue().mode() != Mode.LEGACY
+                        && each.getValue().mode() != Mode.NO_COLLECTORS
                         && status(each.getKey()).live())
                 .map(Map.Entry::getKey)
                 .toList();
@@ -204,17 +202,13 @@ final class Freshness {
         boolean arrived = group.hasArrived();
         Set<String> names = new LinkedHashSet<>(peers.keySet());
         group.cluster().members().forEach(member -> names.add(member.name()));
-        names.addAll(group.cluster().state().snapshot().names(StateType.FACT));
+        names.addAll(group.snapshot().names(StateType.FACT));
         names.forEach(this::read);
         wills.review(names, peers);
         caughtUp = arrived;
         String crashed = newcomers.crashedUnheard(peers, group.ticker().read());
         if (crashed != null) {
             caches.clear(ClearCause.FAILURE, crashed);
-        }
-        String restarted = reconnections.review(group.ticker().read());
-        if (restarted != null) {
-            caches.clear(ClearCause.RESTART, restarted);
         }
         startup.review(arrived, peers.values());
         judge();
@@ -262,9 +256,6 @@ final class Freshness {
         // An unreadable heartbeat counts as silence.
         Heartbeat heartbeat = fact == null ? null : peer.decodeIfChanged(fact);
         if (heartbeat != null) {
-            if (!peer.isInSession(heartbeat.session())) {
-                reconnections.onNewSession(member);
-            }
             peer.receive(heartbeat, listed, now);
         }
         peer.review(listed, fact != null, now);

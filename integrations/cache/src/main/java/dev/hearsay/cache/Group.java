@@ -5,6 +5,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView;
+import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.api.internal.UnlistedMembers;
 import dev.hearsay.core.Bytes;
 import java.util.List;
@@ -30,10 +31,15 @@ record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos
         return "hearsay.cache/" + name;
     }
 
+    /** Returns the shared state, also while the member joins. */
+    StateView snapshot() {
+        return LocalState.of(cluster).snapshot();
+    }
+
     /** Returns one fact of a member, without copying the others. */
     byte @Nullable [] fact(String member, String key) {
         Bytes wanted = Bytes.of(key);
-        List<StateView.Item> first = cluster.state().snapshot().page(StateType.FACT, member, wanted, null, 1);
+        List<StateView.Item> first = snapshot().page(StateType.FACT, member, wanted, null, 1);
         return first.isEmpty() || !first.get(0).key().equals(wanted)
                 ? null
                 : first.get(0).value().toArray();

@@ -23,10 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param truncated by cache, the number of the last invalidation whose key is not told
  * @param recent the last invalidations, oldest first
  * @param failed the hash codes of the names of instances that the sender lists as failed, and so does not gossip to
- * @param mode absent in releases before 0.5
- * @param sender absent in releases before 0.6
- * @param expired the number of the last invalidation whose key is not in the sender's {@link Pages} either. Absent in
- *     releases before 0.6, which have no pages
+ * @param expired the number of the last invalidation whose key is not in the sender's {@link Pages} either
  * @param expiredAgeNanos how long before this heartbeat that invalidation was made
  */
 record Heartbeat(
@@ -110,10 +107,10 @@ record Heartbeat(
                 in.map(U8, in::i32, in::i64),
                 in.list(U8, () -> Invalidation.read(in)),
                 in.list(U8, in::i32),
-                in.hasMore() ? in.ordinal(Mode.values(), Mode.LEGACY) : Mode.LEGACY,
-                in.hasMore() ? new Sender(in.i32(), in.flag()) : Sender.UNKNOWN,
-                in.hasMore() ? in.i64() : Long.MAX_VALUE,
-                in.hasMore() ? in.i64() : 0);
+                in.ordinal(Mode.values(), Mode.NO_COLLECTORS),
+                new Sender(in.i32(), in.flag()),
+                in.i64(),
+                in.i64());
     }
 
     /** Returns whether this was sent before another heartbeat of the same session. */

@@ -5,13 +5,13 @@ package dev.hearsay.cache;
  * heartbeats, which gossip carries, and needs them from all others. The ordinal is on the wire.
  */
 enum Mode {
-    /** It knows no collectors, as in releases before 0.5. */
-    LEGACY,
+    /** It cannot use collectors, because its cluster is a wrapper that does not forward requests. */
+    NO_COLLECTORS,
     /** It reports to collectors, and writes a heartbeat only for a change. */
     QUIET,
     /** No collector answers it. */
     STRANDED,
-    /** Another instance is legacy or stranded. */
+    /** Another instance has no collectors, or is stranded. */
     ASSISTING;
 
     /** Returns whether it writes a heartbeat in each interval. */

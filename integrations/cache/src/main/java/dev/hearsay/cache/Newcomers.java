@@ -29,7 +29,7 @@ final class Newcomers {
 
     /** Returns a member whose process has crashed unheard since the previous call, or null. */
     @Nullable String crashedUnheard(Map<String, Peer> peers, long now) {
-        StateView state = group.cluster().state().snapshot();
+        StateView state = group.snapshot();
         Set<String> listed = new HashSet<>();
         for (ClusterMember member : group.cluster().members()) {
             listed.add(member.name());
@@ -46,7 +46,7 @@ final class Newcomers {
         Seen before = seen.get(member.name());
         // An event about a known process may be older than what the list has shown.
         if (before == null || !member.isSameProcess(before.member())) {
-            observe(member, peer, group.cluster().state().snapshot(), now);
+            observe(member, peer, group.snapshot(), now);
         }
     }
 

@@ -87,7 +87,7 @@ final class Peer {
     }
 
     Mode mode() {
-        return last == null ? Mode.LEGACY : last.mode();
+        return last == null ? Mode.NO_COLLECTORS : last.mode();
     }
 
     /** Returns whether it takes part in that mode. A stranded peer that falls silent no longer does. */
@@ -111,10 +111,6 @@ final class Peer {
         wait = Wait.REPORTS;
         confirmedNanos = nanos;
         heardNanos = nanos;
-    }
-
-    boolean isInSession(long session) {
-        return last != null && last.session() == session;
     }
 
     /** Returns whether nothing is outstanding, and the peer has long been silent. */

@@ -6,22 +6,22 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the processes that the member list has shown under one name with those that have sent a heartbeat. Heartbeats of
- * releases before 0.6 name no process, so their senders never count as heard. Not thread-safe.
+ * Matches the processes that the member list has shown under one name with those that have sent a heartbeat. A sender
+ * without a process id never counts as heard. Not thread-safe.
  */
 final class Processes {
     /** The list, its events and wills may lag this many restarts behind the heartbeats. A longer lag costs a clear. */
     static final int MAX_HEARD = 4;
 
     private final Deque<Integer> heard = new ArrayDeque<>(MAX_HEARD);
-    private int listed;
+    private @Nullable ClusterMember listed;
     private int sender;
 
     /** Whether the listed process has run since the caches were last cleared for it. */
     private boolean unsettled;
 
     Processes(@Nullable ClusterMember member) {
-        listed = member == null ? 0 : member.processId();
+        listed = member;
     }
 
     void onHeartbeat(Heartbeat.Sender from, @Nullable ClusterMember member) {
@@ -36,10 +36,9 @@ final class Processes {
 
     /** Notes the listed process, and returns whether it replaces one that was never heard. */
     boolean replacesUnheard(ClusterMember member) {
-        int process = member.processId();
-        boolean replaces = process != listed;
+        boolean replaces = !isListed(member);
         boolean unheard = listsUnheard();
-        listed = process;
+        listed = member;
         unsettled |= replaces || member.status().live();
         return replaces && unheard;
     }
@@ -54,14 +53,22 @@ final class Processes {
     }
 
     boolean wasMissed(ClusterMember member) {
-        return member.processId() != listed && !hasHeard(member.processId());
+        return !isListed(member) && !hasHeard(member.processId());
     }
 
     boolean listsSender() {
-        return listed == sender;
+        return listedId() == sender;
     }
 
     boolean listsUnheard() {
-        return unsettled && !hasHeard(listed);
+        return unsettled && !hasHeard(listedId());
+    }
+
+    private boolean isListed(ClusterMember member) {
+        return listed != null && listed.isSameProcess(member);
+    }
+
+    private int listedId() {
+        return listed == null ? 0 : listed.processId();
     }
 }

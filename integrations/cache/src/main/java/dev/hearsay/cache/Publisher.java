@@ -31,7 +31,7 @@ final class Publisher {
     private List<Integer> failed = List.of();
     private byte[] written = {};
     private Heartbeat.Sender writtenBy = Heartbeat.Sender.UNKNOWN;
-    private Mode mode = Mode.LEGACY;
+    private Mode mode = Mode.NO_COLLECTORS;
     private long sentNanos;
     private long writtenSequence;
     /** How many transactions have invalidations to repeat. Until they have, no heartbeat may claim to be the last. */
@@ -159,7 +159,6 @@ final class Publisher {
         retire();
     }
 
-    /** The id disappears while the member's tags leave no room for it. */
     private Heartbeat.Sender sender() {
         return new Heartbeat.Sender(group.cluster().self().processId(), reopened);
     }

@@ -14,7 +14,7 @@ import java.util.List;
  * @param version of that summary
  * @param sentNanos a time on the collector's clock that had passed when the position was read
  * @param failed see {@link Heartbeat#failed}
- * @param suspected the same for instances that the sender lists as suspect. Absent if there are none, and in releases before 0.6
+ * @param suspected the same for instances that the sender lists as suspect. Absent if there are none
  */
 record Report(
         long epoch, long version, long sentNanos, Position position, List<Integer> failed, List<Integer> suspected) {

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param punctualNanos the time of all rows that have none of their own, also of those in earlier summaries
  * @param accusers how many instances list the receiver as failed
  * @param complete whether the rows replace all earlier ones. Otherwise they are those that have changed
- * @param failed the hash codes of the names of suspect or failed instances that some instance awaits. Absent if there are
- *     none, and in releases before 0.6
+ * @param failed the hash codes of the names of suspect or failed instances that some instance awaits. Absent if there are none
  */
 record Summary(
         long epoch,

@@ -55,7 +55,7 @@ final class Wills {
 
     /** Applies the wills that the watcher has missed, and forgets those that have expired. */
     void review(Set<String> members, Map<String, Peer> peers) {
-        StateView state = group.cluster().state().snapshot();
+        StateView state = group.snapshot();
         Bytes prefix = Bytes.of(keyPrefix(group));
         Set<Bytes> present = new HashSet<>();
         for (String member : members) {

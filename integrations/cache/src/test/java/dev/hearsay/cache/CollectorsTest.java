@@ -103,9 +103,9 @@ class CollectorsTest {
     }
 
     @Test
-    void heartbeats_are_written_only_while_a_legacy_instance_needs_them() {
+    void heartbeats_are_written_only_while_an_instance_without_collectors_needs_them() {
         app.caches.get(reader).close();
-        app.caches.set(reader, app.legacyBuilder(reader).start());
+        app.caches.set(reader, app.builderWithoutCollectors(reader).start());
         assertEquals(0, clears(20));
         assertTrue(app.keepsValues(writer));
         app.caches.get(reader).close();

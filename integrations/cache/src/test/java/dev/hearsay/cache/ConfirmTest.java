@@ -63,11 +63,11 @@ class ConfirmTest {
     }
 
     @Test
-    void earlierReleaseDoesNotCountAsConfirmed() {
+    void instanceWithoutRequestsDoesNotCountAsConfirmed() {
         app.caches.get(2).close();
-        app.legacyBuilder(2).start();
+        app.builderWithoutCollectors(2).start();
         sim.run(ofSeconds(1));
-        assertTrue(failedConfirmation().getMessage().contains("'n2' runs a release before 0.6"));
+        assertTrue(failedConfirmation().getMessage().contains("the caches of 'n2' are not open"));
     }
 
     @Test

@@ -143,7 +143,7 @@ class FaultsTest {
     void late_heartbeats_count_only_once_the_delay_proves_lasting() {
         AtomicLong delay = new AtomicLong();
         app.caches.get(0).close();
-        app.legacyBuilder(0)
+        app.builderWithoutCollectors(0)
                 .scheduler(sim.scheduler(0), () -> sim.now().toNanos() - delay.get())
                 .start();
         sim.run(ofSeconds(2)).pause(0).run(ofSeconds(8));

@@ -28,7 +28,7 @@ class FormatsTest {
     }
 
     @Test
-    void heartbeatMayLackTheFieldsOfLaterReleases() {
+    void heartbeatMustBeWhole() {
         assertFormat(
                 "01 .01 .02 01 .03 .04 01 00000005 .06 01 00000003 .04 01 00000007 01 00000008 01 .09 .0a",
                 new Heartbeat(
@@ -45,11 +45,7 @@ class FormatsTest {
                         9,
                         10),
                 Heartbeat::encode,
-                Heartbeat::decode,
-                65,
-                66,
-                71,
-                79);
+                Heartbeat::decode);
     }
 
     @Test

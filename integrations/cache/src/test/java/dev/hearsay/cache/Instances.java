@@ -40,8 +40,8 @@ final class Instances {
         return builder(node, sim.cluster(node));
     }
 
-    /** On a cluster without features, an instance sends and expects heartbeats as one of 0.4 does. */
-    ClusterCaches.Builder legacyBuilder(int node) {
+    /** On a cluster without features, an instance sends and expects periodic heartbeats. */
+    ClusterCaches.Builder builderWithoutCollectors(int node) {
         Cluster real = sim.cluster(node);
         InvocationHandler wrapper = (proxy, method, arguments) -> {
             if (method.getName().matches("feature|pool")) {

@@ -46,7 +46,7 @@ class PeerTest {
 
     private static Heartbeat heartbeat(long session, long sentNanos, boolean retired, Sender sender) {
         return new Heartbeat(
-                session, sentNanos, retired, 0, 0, Map.of(), List.of(), List.of(), Mode.LEGACY, sender, 0, 0);
+                session, sentNanos, retired, 0, 0, Map.of(), List.of(), List.of(), Mode.NO_COLLECTORS, sender, 0, 0);
     }
 
     private static ClusterMember left(ClusterMember member) {
@@ -58,7 +58,9 @@ class PeerTest {
                 ClusterMember.Status.LEFT,
                 member.incarnation(),
                 member.versions(),
-                member.capabilities());
+                member.capabilities(),
+                false,
+                false);
     }
 
     private void receive(Heartbeat heartbeat) {
@@ -146,12 +148,13 @@ class PeerTest {
     }
 
     @Test
-    void restartAsAnEarlierReleaseCostsAClear() {
+    void restartWithoutAProcessIdCostsAClear() {
         byte[] current = heartbeat(SESSION + 1, 0, false).encode();
-        Heartbeat earlier = Heartbeat.decode(Arrays.copyOf(current, current.length - 21));
-        assertEquals(Sender.UNKNOWN, earlier.sender());
+        Arrays.fill(current, current.length - 21, current.length - 17, (byte) 0);
+        Heartbeat anonymous = Heartbeat.decode(current);
+        assertEquals(Sender.UNKNOWN, anonymous.sender());
         retire();
-        receive(earlier);
+        receive(anonymous);
         assertNull(rows.find(1));
     }
 }

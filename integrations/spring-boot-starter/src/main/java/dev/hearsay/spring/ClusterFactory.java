@@ -3,8 +3,10 @@ package dev.hearsay.spring;
 import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.LeaveBudget;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.text.HostPort;
+import dev.hearsay.spring.join.TestIsolation;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -25,9 +27,6 @@ import org.springframework.util.unit.DataSize;
 
 /** Starts the node that the properties describe. It has no seeds yet: see {@link SeedJoin}. */
 final class ClusterFactory {
-    /** Counts from the close. The deadlines of a shutdown that began earlier still apply. */
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(25);
-
     private final HearsayProperties properties;
     private final ConfigurableEnvironment environment;
 
@@ -36,15 +35,24 @@ final class ClusterFactory {
         this.environment = environment;
     }
 
-    @SuppressWarnings("deprecation") // The property leave-budget needs it.
-    Cluster start(List<HearsayCustomizer> customizers, @Nullable SslBundles bundles) {
-        Hearsay.Builder builder = builder().bootstrap(properties.bootstrap());
+    /** @param sources the names of the beans that will be the member's seed sources */
+    Cluster start(List<HearsayCustomizer> customizers, @Nullable SslBundles bundles, List<String> sources) {
+        Hearsay.Builder builder = builder();
         Optional.ofNullable(properties.transport()).ifPresent(builder::transport);
         Optional.ofNullable(BundleTls.of(properties.tls(), bundles)).ifPresent(builder::tls);
         customizers.forEach(customizer -> customizer.customize(builder));
+        if (TestIsolation.isApplied(environment)) {
+            isolate(builder);
+        }
+        // A refusal at the join would come after the state file is open and the application's beans have started.
+        String[] seeds = properties.checkedSeeds().toArray(String[]::new);
+        if (seeds.length > 0) {
+            InvalidPropertyException.naming("hearsay.seeds", () -> builder.expectSeeds(seeds));
+        }
+        sources.forEach(bean -> builder.confinement().refuse("seed source '" + bean + "'"));
         try {
             Cluster cluster = bind(builder);
-            cluster.gracefulLeave().budget(properties.leaveBudget());
+            cluster.feature(LeaveBudget.class).budget(properties.leaveBudget());
             return cluster;
         } catch (HearsayException | IllegalArgumentException e) {
             String property = propertyOf(String.valueOf(e.getMessage()));
@@ -59,10 +67,6 @@ final class ClusterFactory {
             HostPort address = bindAddress(properties.bind().strip());
             if (!(e.getCause() instanceof BindException) || !hasFreePort(address.host())) {
                 throw e;
-            }
-            if (TestContexts.isTest(environment)) {
-                // Spring keeps the contexts of earlier test classes open.
-                return builder.bind(address.host(), 0).start();
             }
             throw new InvalidPropertyException(
                     "hearsay.bind",
@@ -87,7 +91,9 @@ final class ClusterFactory {
         if (text.matches("\\d+")) {
             throw new IllegalArgumentException("'" + text + "' is a number. Write :" + text + " for that port");
         }
-        return address(text.matches("(:\\d+)?") ? "0.0.0.0" + text : text, Hearsay.DEFAULT_PORT);
+        return text.matches("(:\\d+)?")
+                ? HostPort.parse(text, Hearsay.DEFAULT_PORT)
+                : address(text, Hearsay.DEFAULT_PORT);
     }
 
     private static HostPort address(String text, int defaultPort) {
@@ -103,10 +109,10 @@ final class ClusterFactory {
     }
 
     private Hearsay.Builder builder() {
-        Duration budget = InvalidPropertyException.requireWait("hearsay.leave-budget", properties.leaveBudget());
-        Hearsay.Builder builder = Hearsay.builder()
-                .leaveOnClose(budget.isZero() ? LEAVE_TIMEOUT : budget)
-                .name(defaultName());
+        InvalidPropertyException.requireWait("hearsay.leave-budget", properties.leaveBudget());
+        // Spring closes the member, and ServiceRegistration decides on the drain period.
+        Hearsay.Builder builder =
+                Hearsay.builder().shutdownHook(false).drain(Duration.ZERO).name(defaultName());
         Duration timeout =
                 InvalidPropertyException.requireWait("hearsay.shutdown-timeout", properties.shutdownTimeout());
         if (!timeout.isZero()) {
@@ -114,22 +120,14 @@ final class ClusterFactory {
                 throw new InvalidPropertyException(
                         "hearsay.shutdown-timeout", "it must be at least twice hearsay.drain");
             }
-            builder.shutdownTimeout(timeout).leaveOnClose(timeout);
+            builder.shutdownTimeout(timeout);
         }
         builder.prefer(properties.prefer());
         apply("hearsay.name", properties.name(), builder::name);
-        apply("hearsay.bind", properties.bind(), text -> {
-            HostPort address = bindAddress(text);
-            return builder.bind(address.host(), address.port());
-        });
-        apply("hearsay.advertise", properties.advertise(), text -> {
-            HostPort address = address(text, 0);
-            return builder.advertise(address.host(), address.port());
-        });
         apply("hearsay.label", properties.label(), builder::label);
         if (properties.encrypt() != null && properties.encrypt().isBlank()) {
             throw new InvalidPropertyException(
-                    "hearsay.encrypt", "the key is empty. Remove the property to gossip without encryption");
+                    "hearsay.encrypt", "the key is empty. Set it to a key from 'hearsay keygen', or to none");
         }
         apply("hearsay.encrypt", properties.encrypt(), builder::encrypt);
         apply("hearsay.datacenter", properties.datacenter(), builder::datacenter);
@@ -142,19 +140,42 @@ final class ClusterFactory {
             InvalidPropertyException.naming(
                     "hearsay.state.rate", () -> builder.state(StateConfig.DEFAULTS.withRate(rate.toBytes())));
         }
-        apply("hearsay.voters", String.join(",", properties.voters()), builder::voters);
         apply("hearsay.lease-group", properties.leaseGroup(), builder::leaseGroup);
         InvalidPropertyException.naming(
                 "hearsay.max-lease-term", () -> builder.maxLeaseTerm(properties.maxLeaseTerm()));
-        apply(
-                "hearsay.state.file",
-                properties.state().file(),
-                file -> builder.stateStore(Path.of(file), properties.state().sync()));
         properties
                 .tags()
                 .forEach((key, value) ->
                         builder.tag(key, InvalidPropertyException.requireResolved("hearsay.tags." + key, value)));
+        place(builder);
         return builder;
+    }
+
+    /** Applies the properties that {@link Hearsay.Builder#isolate} forgets. */
+    private void place(Hearsay.Builder builder) {
+        builder.bootstrap(properties.bootstrap());
+        apply("hearsay.bind", properties.bind(), text -> {
+            HostPort address = bindAddress(text);
+            return builder.bind(address.host(), address.port());
+        });
+        apply("hearsay.advertise", properties.advertise(), text -> {
+            HostPort address = address(text, 0);
+            return builder.advertise(address.host(), address.port());
+        });
+        apply("hearsay.voters", String.join(",", properties.voters()), builder::voters);
+        apply(
+                "hearsay.state.file",
+                properties.state().file(),
+                file -> builder.stateStore(Path.of(file), properties.state().sync()));
+    }
+
+    /** The customizers are the application's, so only the test's own properties say where its member belongs. */
+    private void isolate(Hearsay.Builder builder) {
+        place(builder.isolate());
+        // Also keeps out the members that the application's own code joins.
+        if (properties.seeds().isEmpty() && !TestIsolation.isSetByTest(environment, "hearsay.label")) {
+            builder.label(UUID.randomUUID().toString());
+        }
     }
 
     /** The host's name would not do: several instances may share a host. */

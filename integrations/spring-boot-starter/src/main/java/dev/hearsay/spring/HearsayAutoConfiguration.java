@@ -38,7 +38,10 @@ public final class HearsayAutoConfiguration {
             ObjectProvider<SslBundles> bundles,
             JoinHold hold) {
         Cluster cluster = new ClusterFactory(properties, environment)
-                .start(customizers.orderedStream().toList(), bundles.getIfAvailable());
+                .start(
+                        customizers.orderedStream().toList(),
+                        bundles.getIfAvailable(),
+                        hold.applicationSources("hearsayCluster"));
         hold.onStarted(cluster, "hearsayCluster");
         return cluster;
     }
@@ -64,8 +67,8 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    static PartitionsHandover hearsayHandover(ConfigurableApplicationContext context) {
-        return new PartitionsHandover(context);
+    static PartitionsHandoff hearsayHandoff(ConfigurableApplicationContext context) {
+        return new PartitionsHandoff(context);
     }
 
     @Bean
@@ -80,8 +83,8 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    SeedJoin hearsayJoin(FirstJoin join, JoinHold hold) {
-        return new SeedJoin(join, hold);
+    SeedJoin hearsayJoin(FirstJoin join) {
+        return new SeedJoin(join);
     }
 
     @Bean

@@ -137,7 +137,6 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
 
     private void startCooldown(String name, LockConfiguration configuration) throws InterruptedException {
         if (!sharesState) {
-            // Such applications run their tasks with release 0.3.
             log.warn(
                     "lockAtLeastFor of '{}' may end with this process: shared state is switched off",
                     configuration.getName());
@@ -202,7 +201,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
                         "The lock '{}' ended before its task did. Another instance may have run the task meanwhile",
                         lockConfiguration.getName());
             }
-            // The lease stays too: the cooldown takes a moment to spread, and release 0.3 does not read it.
+            // The lease stays too, because the cooldown takes a moment to spread.
             Duration rest = until(lockConfiguration.getLockAtLeastUntil());
             if (rest.isNegative() || rest.isZero()) {
                 grant.close();

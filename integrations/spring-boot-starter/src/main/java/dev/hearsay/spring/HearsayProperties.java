@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
 import org.springframework.util.unit.DataSize;
@@ -19,7 +18,7 @@ import org.springframework.util.unit.DataSize;
  *
  * @param enabled Whether the application runs a member.
  * @param name Name of the member, unique in the cluster. Defaults to the application's name with a random suffix.
- * @param bind Address for gossip over UDP and TCP, as host or host:port. Port 0 picks a free one.
+ * @param bind Address for gossip over UDP and TCP, as host, host:port or :port. Port 0 picks a free one. The default host is 0.0.0.0 with a key or TLS, and otherwise 127.0.0.1.
  * @param advertise Address at which other members reach this one, as host or host:port.
  * @param seeds Addresses or DNS names of other members, or jdbc for a table in the application's database. The member keeps asking them.
  * @param prefer Which instances look-ups prefer, by the members' tags zone and region.
@@ -28,12 +27,12 @@ import org.springframework.util.unit.DataSize;
  * @param maxLeaseTerm Longest term of a lease, and the term of ShedLock's locks. The same in the whole group.
  * @param shedlock Whether ShedLock's locks are leases or claims. Defaults to leases if there are voters.
  * @param tags Tags of the member, at most 512 bytes in all.
- * @param encrypt Key for all gossip: 16, 24 or 32 bytes in Base64.
+ * @param encrypt Key for all gossip: 16, 24 or 32 bytes in Base64. Without a key or TLS the member stays on loopback. The value none opens it to anyone who reaches the port.
  * @param transport How members reach each other. Defaults to udp, or to tcp with a TLS bundle.
  * @param label Label of the cluster. Members with different labels ignore each other.
  * @param datacenter Name of the datacenter. Members that name different ones do not join.
- * @param bootstrap Whether a member that finds no ready member starts a new cluster. With majority it does once most seeds have answered, and with auto also after join-timeout.
- * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them. Unless it is set, a test waits at most 2 seconds for a seed.
+ * @param bootstrap Whether a member that finds no ready member starts a new cluster. With majority it does once most seeds have answered, and with auto also if all seeds are on loopback.
+ * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
  * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
  * @param shutdownTimeout How long the member's shutdown may take, including the drain. Set it below the supervisor's grace period. With 0 the default deadlines apply, which fit 25 seconds unless the drain is above 2 seconds, a job holds its lock, or shared state is still being transferred.
  * @param leaveBudget Like shutdown-timeout, but without the drain and the destruction of beans.
@@ -42,7 +41,7 @@ import org.springframework.util.unit.DataSize;
 record HearsayProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String name,
-        @DefaultValue("0.0.0.0:7946") String bind,
+        @DefaultValue(":7946") String bind,
         @Nullable String advertise,
         @DefaultValue List<String> seeds,
         @DefaultValue("none") Prefer prefer,
@@ -79,14 +78,6 @@ record HearsayProperties(
         @DefaultValue Bus bus,
         @DefaultValue Registration registration) {
 
-    // No "replacement": tools would move the value unchanged, and so shorten the shutdown.
-    @DeprecatedConfigurationProperty(
-            reason = "Use hearsay.shutdown-timeout, and add the drain and the destruction of beans to the time.")
-    @Override
-    public Duration leaveBudget() {
-        return leaveBudget;
-    }
-
     /**
      * Mutual TLS between members.
      *
@@ -112,7 +103,7 @@ record HearsayProperties(
      *
      * @param namespace Keeps ShedLock's names apart from those of other applications. Changing it renames all locks.
      * @param enforceLockAtMostFor Whether a task that passes lockAtMostFor loses its lock. Otherwise it gets a warning.
-     * @param shutdownTimeout How long the shutdown waits for locked work before beans are destroyed. If set, it also applies to listeners, and the handover of partitions waits for both.
+     * @param shutdownTimeout How long the shutdown waits for locked work before beans are destroyed. If set, it also applies to listeners, and the handoff of partitions waits for both.
      */
     record Jobs(
             @DefaultValue("") String namespace,

@@ -5,11 +5,14 @@ import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.spring.join.FirstJoin;
+import dev.hearsay.spring.join.TestIsolation;
 import dev.hearsay.spring.join.Waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +20,6 @@ import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -35,7 +37,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     private final AtomicReference<@Nullable FirstJoin> join = new AtomicReference<>();
     private volatile @Nullable Lifecycle held;
     private volatile Cluster.Subscription hold = () -> {};
-    private volatile Cluster.@Nullable Subscription deferral;
+    private volatile boolean deferred;
     private volatile boolean begun;
     private volatile boolean warned;
 
@@ -66,11 +68,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
                 properties.checkedSeeds(),
                 this,
                 InvalidPropertyException.requireWait("hearsay.join-timeout", properties.joinTimeout()));
-        boolean timeoutIsSet = Binder.get(environment)
-                .bind("hearsay.join-timeout", String.class)
-                .isBound();
-        FirstJoin first = join.compareAndExchange(
-                null, TestContexts.isTest(environment) && !timeoutIsSet ? made.forTest() : made);
+        FirstJoin first = join.compareAndExchange(null, made);
         return first == null ? made : first;
     }
 
@@ -84,7 +82,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
 
     /** The starter calls this for its own member at once, because the port is open, and other post-processors may be slow. */
     void onStarted(Cluster cluster, String name) {
-        if (deferral == null && getsSeeds(name)) {
+        if (!deferred && getsSeeds(name)) {
             hold(cluster);
         }
     }
@@ -97,14 +95,15 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
 
     private void hold(Cluster cluster) {
         try {
-            deferral = cluster.feature(DeferredJoin.class).defer(this);
+            cluster.feature(DeferredJoin.class).defer(this);
+            deferred = true;
         } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
             return;
         }
         Lifecycle lifecycle = cluster.lifecycle();
         // The application's own bean may have joined already.
         if ((lifecycle.founded() || lifecycle.phase().arriving())
-                && (hasFixedSeeds() || beans.getBeanNamesForType(SeedSource.class, true, false).length > 0)) {
+                && (hasFixedSeeds() || !sourceNames(false).isEmpty())) {
             hold = lifecycle.hold();
             held = lifecycle;
         }
@@ -114,12 +113,26 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
         return !beans.getBean(HearsayProperties.class).checkedSeeds().isEmpty();
     }
 
+    /** Names the sources that a member's bean will get, without creating them. The table has a refusal of its own. */
+    List<String> applicationSources(String member) {
+        return sourceNames(false).stream()
+                .filter(name -> getsSeeds(member) && !name.equals(SeedTableConfiguration.BEAN))
+                .toList();
+    }
+
+    /** A test gets only the table, which exists there only if the test itself names it. */
+    private List<String> sourceNames(boolean allowEagerInit) {
+        return Stream.of(beans.getBeanNamesForType(SeedSource.class, true, allowEagerInit))
+                .filter(name -> !TestIsolation.isApplied(environment) || name.equals(SeedTableConfiguration.BEAN))
+                .toList();
+    }
+
     /** Finds the sources at the join, so that they may depend on the cluster. The cluster leaves before they are destroyed. */
     @Override
     public List<SeedSource> find() {
         List<SeedSource> sources = new ArrayList<>();
         String unfinished = null;
-        for (String name : beans.getBeanNamesForType(SeedSource.class)) {
+        for (String name : sourceNames(true)) {
             try {
                 if (beans.getBean(name) instanceof SeedSource source) {
                     sources.add(source);
@@ -170,21 +183,25 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
 
     /** Moves the start's wait forward. Other threads, such as a reactive client's, must not be blocked. */
     @Override
-    public void beforeRead() {
+    public void awaitJoin() {
         if (Thread.currentThread().equals(starting) && !waited && beginJoin().isEmpty()) {
             waited = true;
             Waiting.join(join(beans.getBean(Cluster.class)).start());
-            Lifecycle lifecycle = held;
-            if (lifecycle != null && lifecycle.phase().arriving()) {
-                log.warn(
-                        "A bean reads shared state or services before the member is ready, and may find nothing: {}. To wait beyond hearsay.join-timeout, call cluster.ready().join() before the read",
-                        lifecycle.reason());
-            }
         }
     }
 
-    /** The starter's own turn to join is over. */
-    void close() {
-        Optional.ofNullable(deferral).ifPresent(Cluster.Subscription::close);
+    /** An exception would fail the start. Spring's shutdown hook waits for this thread, so SIGTERM ends the wait. */
+    @Override
+    public void awaitData(BooleanSupplier isPending) {
+        if (!Thread.currentThread().equals(starting) || beginJoin().isPresent()) {
+            return;
+        }
+        awaitJoin();
+        if (isPending.getAsBoolean()) {
+            log.warn(
+                    "The start waits, because a bean reads shared state or services before the member has its cluster's data: {}",
+                    beans.getBean(Cluster.class).lifecycle().reason());
+            Waiting.during(isPending);
+        }
     }
 }

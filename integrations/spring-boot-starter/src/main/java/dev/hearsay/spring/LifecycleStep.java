@@ -19,7 +19,7 @@ abstract class LifecycleStep implements SmartLifecycle {
     /** Stops after the web server, whose phase is 2048 below the default, and before executors and connection pools. */
     static final int HAND_OVER = DEFAULT_PHASE - 4096;
 
-    /** Drains the node. It comes before the handover, because listeners and jobs may use partitions. */
+    /** Drains the node. It comes before the handoff, because listeners and jobs may use partitions. */
     static final int JOBS = HAND_OVER + 1;
 
     /** Starts after the web server, and stops before its graceful shutdown. */

@@ -3,6 +3,7 @@ package dev.hearsay.spring;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
+import dev.hearsay.api.internal.LocalState;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -19,6 +20,7 @@ final class LockNames {
     /** Spans two runs of a daily job. */
     private static final Duration REMEMBER = Duration.ofDays(2);
 
+    private final LocalState state;
     private final String prefix;
     private final String application;
     private final State.SharedMap<String> users;
@@ -27,9 +29,10 @@ final class LockNames {
 
     LockNames(Cluster cluster, String namespace, String application) {
         InvalidPropertyException.requireResolved("hearsay.jobs.namespace", namespace);
-        // Without a namespace the names are those of release 0.3, whose instances may still run.
+        // Instances of 0.9.0 use the same names, and stored cooldowns have them.
         this.prefix = namespace.isBlank() ? "shedlock:" : "shedlock." + namespace.strip() + ":";
         this.application = application;
+        this.state = LocalState.of(cluster);
         String group = cluster.leases().group();
         this.users = cluster.state().map("hearsay.shedlock" + (group.isEmpty() ? "" : "." + group), Codec.TEXT);
     }
@@ -37,7 +40,7 @@ final class LockNames {
     /** Returns the name of a task's lease, and notes that this application uses it. */
     synchronized String use(String task) {
         String name = prefix + task;
-        if (checked.size() < MAX_CHECKED || checked.contains(name)) {
+        if (state.isReadable() && (checked.size() < MAX_CHECKED || checked.contains(name))) {
             checked.add(name);
             String user = users.get(name);
             if (user == null) {

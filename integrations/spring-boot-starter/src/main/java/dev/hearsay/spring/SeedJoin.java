@@ -6,18 +6,15 @@ import dev.hearsay.spring.join.Waiting;
 /** Holds the start until the catalog is there, so that the first call finds its instances. */
 final class SeedJoin extends LifecycleStep {
     private final FirstJoin join;
-    private final JoinHold hold;
 
-    SeedJoin(FirstJoin join, JoinHold hold) {
+    SeedJoin(FirstJoin join) {
         super(JOIN);
         this.join = join;
-        this.hold = hold;
     }
 
     @Override
     void onStart() {
         Waiting.join(InvalidPropertyException.naming("hearsay.seeds", join::start));
-        hold.close();
     }
 
     @Override

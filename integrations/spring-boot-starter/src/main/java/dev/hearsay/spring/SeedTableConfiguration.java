@@ -21,12 +21,14 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Configuration(proxyBeanMethods = false)
 @Conditional(SeedTableConfiguration.Wanted.class)
 final class SeedTableConfiguration {
+    static final String BEAN = "hearsaySeedTable";
+
     static boolean namesTable(String seed) {
         return seed.strip().equalsIgnoreCase("jdbc");
     }
 
     /** Spring records no dependency for an {@code Optional}, and the order of shutdown needs it. */
-    @Bean
+    @Bean(BEAN)
     @DependsOnDatabaseInitialization
     SeedSource hearsaySeedTable(
             @Autowired(required = false) @Nullable DataSource database, HearsayProperties properties) {

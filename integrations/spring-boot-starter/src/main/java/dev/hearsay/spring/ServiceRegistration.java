@@ -102,13 +102,13 @@ final class ServiceRegistration extends LifecycleStep
             long nanos = checkInterval.toNanos();
             var unused = executor.scheduleWithFixedDelay(this::checkGroup, nanos, nanos, TimeUnit.NANOSECONDS);
             ifMemberHasLifecycle(
-                    any -> cluster.feature(DeferredJoin.class).checkReadinessWith(() -> onDoubt(executor)));
+                    any -> cluster.feature(DeferredJoin.class).checkReadinessWith(() -> onPossibleSplit(executor)));
         }
         publish(ready);
     }
 
     /** The member accepts traffic, and its entities wait until it hears whether to go on. */
-    private void onDoubt(Executor executor) {
+    private void onPossibleSplit(Executor executor) {
         if (checksQuickly) {
             executor.execute(this::checkGroup);
         } else {

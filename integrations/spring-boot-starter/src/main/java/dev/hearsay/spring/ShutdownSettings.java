@@ -3,6 +3,7 @@ package dev.hearsay.spring;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.GracefulLeave.WhenLate;
 import dev.hearsay.api.StateType;
+import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.core.Bytes;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ record ShutdownSettings(HearsayProperties properties, Environment environment) {
      */
     private static boolean hasCaches(Cluster cluster) {
         try {
-            return !cluster.state()
+            return !LocalState.of(cluster)
                     .snapshot()
                     .page(StateType.FACT, cluster.self().name(), CACHE_HEARTBEATS, null, 1)
                     .isEmpty();

@@ -1,5 +1,6 @@
 package dev.hearsay.spring;
 
+import dev.hearsay.spring.join.TestIsolation;
 import java.util.List;
 import java.util.Map;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -31,6 +32,7 @@ final class TestContexts {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
             context.getEnvironment().getPropertySources().addLast(new MapPropertySource(MARK, Map.of()));
+            TestIsolation.apply(context.getEnvironment(), "${hearsay.name}");
         }
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Leases;
@@ -78,7 +79,9 @@ class BeforeJoinTest {
 
     private ApplicationContextRunner findingSeedsBy(String way) {
         return switch (way) {
-            case "source" -> unseeded.withBean(SeedSource.class, () -> self -> List.of(seed));
+            case "source" ->
+                unseeded.withPropertyValues("hearsay.encrypt=none")
+                        .withBean(SeedSource.class, () -> self -> List.of(seed));
             case "own cluster bean" ->
                 seeded.withBean(
                         Cluster.class,
@@ -154,11 +157,9 @@ class BeforeJoinTest {
         return argumentSet(name, isRight);
     }
 
-    @SuppressWarnings("deprecation") // Programs still call joined().
     static Stream<Arguments> waits() {
         return Stream.of(
                 call("ready", Cluster::ready),
-                call("joined", cluster -> cluster.pool().joined()),
                 call("claim", cluster -> cluster.leases().claim(List.of("migration"))),
                 call("lease status", cluster -> cluster.leases().status()),
                 call("cooldown", cluster -> cluster.cooldowns().start("mail", Duration.ofHours(1))),
@@ -197,6 +198,7 @@ class BeforeJoinTest {
                 read(
                         "service",
                         cluster -> cluster.services().roundRobin("stock").isPresent()),
+                read("snapshot", cluster -> cluster.state().snapshot().counter("orders") == 7),
                 read("service names", cluster -> cluster.services().names().contains("stock")));
     }
 
@@ -224,7 +226,8 @@ class BeforeJoinTest {
     }
 
     private static ApplicationContextRunner withLateSource(ApplicationContextRunner runner) {
-        return runner.withBean(CountDownLatch.class, () -> new CountDownLatch(1))
+        return runner.withPropertyValues("hearsay.encrypt=none")
+                .withBean(CountDownLatch.class, () -> new CountDownLatch(1))
                 .withUserConfiguration(SourceNeedsBean.class);
     }
 
@@ -247,18 +250,47 @@ class BeforeJoinTest {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void aReadThatOutlastsTheJoinTimeoutWarns(CapturedOutput output) {
-        running.close();
-        var alone = seeded.withPropertyValues("hearsay.join-timeout=50ms", "hearsay.bootstrap=majority");
-        inConstructor(alone, cluster -> flags(cluster).size())
-                .run(context -> assertThat(output).contains("before the member is ready", "cluster.ready().join()"));
+    void aReadWaitsBeyondTheJoinTimeoutAndSaysWhy(CapturedOutput output) {
+        get(flags(running).put("dark-mode", "on"));
+        SeedSource late = self -> output.getAll().contains("The start waits") ? List.of(seed) : List.of();
+        var waiting = unseeded.withBean(SeedSource.class, () -> late)
+                .withPropertyValues("hearsay.encrypt=none", "hearsay.join-timeout=50ms", "hearsay.bootstrap=never");
+
+        inConstructor(waiting, cluster -> flags(cluster).get("dark-mode"))
+                .run(context -> assertThat(context.getBean(Early.class).result).isEqualTo("on"));
     }
 
     @Test
-    void aReadGoesOnIfTheOnlySourceNeedsTheReadingBean() {
-        var alone = withLateSource(unseeded).withPropertyValues("hearsay.join-timeout=50ms");
-        inConstructor(alone, cluster -> flags(cluster).size())
-                .run(context -> assertThat(context.getBean(CountDownLatch.class).await(BOUND.toSeconds(), SECONDS))
-                        .isTrue());
+    void anotherThreadIsToldToRetry() {
+        var waiting = unseeded.withPropertyValues("hearsay.join-timeout=50ms", "hearsay.bootstrap=never");
+
+        waiting.run(context -> {
+            Cluster cluster = context.getBean(Cluster.class);
+            Throwable failure =
+                    get(CompletableFuture.supplyAsync(() -> flags(cluster).get("dark-mode"))
+                            .handle((value, thrown) -> thrown.getCause()));
+            assertThat(((HearsayFailure) failure).retryMayHelp()).isTrue();
+        });
+    }
+
+    @Test
+    void anInterruptEndsTheWaitOfARead() {
+        var waiting = unseeded.withPropertyValues("hearsay.join-timeout=50ms", "hearsay.bootstrap=never");
+
+        inConstructor(waiting, cluster -> {
+                    Thread.currentThread().interrupt();
+                    try {
+                        return flags(cluster).size();
+                    } finally {
+                        Thread.interrupted();
+                    }
+                })
+                .run(context -> assertThat(context).getFailure().rootCause().isInstanceOf(HearsayFailure.class));
+    }
+
+    @Test
+    void aReadFailsTheStartIfTheOnlySourceNeedsTheReadingBean() {
+        inConstructor(withLateSource(unseeded), cluster -> flags(cluster).size())
+                .run(context -> assertThat(context).getFailure().rootCause().isInstanceOf(HearsayFailure.class));
     }
 }

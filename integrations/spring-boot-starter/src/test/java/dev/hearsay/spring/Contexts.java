@@ -1,6 +1,5 @@
 package dev.hearsay.spring;
 
-import java.time.Duration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
@@ -12,7 +11,6 @@ public final class Contexts {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(HearsayAutoConfiguration.class))
                 .withConfiguration(AutoConfigurations.of(autoConfigurations))
-                .withBean("noLeave", HearsayCustomizer.class, () -> builder -> builder.leaveOnClose(Duration.ZERO))
                 .withPropertyValues(
                         "hearsay.bind=127.0.0.1:0",
                         "hearsay.seeds=",

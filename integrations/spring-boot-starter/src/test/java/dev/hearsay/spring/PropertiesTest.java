@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.WireConfig;
 import java.io.File;
@@ -14,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +122,23 @@ class PropertiesTest {
     }
 
     @Test
+    void keylessMemberRefusesASeedSourceBeforeItOpensItsFile(@TempDir Path empty) {
+        Contexts.runner()
+                .withBean("registry", SeedSource.class, () -> self -> List.of())
+                .withPropertyValues("hearsay.state.file=" + empty.resolve("state"))
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("stays on loopback"));
+        assertThat(empty).isEmptyDirectory();
+    }
+
+    @Test
+    void keylessMemberRefusesRemoteSeedsBeforeItOpensItsFile(@TempDir Path empty) {
+        Contexts.runner()
+                .withPropertyValues("hearsay.seeds=seed.invalid", "hearsay.state.file=" + empty.resolve("state"))
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("stays on loopback"));
+        assertThat(empty).isEmptyDirectory();
+    }
+
+    @Test
     void a_second_application_on_a_machine_gets_lines_that_work() {
         Contexts.runner().run(first -> {
             int port = first.getBean(Cluster.class).self().address().getPort();
@@ -190,7 +209,7 @@ class PropertiesTest {
                 .filteredOn(property -> property.has("deprecation"))
                 .extracting(property -> property.get("name").asText())
                 .filteredOn(name -> name.startsWith("hearsay."))
-                .containsExactly("hearsay.leave-budget");
+                .isEmpty();
     }
 
     @Test

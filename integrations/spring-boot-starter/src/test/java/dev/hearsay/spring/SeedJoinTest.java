@@ -91,8 +91,9 @@ class SeedJoinTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"50ms, REFUSING_TRAFFIC", "0, ACCEPTING_TRAFFIC"})
-    void a_refused_application_is_not_ready_unless_the_timeout_is_zero(String timeout, ReadinessState expected) {
+    @CsvSource({"50ms, auto, REFUSING_TRAFFIC", "0, auto, REFUSING_TRAFFIC", "0, always, ACCEPTING_TRAFFIC"})
+    void a_refused_application_is_not_ready_unless_bootstrap_is_always(
+            String timeout, String mode, ReadinessState expected) {
         Cluster seed = Hearsay.builder()
                 .name("seed")
                 .bind("127.0.0.1", 0)
@@ -101,7 +102,7 @@ class SeedJoinTest {
         try (seed) {
             joining(seed.self().address().getPort())
                     .withConfiguration(AutoConfigurations.of(ApplicationAvailabilityAutoConfiguration.class))
-                    .withPropertyValues("hearsay.join-timeout=" + timeout)
+                    .withPropertyValues("hearsay.join-timeout=" + timeout, "hearsay.bootstrap=" + mode)
                     .run(context -> {
                         ApplicationAvailability boot = context.getBean(ApplicationAvailability.class);
                         await().until(() ->
@@ -145,7 +146,7 @@ class SeedJoinTest {
                 .withPropertyValues("hearsay.bootstrap=majority", "hearsay.join-timeout=" + timeout)
                 .run(context -> {
                     await().until(() ->
-                            context.getBean(Cluster.class).lifecycle().reason().contains("0 of 1 seeds"));
+                            context.getBean(Cluster.class).lifecycle().reason().contains("0 of 1 have"));
                     AvailabilityChangeEvent.publish(
                             context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
                     assertEquals(

@@ -79,9 +79,7 @@ class SeedTableTest {
 
     @Test
     void the_row_is_deleted_before_a_younger_data_source_closes() {
-        first.withBean("leave", HearsayCustomizer.class, () -> builder -> builder.leaveOnClose(Duration.ofMinutes(1)))
-                .withBean(EarlyJoiner.class)
-                .run(context -> assertThat(rows()).isOne());
+        first.withBean(EarlyJoiner.class).run(context -> assertThat(rows()).isOne());
         assertThat(rows()).isZero();
     }
 
@@ -90,7 +88,11 @@ class SeedTableTest {
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
         CountDownLatch asked = new CountDownLatch(1);
         var context = new AnnotationConfigApplicationContext();
-        TestPropertyValues.of("hearsay.bind=127.0.0.1:0", "hearsay.seeds=", "hearsay.join-timeout=10m")
+        TestPropertyValues.of(
+                        "hearsay.bind=127.0.0.1:0",
+                        "hearsay.seeds=",
+                        "hearsay.encrypt=none",
+                        "hearsay.join-timeout=10m")
                 .applyTo(context);
         context.register(HearsayAutoConfiguration.class);
         context.registerBean(SeedSource.class, () -> self -> {
@@ -108,7 +110,7 @@ class SeedTableTest {
         await().atMost(Duration.ofMinutes(1))
                 .during(Duration.ofMillis(300))
                 .until(() -> !cluster.closed().isDone());
-        answer.complete(List.of());
+        answer.complete(List.of("127.0.0.1:" + cluster.self().address().getPort()));
 
         assertThat(cluster.closed()).succeedsWithin(Duration.ofMinutes(1));
     }

@@ -141,10 +141,7 @@ class ShedLockTest {
     }
 
     private static ApplicationContextRunner claiming(String... properties) {
-        return Contexts.runner()
-                .withPropertyValues("hearsay.shedlock=claims")
-                .withPropertyValues(properties)
-                .withBean("leave", HearsayCustomizer.class, () -> builder -> builder.leaveOnClose(BOUND));
+        return Contexts.runner().withPropertyValues("hearsay.shedlock=claims").withPropertyValues(properties);
     }
 
     private static String seed(ApplicationContext context) {

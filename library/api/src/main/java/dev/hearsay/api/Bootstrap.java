@@ -7,10 +7,8 @@ import java.util.Locale;
 /** Whether a member that finds no ready member may start a new cluster. A member that finds one always joins it. */
 public enum Bootstrap {
     /**
-     * Waits as {@link #MAJORITY} does, but for at most 10 seconds, and then bootstraps with a warning. A member that is
-     * cut off for longer therefore becomes ready without its cluster's data. There is no wait if all seeds are on
-     * loopback or are unknown names. The signs of a cluster that {@code MAJORITY} lists rule out a bootstrap for as long
-     * as they last. This is the default.
+     * Is {@link #MAJORITY}, unless every seed is on loopback: then the member asks each seed once. A name that does not
+     * exist is an absent seed. This is the default.
      */
     AUTO,
 
@@ -26,7 +24,8 @@ public enum Bootstrap {
     /**
      * Bootstraps when more than half of the seeds' addresses have answered, and no cluster has called for 3 seconds. The
      * member also waits while a cluster may exist: a seed refuses the member or hangs, the member's name is taken, or a
-     * DNS look-up fails. Use it for services in production. A member without seeds is ready at once.
+     * DNS look-up fails. A member without seeds counts the members in its snapshot instead, and is ready at
+     * once if there are none.
      */
     MAJORITY;
 

@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * <pre>{@code
  * try (Cluster cluster = Hearsay.builder()
  *         .name("orders-0")
+ *         .encrypt(System.getenv("GOSSIP_KEY"))
  *         .seeds("10.0.0.1", "10.0.0.2", "10.0.0.3")
  *         .open()) {
  *     cluster.liveMembers().forEach(member -> System.out.println(member.name()));
@@ -52,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>{@code open()} returns a member that is {@linkplain #ready ready}, and that shuts down gracefully at {@link #close}
+ * <p>{@code open()} returns a member that is {@linkplain #ready ready}. Every member shuts down gracefully at {@link #close}
  * or SIGTERM. Most programs need only these methods:
  *
  * <table class="striped">
@@ -130,7 +131,8 @@ public interface Cluster extends AutoCloseable {
      * this member's name belongs to a silent member, the join waits up to a minute until the others have declared the
      * silent one failed. Cancelling the future ends the attempts.
      *
-     * @throws IllegalArgumentException if a seed is malformed; the message names it
+     * @throws IllegalArgumentException if a seed is malformed, or is not on loopback while this member must stay there
+     *     for lack of a key or TLS; the message names it
      */
     default CompletableFuture<JoinResult> join(Collection<String> seeds) {
         return join(seeds, false);
@@ -158,7 +160,8 @@ public interface Cluster extends AutoCloseable {
      * <p>The log says whom the member has found, and once that it has been alone for a while.
      *
      * @param seeds an empty list ends the search
-     * @throws IllegalArgumentException if a seed is malformed; the message names it
+     * @throws IllegalArgumentException if a seed is malformed, or is not on loopback while this member must stay there
+     *     for lack of a key or TLS; the message names it
      */
     default void seeds(Seeds seeds) {
         throw new UnsupportedOperationException("this cluster cannot search through seeds: use join");
@@ -252,10 +255,10 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Replaces all tags of this member and tells the others. {@link #tag} changes one. Only
-     * {@link Partitions#HOLDS_TAG} stays, and the future fails if the new tags do not fit beside it.
+     * {@link Partitions#HOLDS_TAG} stays, and the future fails if the new tags do not fit beside the room that partitions and entities have reserved.
      *
-     * @throws IllegalArgumentException if the encoded tags exceed 512 bytes, less 5 for this member's capabilities; the
-     *     message has their length
+     * @throws IllegalArgumentException if the encoded tags exceed 487 bytes, or less with a datacenter, voters or
+     *     TCP; the message has the limit and the excess
      */
     CompletableFuture<Void> tags(Map<String, String> tags);
 
@@ -293,7 +296,7 @@ public interface Cluster extends AutoCloseable {
      * {@link Partitions} over. Then it refuses writes with {@link NodeLeavingException}, and hands the shared state off.
      * A callback that calls this method gets one second to finish. {@link GracefulLeave} limits the time.
      * The future completes normally even if the handoff fails: {@link #shutdown} reports that.
-     * A member from {@code open()} needs only {@link #close}.
+     * Most applications need only {@link #close}.
      */
     CompletableFuture<Void> leave();
 
@@ -337,11 +340,10 @@ public interface Cluster extends AutoCloseable {
      * to reach all. {@link #close()} the member then. The next member with its name ends the wait
      * when it joins. The announcement follows the same steps as a {@link #leave}.
      *
-     * <p>Serf agents and earlier versions of Hearsay do not understand the announcement. They see a member that fails.
+     * <p>Serf agents do not understand the announcement. They see a member that fails.
      *
      * @param within more than zero, at most an hour; rounded up to whole seconds
-     * @return fails with {@link IllegalArgumentException} if the tags leave no room for the announcement (6 bytes of
-     *     512), and with {@link IllegalStateException} on bare memberlist
+     * @return fails with {@link IllegalStateException} on bare memberlist
      * @throws IllegalArgumentException if the time is out of range
      */
     default CompletableFuture<Void> announceRestart(Duration within) {
@@ -350,7 +352,7 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Declares a failed member as left, so that nobody tries to reach it again (Serf's force-leave). A live member
-     * refutes this. Completes with whether the name was known.
+     * refutes this, unless it is cut off. So make sure that its process has stopped: the others take your word. Completes with whether the name was known.
      *
      * @param prune whether to forget the member at once
      */
@@ -426,9 +428,8 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Returns the cooldowns, which keep a job from repeating too soon. */
-    @SuppressWarnings("deprecation") // The only way to make them from another package.
     default Cooldowns cooldowns() {
-        return Cooldowns.of(this);
+        return new Cooldowns(this);
     }
 
     /** Returns what is wrong with this member. */
@@ -634,14 +635,10 @@ public interface Cluster extends AutoCloseable {
     CompletableFuture<Void> closed();
 
     /**
-     * Stops the member. The recommended way is to start with {@code open()} and to stop with this method.
-     * A member from {@code open()} or with {@code leaveOnClose} {@linkplain #leave leaves} first. Any
-     * other member hands its partitions, publishes and unconfirmed writes over by the same
-     * {@linkplain GracefulLeave#timeout deadlines}, but does not drain, wait for its callbacks or send a leave message.
-     * The others then see it as failed, unless it has left or {@linkplain #announceRestart
-     * announced a restart}, and may clear their caches. {@link #shutdown} avoids that.
+     * Shuts down gracefully: the member drains, hands its data over and {@linkplain #leave leaves}, unless it has left
+     * or {@linkplain #announceRestart announced a restart}. The {@linkplain GracefulLeave#timeout timeout} limits that.
      * Returns when the member's ports and files are free, so that another member can use them. If they are not free
-     * 10 to 20 seconds after the shutdown's last step, it gives up. On a thread that runs members, such as
+     * 10 to 20 seconds after the timeout and the shutdown's last step, it gives up. On a thread that runs members, such as
      * in a listener on a direct executor, it returns at once. An interrupt from the application does not end the wait,
      * and stays set. Repeating the call has no effect.
      */

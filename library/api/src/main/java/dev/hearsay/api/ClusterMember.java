@@ -23,8 +23,7 @@ import java.util.Set;
  * @param status what the local member believes of it
  * @param incarnation rises each time the member refutes a suspicion or changes its tags
  * @param versions the protocol versions it speaks
- * @param capabilities what it can do beyond Serf's protocol; none for other programs and earlier versions of Hearsay;
- *     immutable
+ * @param capabilities what it can do beyond Serf's protocol; none for other programs; immutable
  * @param damped whether it answers, but has failed and come back so often that the local member treats it as failed until it
  *     stays up
  * @param restarting whether it has stopped and announced that it will be back soon. It is {@link Status#LEAVING} then,
@@ -42,22 +41,9 @@ public record ClusterMember(
         boolean damped,
         boolean restarting) {
 
-    /** Makes a member that is neither damped nor restarting. */
-    public ClusterMember(
-            String name,
-            InetSocketAddress address,
-            Map<String, String> tags,
-            Bytes meta,
-            Status status,
-            long incarnation,
-            Versions versions,
-            Set<Capability> capabilities) {
-        this(name, address, tags, meta, status, incarnation, versions, capabilities, false, false);
-    }
-
     /**
      * Returns whether both describe the same process: false after a restart, however quick, and true after a change of
-     * tags or a false verdict. Serf, releases before 0.4 and members whose tags leave no room announce no process id.
+     * tags or a false verdict. Serf and memberlist announce no process id.
      * For them the result is false whenever the {@link #incarnation} differs.
      */
     public boolean isSameProcess(ClusterMember other) {

@@ -1,7 +1,5 @@
 package dev.hearsay.api;
 
-import static java.util.Objects.requireNonNull;
-
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,18 +13,6 @@ import java.util.concurrent.CompletionStage;
  * <p>An application stops with {@link Cluster#close}. The methods here that begin a shutdown are for frameworks.
  */
 public interface GracefulLeave {
-    /**
-     * Returns the controls of a member.
-     *
-     * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
-     * @deprecated use {@link Cluster#gracefulLeave}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
-    static GracefulLeave of(Cluster cluster) {
-        return requireNonNull(cluster, "cluster is null").feature(GracefulLeave.class);
-    }
-
     /** What a member does if the framework that has called {@link #begin} is late with its next call. */
     enum WhenLate {
         /** The member waits for the framework. */
@@ -46,9 +32,7 @@ public interface GracefulLeave {
      *     transferred
      * @throws IllegalArgumentException if the time is negative
      */
-    default void timeout(Duration time) {
-        budget(time);
-    }
+    void timeout(Duration time);
 
     /**
      * Sets how long the member keeps serving after it has withdrawn its services, so that callers and load balancers
@@ -80,17 +64,6 @@ public interface GracefulLeave {
     }
 
     /**
-     * Like {@link #timeout}, but the time counts from the end of the drain period. If it runs out, the member logs what it abandons, and still sends its leave message.
-     * The time between the end of {@link #drain} and the rest of the leave does not count.
-     *
-     * @param time zero, the default, for no budget
-     * @throws IllegalArgumentException if it is negative
-     * @deprecated use {@link #timeout}, with the drain period added to the time
-     */
-    @Deprecated
-    void budget(Duration time);
-
-    /**
      * Makes a leave wait for work that runs outside the member's callbacks. Call it before the work starts.
      *
      * @param finished completes, normally or not, when the work has ended
@@ -118,6 +91,6 @@ public interface GracefulLeave {
         return drain(Duration.ofSeconds(10));
     }
 
-    /** Takes all steps of a leave except the goodbye. If the member then stops, the others report it as failed. */
+    /** Takes all steps of a leave except the goodbye. If the process then ends without a close, the others report a failure. */
     CompletableFuture<Void> handOff();
 }

@@ -27,11 +27,6 @@ public record JoinResult(List<Seed> seeds) {
      * @param self whether the address belongs to this member. {@code joined} is false then, and {@code error} says so
      */
     public record Seed(String seed, String address, boolean joined, int members, String error, boolean self) {
-        /** Makes the result of a seed that is not this member. */
-        public Seed(String seed, String address, boolean joined, int members, String error) {
-            this(seed, address, joined, members, error, false);
-        }
-
         /** Makes the result of a seed that is this member. */
         public static Seed self(String seed, String address) {
             return new Seed(seed, address, false, 0, "is this member itself", true);

@@ -1,7 +1,5 @@
 package dev.hearsay.api;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Verdict;
@@ -40,18 +38,6 @@ public interface Lifecycle {
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
-    }
-
-    /**
-     * Returns the life cycle of a member.
-     *
-     * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
-     * @deprecated use {@link Cluster#lifecycle}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
-    static Lifecycle of(Cluster cluster) {
-        return requireNonNull(cluster, "cluster is null").feature(Lifecycle.class);
     }
 
     /** Returns the present phase. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds seeds where members have neither fixed addresses nor a name in DNS. A source is a hint: it never decides who is
- * alive. Its {@code toString()} names it in warnings, and must hold no secret.
+ * Finds seeds where members have neither fixed addresses nor a name in DNS. A source is a hint, unless it is
+ * {@linkplain #isComplete complete}. Its {@code toString()} names it in warnings, and must hold no secret.
  *
  * <p>A member calls a source in each round of its {@linkplain Pool#seeds search}, one call at a time, on a thread that may
  * block. It interrupts a call after 10 s. After a failure it keeps the last answer, and has the condition
@@ -36,6 +36,17 @@ public interface SeedSource {
      */
     default Duration withdrawalTimeout() {
         return Duration.ofSeconds(1);
+    }
+
+    /**
+     * Returns whether the last answer has the IP address of every process that the platform runs for this application,
+     * even of one that is unhealthy or cut off. A failed member that such answers have had, and then omit for a minute,
+     * has ended: a shutdown no longer waits for it. Only answers that have the asking member count, and a name in one fails
+     * the call. Return false if the list follows health checks, heartbeats or the members' own registrations. The member
+     * calls it right after {@link #seeds}, on the same thread.
+     */
+    default boolean isComplete() {
+        return false;
     }
 
     /** Returns whether a member without encryption must refuse this source, because it may name another environment's members. */

@@ -27,7 +27,9 @@ import java.util.function.Function;
  *
  * <p>Any thread may call any method, also inside a listener. None blocks, except that a write slows its caller while
  * too many earlier ones wait for the member's event loop or for confirmation. Reads return what this member has received so
- * far. For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}. A write completes when
+ * far. While it {@linkplain Lifecycle searches for its cluster or fetches its data}, they throw an
+ * {@link IllegalStateException} whose {@link HearsayFailure#retryMayHelp} is true, and watchers wait.
+ * For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}. A write completes when
  * this member has it, and, with a state store, has saved it. While this member writes faster than it may send, it
  * completes later, which slows a caller that waits. It fails with
  *
@@ -36,6 +38,8 @@ import java.util.function.Function;
  *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers that do not wait write faster than this member may
  *       send, or queue a quarter of the heap while the event loop cannot run: retry later
  *   <li>{@link StoreOverrun} if it writes faster than its disk: retry later
+ *   <li>{@link IllegalStateException} while reads throw, if it depends on the existing data: a {@code remove} of a key or an
+ *       element, a {@code clear}, a register's {@code update} or {@code replace}. Retry later. A counter's {@code add} counts at once, and completes with the data
  *   <li>{@link IllegalStateException} if there is no room, or if this member takes no part in shared state
  *   <li>{@link IllegalStateException} if the member closes first: the write may have been applied, as after a timeout
  *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
@@ -65,7 +69,7 @@ public interface State {
      * first, and a member that does not answer is passed over. Reads, watches and {@link #backup} are unchanged.
      *
      * <p>A write fails with {@link UnconfirmedWriteException} if too few members are live or have room, or at the timeout.
-     * Members of release 0.5 and earlier cannot confirm. This is not consensus: both sides of a split can confirm writes.
+     * This is not consensus: both sides of a split can confirm writes.
      *
      * <p>This method and {@link #confirmedByAll(Duration)} combine in either order, and a write then waits for both. A later
      * number or timeout replaces an earlier one.

@@ -37,7 +37,9 @@ class JsonTest {
                 ClusterMember.Status.ALIVE,
                 7,
                 Versions.SERF,
-                EnumSet.of(Capability.values()[0]));
+                EnumSet.of(Capability.values()[0]),
+                false,
+                false);
     }
 
     /** The same from both, neither of them configured. */

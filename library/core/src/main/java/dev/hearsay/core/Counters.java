@@ -154,7 +154,7 @@ public final class Counters {
         STATE_STRANGERS,
         /** Entries that failed a check, and were neither merged nor passed on. */
         STATE_QUARANTINED,
-        /** Deletions that were refused because an older member had only inferred them from the age of an entry. */
+        /** Deletions that were refused because a stored tombstone of 0.1 or 0.2 was only inferred from the age of an entry. */
         STATE_FORGOTTEN,
         /**
          * Comparisons with a member whose clock differs by more than the allowed skew. Neither adopts the other's

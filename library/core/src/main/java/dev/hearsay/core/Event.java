@@ -145,17 +145,6 @@ public sealed interface Event {
      */
     record StateClockApart(long aheadMillis) implements Event {}
 
-    /**
-     * This node's clock was ahead and has been set back. Its unreplicated writes from that time got new stamps, which
-     * others accept.
-     *
-     * @param entries how many
-     * @param aheadMillis by how many milliseconds the last stamp was ahead
-     * @deprecated never occurs: a write keeps its stamp
-     */
-    @Deprecated
-    record StateStampsSet(int entries, long aheadMillis) implements Event {}
-
     /** An entry has failed a check, on arrival or because it was damaged here. */
     record StateQuarantined(Quarantine.Quarantined what) implements Event {}
 

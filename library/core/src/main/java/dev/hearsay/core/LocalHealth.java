@@ -61,7 +61,7 @@ public final class LocalHealth {
     private int floor;
 
     private long floorSince;
-    private Health.Reason reason = Health.Reason.HEALTHY;
+    private HealthReason reason = HealthReason.HEALTHY;
 
     private long awakeSince;
 
@@ -127,8 +127,8 @@ public final class LocalHealth {
         int ofUnsent = floorOfUnsent(load.unsentBytes());
         boolean collection = load.collectionNanos() * 2 > load.lagNanos();
         if (ofLag > 0 || ofUnsent > 0) {
-            Health.Reason cause =
-                    ofUnsent > ofLag ? Health.Reason.UNSENT : collection ? Health.Reason.COLLECTION : Health.Reason.LAG;
+            HealthReason cause =
+                    ofUnsent > ofLag ? HealthReason.UNSENT : collection ? HealthReason.COLLECTION : HealthReason.LAG;
             raise(Math.max(ofLag, ofUnsent), cause, now);
         }
         if (load.lagNanos() >= config.probeTimeoutNanos() / AWAY) {
@@ -136,7 +136,7 @@ public final class LocalHealth {
         }
     }
 
-    private void raise(int to, Health.Reason cause, long now) {
+    private void raise(int to, HealthReason cause, long now) {
         int most = Math.min(to, config.healthMax() - 1);
         if (most >= floor) {
             floor = most;
@@ -205,8 +205,8 @@ public final class LocalHealth {
         for (long each : worst) {
             worstLag = Math.max(worstLag, each);
         }
-        Health.Reason shown =
-                floor > 0 && floor >= inferred ? reason : inferred > 0 ? Health.Reason.PROBES : Health.Reason.HEALTHY;
+        HealthReason shown =
+                floor > 0 && floor >= inferred ? reason : inferred > 0 ? HealthReason.PROBES : HealthReason.HEALTHY;
         return new Health(shown, worstLag, lastPause, lastCollection);
     }
 

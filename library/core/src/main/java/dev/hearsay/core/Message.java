@@ -148,7 +148,7 @@ public sealed interface Message {
     }
 
     /**
-     * A leave intent that names the incarnation it is about. Serf and earlier releases read it as the plain intent.
+     * A leave intent that names the incarnation it is about. Serf reads it as the plain intent.
      *
      * @param forced whether an operator has sent it for a failed member, whose last refutations it may have missed
      */

@@ -14,6 +14,7 @@ import dev.hearsay.core.dissemination.MailBatch;
 import dev.hearsay.core.dissemination.Waves;
 import dev.hearsay.core.event.UserEvents;
 import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Intents;
 import dev.hearsay.core.membership.Member;
@@ -186,6 +187,10 @@ public final class Node {
      *     encrypted with a key of the cluster
      */
     public void onMessage(Address from, Message message, int answerBytes, long now, Outbox out) {
+        if (membership.strangers().isForeign(from)) {
+            counters.count(Counters.Counter.ADMISSIONS_REFUSED);
+            return;
+        }
         answers.refill(answerBytes);
         message.deliver(from, router, now, out);
         router.afterInput(now, out);
@@ -268,7 +273,12 @@ public final class Node {
      * @param replay whether to deliver the past user events that the seed remembers
      */
     public void join(long join, Address seed, boolean replay, long now, Outbox out) {
-        antiEntropy.join(join, seed, replay, out);
+        join(join, seed, Call.OPERATOR, replay, out);
+    }
+
+    /** Like the other {@code join}, which stands for an operator's. Only that merges with any cluster. */
+    public void join(long join, Address seed, Call call, boolean replay, Outbox out) {
+        antiEntropy.join(join, seed, call, replay, out);
     }
 
     /** Joins as {@link #join} does, but only if whoever answers at a former member's address belongs to this cluster. */
@@ -284,16 +294,6 @@ public final class Node {
     /** Exchanges member lists with a live member that has shown another view, ahead of the periodic push/pull. */
     public void compareMembers(String member, long now, Outbox out) {
         listRepair.compare(member, now, out);
-    }
-
-    /**
-     * Exchanges member lists with a live member, without a rate limit.
-     *
-     * @deprecated Use {@link #compareMembers(String, long, Outbox)}.
-     */
-    @Deprecated
-    public void compareMembers(String member, Outbox out) {
-        listRepair.exchange(member, out);
     }
 
     /** Probes a live member out of turn, because its process may have ended. */

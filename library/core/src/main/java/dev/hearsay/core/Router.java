@@ -67,7 +67,9 @@ final class Router implements Message.Receiver, Timer.Handler {
     public void onCompound(Address from, Message.Compound compound, long now, Outbox out) {
         for (Message part : compound.parts()) {
             part.deliver(from, this, now, out);
-            if (part instanceof Message.Ping ping && node.responder.isMisdirected(ping)) {
+            if (part instanceof Message.Ping ping
+                    && (node.responder.isMisdirected(ping)
+                            || node.membership.strangers().isStranger(from, ping))) {
                 // The rest was meant for an earlier owner of this address, perhaps of another cluster.
                 return;
             }

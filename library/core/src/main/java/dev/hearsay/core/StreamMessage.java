@@ -161,6 +161,7 @@ public sealed interface StreamMessage {
      * @param eventTime Lamport time of user events
      * @param queryTime Lamport time of queries
      * @param events in the order of their times, without their coalesce flags
+     * @param lineage see {@link dev.hearsay.core.membership.OwnLineage}; empty from Serf and from 0.9.0
      */
     record SerfState(
             long time,
@@ -168,8 +169,20 @@ public sealed interface StreamMessage {
             List<String> left,
             long eventTime,
             long queryTime,
-            List<Message.UserEvent> events)
-            implements UpperState {}
+            List<Message.UserEvent> events,
+            Bytes lineage)
+            implements UpperState {
+        /** Creates the state as Serf sends it. */
+        public SerfState(
+                long time,
+                List<StatusTime> statusTimes,
+                List<String> left,
+                long eventTime,
+                long queryTime,
+                List<Message.UserEvent> events) {
+            this(time, statusTimes, left, eventTime, queryTime, events, Bytes.EMPTY);
+        }
+    }
 
     /** An application's half of a push/pull in a cluster on bare memberlist: bytes that only it understands. */
     record UserState(Bytes content) implements UpperState {}

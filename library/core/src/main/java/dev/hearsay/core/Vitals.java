@@ -30,34 +30,6 @@ public record Vitals(
         long eventTime,
         long queryTime) {
 
-    /** Creates the metrics of a node that others reach. */
-    public Vitals(
-            int health,
-            Health local,
-            int queuedUpdates,
-            int queuedEvents,
-            int queuedQueries,
-            int suspicions,
-            int guards,
-            int coordinateResets,
-            long memberTime,
-            long eventTime,
-            long queryTime) {
-        this(
-                health,
-                local,
-                Reach.REACHED,
-                queuedUpdates,
-                queuedEvents,
-                queuedQueries,
-                suspicions,
-                guards,
-                coordinateResets,
-                memberTime,
-                eventTime,
-                queryTime);
-    }
-
     static Vitals of(Node node) {
         return new Vitals(
                 node.healthScore(),

@@ -109,7 +109,7 @@ final class StateScript {
             case "their-summary" -> {
                 long sum = node.state().sum() + (w.get(1).equals("same") ? 0 : 1);
                 yield new StateFrame.Summary(
-                        9, false, sum, node.state().entries().size(), settled(node, now));
+                        9, false, sum, node.state().entries().size(), settled(node, now), 0);
             }
             case "says-same" ->
                 new StateFrame.Summary(
@@ -117,7 +117,8 @@ final class StateScript {
                         true,
                         node.state().sum(),
                         node.state().entries().size(),
-                        settled(node, now));
+                        settled(node, now),
+                        0);
             case "their-cells" -> cells(node, (int) number(w, 1), now);
             default -> null;
         };
@@ -141,7 +142,7 @@ final class StateScript {
     }
 
     private static StateFrame.Settled settled(Node node, long now) {
-        return new StateFrame.Settled(0, 0, node.state().wallMillis(now));
+        return new StateFrame.Settled(0, node.state().wallMillis(now));
     }
 
     private static Entry own(Node node, String key) {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The node keeps its address as long as the machine has it, whatever other interfaces come up. Only a node that is
  * alone switches to the address from which it reaches its seed. The interfaces are read on the resolvers' threads, when
- * {@link AddressDoubt} asks for it.
+ * {@link AddressCheckTimer} asks for it.
  *
  * <p>A node that is bound to one address cannot follow. It logs a warning if the machine loses that address.
  */
@@ -41,7 +41,7 @@ final class AddressWatch {
     private final InetAddress bound;
     private final Executor threads;
     private final NodeDriver driver;
-    private final AddressDoubt doubt;
+    private final AddressCheckTimer doubt;
 
     /** The first address that was joined through, loopback aside. */
     private volatile @Nullable InetAddress seed;
@@ -57,7 +57,7 @@ final class AddressWatch {
         this.bound = resources.sockets().local().getAddress();
         this.threads = resources.runtime().resolvers();
         this.driver = driver;
-        this.doubt = new AddressDoubt(settings.config.protocolPeriodNanos(), System.nanoTime());
+        this.doubt = new AddressCheckTimer(settings.config.protocolPeriodNanos(), System.nanoTime());
     }
 
     /** Watches until the node stops. Does nothing if the address cannot change. */

@@ -16,13 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who may become a member: first by the node's rules, then by the application's {@code Admission}. It logs
+ * Decides who may become a member: first by the node's {@link Confinement} and rules, then by the application's {@code Admission}. It logs
  * refusals. The application is called in the middle of a turn, so its exception counts as a refusal.
  */
 final class AdmissionPolicy implements Admission {
     private static final Logger log = LoggerFactory.getLogger(AdmissionPolicy.class);
 
     private final String node;
+    private final Confinement confinement;
     private final Admission rules;
     private final Traffic traffic;
     private final LogLimit refusedMembers = new LogLimit();
@@ -32,13 +33,14 @@ final class AdmissionPolicy implements Admission {
     AdmissionPolicy(NodeSettings settings, Traffic traffic) {
         dev.hearsay.api.Admission application = settings.admission;
         this.node = settings.name;
+        this.confinement = settings.confinement;
         this.rules = application == null ? settings.rules : settings.rules.followedBy(new Vetoes(application));
         this.traffic = traffic;
     }
 
     @Override
     public @Nullable String refuse(Claim claim) {
-        String reason = rules.refuse(claim);
+        String reason = confinement.allows(claim.address()) ? rules.refuse(claim) : beyondLoopback(claim);
         if (reason != null && refusedMembers.pass(System.nanoTime())) {
             log.warn(
                     "member '{}' does not admit the member at {}: {}{}",
@@ -52,7 +54,12 @@ final class AdmissionPolicy implements Admission {
 
     @Override
     public @Nullable String refuseMerge(List<Claim> claims) {
-        String reason = rules.refuseMerge(claims);
+        // One member elsewhere is enough, because it could never reach this one.
+        String reason = claims.stream()
+                .filter(claim -> claim.state().live() && !confinement.allows(claim.address()))
+                .findFirst()
+                .map(AdmissionPolicy::beyondLoopback)
+                .orElseGet(() -> rules.refuseMerge(claims));
         if (reason != null && refusedMerges.pass(System.nanoTime())) {
             log.warn(
                     "member '{}' does not merge with {} members: {}{}",
@@ -66,7 +73,11 @@ final class AdmissionPolicy implements Admission {
 
     @Override
     public boolean reaches(Address address) {
-        return rules.reaches(address);
+        return confinement.allows(address) && rules.reaches(address);
+    }
+
+    private static String beyondLoopback(Claim claim) {
+        return Confinement.refusal("the member at " + claim.address());
     }
 
     /** Asks the application. */

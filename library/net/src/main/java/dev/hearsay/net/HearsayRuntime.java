@@ -164,7 +164,7 @@ public final class HearsayRuntime implements AutoCloseable {
      * An event loop, and what its members share.
      *
      * @param callbacks runs listeners, unless the application has an executor of its own
-     * @param handlers runs request handlers, likewise. They cannot hold up listeners or a handover
+     * @param handlers runs request handlers, likewise. They cannot hold up listeners or a handoff
      * @param following runs functions chained to futures, likewise. Listeners cannot hold them up
      */
     record Lane(

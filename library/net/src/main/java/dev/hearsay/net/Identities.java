@@ -21,8 +21,9 @@ final class Identities {
                 ? settings.incarnation
                 : Math.max(1, Instant.now().getEpochSecond() - INCARNATION_EPOCH);
         String host = settings.advertiseHost;
-        InetAddress ip =
-                host == null ? OwnAddress.of(settings, sockets.local().getAddress()) : resolve("advertise", host);
+        InetAddress ip = host == null
+                ? OwnAddress.of(settings, sockets.local().getAddress())
+                : resolve("advertise", host, settings.confinement);
         if (ip.isAnyLocalAddress()) {
             throw new IllegalArgumentException("advertise address " + NetUtil.toAddressString(ip)
                     + " is a wildcard: must be an address at which others reach this member");
@@ -36,7 +37,10 @@ final class Identities {
         return self;
     }
 
-    static InetAddress resolve(String what, String host) {
+    static InetAddress resolve(String what, String host, Confinement confinement) {
+        if (confinement == Confinement.LOOPBACK && host.equalsIgnoreCase("localhost")) {
+            return InetAddress.getLoopbackAddress();
+        }
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {

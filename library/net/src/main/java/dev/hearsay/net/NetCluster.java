@@ -17,18 +17,17 @@ import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.InterruptibleTask;
 import dev.hearsay.node.condition.NodeConditions;
-import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.log.ActivityLog;
-import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.service.CheckRunner;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.store.StateStore;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Promise;
+import java.net.Inet6Address;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +45,7 @@ import org.slf4j.LoggerFactory;
 
 /** A node over real sockets. It adds the snapshot file, name lookups and health checks to {@link NodeCluster}. */
 public class NetCluster extends NodeCluster<NodeDriver> {
-    /** How many seconds {@link #close()} waits for ports and files, besides the time for leaving. */
+    /** How many seconds {@link #close()} waits for ports and files, besides the shutdown timeout. */
     public static final int CLOSE_SECONDS = 10;
 
     private static final Logger log = LoggerFactory.getLogger(NetCluster.class);
@@ -156,8 +155,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     private void beginReporting() {
         NodeSettings settings = resources.settings();
-        driverFeature(ActivityLog.class).begin(Protection.describe(settings));
-        Protection.warnIfOpen(settings, resources.sockets().local());
+        driverFeature(ActivityLog.class).begin(settings.protection());
         if (settings.credentials != null) {
             driverFeature(NodeConditions.class).addCheck(settings.credentials::examine);
         }
@@ -169,6 +167,11 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             snapshot.restore(node);
             shared().setAsideWith(new SetAsideFiles(resources.settings().stateStore)::save);
             shared().begin(node.state(), now, out);
+            NodeSettings settings = resources.settings();
+            int port = resources.sockets().local().getPort();
+            if (settings.delegate == null) {
+                node.state().lineage().addSeeds(Seed.names(settings.expectedSeeds, settings.expectsSources, port));
+            }
             node.start(now, out);
         });
         if (resources.store() instanceof StoreWriter store) {
@@ -177,15 +180,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();
-        if (resources.settings().delegate == null) {
-            snapshot.connect(feature(NodeLifecycle.class), feature(NodePresence.class));
-        }
         snapshot.rejoin(this, loop, resources.settings().config);
-    }
-
-    /** Returns the keeper of the snapshot file, for an agent that asks whom it remembers. Any thread. */
-    public final SnapshotKeeper snapshotKeeper() {
-        return snapshot;
     }
 
     /** Runs the action on the loop, later if this is the loop. */
@@ -228,6 +223,11 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final CompletableFuture<List<Address>> resolve(Seed seed) {
+        if (resources.settings().confinement == Confinement.LOOPBACK && seed.literal() == null) {
+            // The name is localhost, for which DNS might answer with any address.
+            String host = resources.sockets().local().getAddress() instanceof Inet6Address ? "::1" : "127.0.0.1";
+            return resolve(new Seed(seed.text(), host, seed.port()));
+        }
         return resolver.resolve(seed).thenCompose(address::towards).thenApply(this::verifyOwnAddress);
     }
 
@@ -310,7 +310,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     public final void close() {
         super.close();
         if (!TrackedThreads.isNodes()) {
-            awaitFree(System.nanoTime() + goodbyeNanos() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS));
+            awaitFree(System.nanoTime() + shutdownNanos() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS));
         }
     }
 

@@ -53,7 +53,7 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
      * @throws dev.hearsay.HearsayException if an address cannot be resolved or bound
      * @throws IllegalArgumentException if a setting breaks its rule; the message names setting, value and rule
      */
-    public static NetMemberlist start(NodeSettings settings) {
+    public static NetCluster start(NodeSettings settings) {
         return start(settings, NetMemberlist::new);
     }
 

@@ -1,6 +1,7 @@
 package dev.hearsay.net;
 
 import dev.hearsay.TransportMode;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Address;
@@ -11,6 +12,7 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.net.callback.SpinningStrategy;
@@ -41,12 +43,14 @@ import io.netty.util.concurrent.FutureListener;
 import io.netty.util.concurrent.Promise;
 import io.netty.util.concurrent.PromiseCombiner;
 import java.security.SecureRandom;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -121,6 +125,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.sockets = resources.sockets();
         this.host = host;
         this.conditions = new ConditionList(name, System::nanoTime);
+        Supplier<WireConfig> currentWire = this::wire;
         this.wire = settings.wire;
         this.announced = new AnnouncementTable(new DenseMemberTable(new SecureRandom().nextLong()), wire.serf(), drops);
         this.table = new WatchedTable(announced);
@@ -128,7 +133,7 @@ final class NodeDriver implements NodeLoop, Outbox {
                 Identities.of(settings, sockets),
                 settings.config,
                 table,
-                new MemberlistSizes(this::wire),
+                new MemberlistSizes(currentWire),
                 new SecureRandom().nextLong(),
                 new AnnouncedPeers(),
                 new AdmissionPolicy(settings, traffic),
@@ -140,8 +145,8 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.alarm = new Alarm(loop, () -> runGuarded(this::onAlarm));
         this.spinning = new SpinningStrategy(loop);
         this.channels = new ChannelContext(
-                this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(conditions), drops);
-        this.packets = new PacketChannel(channels, new PacketCodec(this::wire, drops));
+                this, resources, new StreamCodec(currentWire, drops), traffic, new Mismatch(conditions), drops);
+        this.packets = new PacketChannel(channels, new PacketCodec(currentWire, drops));
         this.tcp = settings.transport == TransportMode.UDP ? null : new TcpTransport(channels, packets, table);
         this.client = new StreamClient(channels, joins);
         this.server = new StreamServer(channels, client);
@@ -153,8 +158,9 @@ final class NodeDriver implements NodeLoop, Outbox {
     /** Starts the sockets and the node. Listeners do not hear the node's own join. */
     void start(Input begin) {
         loop.terminationFuture().addListener(loopWatch);
-        packets.start(loop).addListener(this::registered);
-        server.start(loop).addListener(this::registered);
+        FutureListener<Void> onRegistered = this::registered;
+        packets.start(loop).addListener(onRegistered);
+        server.start(loop).addListener(onRegistered);
         input(begin);
         if (tcp != null) {
             tcp.start();
@@ -374,9 +380,9 @@ final class NodeDriver implements NodeLoop, Outbox {
     }
 
     @Override
-    public long join(Address seed, boolean replay, Consumer<PendingJoins.Outcome> onDone) {
+    public long join(Address seed, Call call, boolean replay, Consumer<PendingJoins.Outcome> onDone) {
         long join = joins.begin(onDone);
-        turnOfJoin(join, (node, now, out) -> node.join(join, seed, replay, now, out));
+        turnOfJoin(join, (node, now, out) -> node.join(join, seed, call, replay, out));
         return join;
     }
 
@@ -433,6 +439,11 @@ final class NodeDriver implements NodeLoop, Outbox {
         } else {
             tcp.packets.afterHandshakes(action);
         }
+    }
+
+    @Override
+    public void checkSeeds(Collection<String> seeds, Collection<? extends SeedSource> sources) {
+        channels.resources().settings().confinement.checkSeeds(seeds, sources);
     }
 
     @Override

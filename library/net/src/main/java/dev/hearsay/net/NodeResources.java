@@ -3,7 +3,7 @@ package dev.hearsay.net;
 import dev.hearsay.HearsayException;
 import dev.hearsay.TransportMode;
 import dev.hearsay.net.store.StoreWriter;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.store.StateStore;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ record NodeResources(
      *     written
      */
     static NodeResources take(NodeSettings settings) {
-        InetAddress ip = Identities.resolve("bind", settings.bindHost);
+        InetAddress ip = Identities.resolve("bind", settings.bindHost, settings.confinement);
         Sockets sockets = settings.transport == TransportMode.TCP
                 ? Sockets.bindWithoutUdp(ip, settings.bindPort)
                 : Sockets.bind(ip, settings.bindPort);
@@ -41,6 +41,7 @@ record NodeResources(
         StateStore store = null;
         try {
             snapshot = SnapshotKeeper.of(settings, workers.forNodes("hearsay-snapshot"));
+            snapshot.checkRemembered(settings);
             store = store(settings, workers);
             HearsayRuntime given = settings.runtime;
             HearsayRuntime runtime = given == null ? HearsayRuntime.acquireShared() : given.acquire();

@@ -16,6 +16,9 @@ import dev.hearsay.net.tls.Credentials;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +35,9 @@ public final class NodeSettings implements Cloneable {
     /** 0: from the wall clock. */
     public long incarnation;
 
-    public String bindHost = "0.0.0.0";
+    public Confinement confinement = Confinement.LOOPBACK;
+
+    public String bindHost = "127.0.0.1";
     public int bindPort;
     /** Null: follows from what is bound. */
     public @Nullable String advertiseHost;
@@ -63,6 +68,11 @@ public final class NodeSettings implements Cloneable {
     public @Nullable Path snapshotFile;
 
     public boolean rejoinAfterLeave;
+
+    /** The seeds that the member will get, which it must know before a former cluster calls. */
+    public List<String> expectedSeeds = List.of();
+
+    public boolean expectsSources;
     public boolean scriptChecks;
     public MessageConfig messages = MessageConfig.DEFAULTS;
     public Voters voters = Voters.NONE;
@@ -79,6 +89,22 @@ public final class NodeSettings implements Cloneable {
 
     /** The application, in a cluster on bare memberlist; null if Serf is above. */
     public @Nullable Delegate delegate;
+
+    /** Describes for the log how the node's traffic is protected. */
+    String protection() {
+        List<String> layers = new ArrayList<>();
+        if (credentials != null) {
+            layers.add(transport == TransportMode.MIXED ? "optional TLS" : "TLS");
+        }
+        if (wire.keyring() != null) {
+            layers.add(wire.verifyIncoming() ? "gossip key" : "optional gossip key");
+        }
+        return "transport: " + transport.name().toLowerCase(Locale.ROOT) + "; encryption: "
+                + (layers.isEmpty() ? "none" : String.join(" and ", layers))
+                + (confinement == Confinement.LOOPBACK
+                        ? ", so it stays on loopback. To reach other machines, set 'encrypt'"
+                        : "");
+    }
 
     /** Returns an independent copy. */
     public NodeSettings copy() {

@@ -48,9 +48,18 @@ final class SeedResolver {
         }
         return CompletableFuture.supplyAsync(dns, threads)
                 .thenComposeAsync(
-                        lookup -> (isService(seed.host()) ? services(lookup, seed) : hosts(lookup, seed))
+                        lookup -> (seed.whole()
+                                        ? whole(lookup, seed)
+                                        : isService(seed.host()) ? services(lookup, seed) : hosts(lookup, seed))
                                 .whenComplete((addresses, failure) -> lookup.close()),
                         threads);
+    }
+
+    private static CompletableFuture<List<Address>> whole(DnsLookup lookup, Seed seed) {
+        return lookup.allAddresses(seed.host())
+                .thenApply(found -> found.stream()
+                        .map(each -> Address.of(each.getAddress(), seed.port()))
+                        .toList());
     }
 
     private CompletableFuture<List<Address>> hosts(DnsLookup lookup, Seed seed) {

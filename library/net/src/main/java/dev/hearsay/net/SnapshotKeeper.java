@@ -8,20 +8,21 @@ import dev.hearsay.core.Node;
 import dev.hearsay.net.snapshot.SnapshotContent;
 import dev.hearsay.net.snapshot.SnapshotFile;
 import dev.hearsay.node.feature.NodeLifecycle;
-import dev.hearsay.node.presence.Doubt;
+import dev.hearsay.node.feature.Remembered;
 import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.presence.SilentMembers;
 import dev.hearsay.node.runtime.ConditionKind;
 import io.netty.channel.EventLoop;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +34,11 @@ import org.slf4j.LoggerFactory;
  * a file it does nothing. On the loop, unless said otherwise.
  *
  * <p>The file gets no line for the node itself, which would look like another member after a change of name and address.
- * A member that the file names, and that the node does not meet, is forgotten like a failed one: after
- * {@code reapFailedAfter}, or by {@link #giveUp}. But the file keeps an address to rejoin until the node has met another
- * member, because that address may be its only way back. The file also shows which failed members the node has in
- * {@link Doubt}, listed or not, until that doubt ends.
+ * A member that the file names, and that the node does not meet, expires like a failed one: after
+ * {@code reapFailedAfter}, or by a forced leave. But the file keeps it until the node has met another member, because
+ * its address may be the only way back.
  */
-public final class SnapshotKeeper {
+final class SnapshotKeeper implements Remembered {
     /** How many members are tried at once, until one answers. Serf tries one at a time. */
     static final int TRIED_AT_ONCE = 3;
 
@@ -47,33 +47,25 @@ public final class SnapshotKeeper {
     private final @Nullable SnapshotFile file;
     private final SnapshotContent remembered;
 
-    /** The members to rejoin, by name. */
-    private final Map<String, Address> rejoinable = new ConcurrentSkipListMap<>();
+    /** The members that the file named at the start, until they leave or expire. */
+    private final Map<String, Optional<Address>> members = new ConcurrentSkipListMap<>();
 
-    /** All members that the file named at the start, until they are forgotten. */
-    private final Set<String> company = new ConcurrentSkipListSet<>();
-
-    /** The unmet members that the node does not rejoin, or has waited for in vain. No event would remove them from the file. */
-    private final Set<String> unmet = new ConcurrentSkipListSet<>();
-
-    /** The members that the node lists as failed. */
-    private final Set<String> failed = new ConcurrentSkipListSet<>();
-
-    /** The unlisted members that the node has in doubt. None of them is in {@link #unmet}. */
-    private final Set<String> doubted = new ConcurrentSkipListSet<>();
-
-    /** The members in doubt, listed or not. */
-    private Set<String> inDoubt = Set.of();
+    /** The expired members that the file still names. No event would remove them. */
+    private final Map<String, Optional<Address>> expired = new ConcurrentSkipListMap<>();
 
     private String self = "";
-    private volatile boolean hasMetOthers;
-    private volatile boolean needsUnmet = true;
+    private volatile boolean namesOthers;
+    private boolean hasMetOthers;
     private long eventTime;
     private long queryTime;
 
     private SnapshotKeeper(@Nullable SnapshotFile file) {
         this.file = file;
         this.remembered = file == null ? SnapshotContent.NOTHING : file.remembered();
+        for (SnapshotContent.Known known : remembered.alive()) {
+            members.put(known.name(), Optional.of(known.address()));
+        }
+        members.putAll(remembered.failed());
     }
 
     /** Reads the file, if the settings name one, and starts its writer. Throws as {@link NetCluster#start} does. */
@@ -85,162 +77,132 @@ public final class SnapshotKeeper {
                         : SnapshotFile.open(path, settings.rejoinAfterLeave, threads));
     }
 
+    /** Throws {@link IllegalArgumentException} if the node may not rejoin a member that it remembers. Any thread. */
+    void checkRemembered(NodeSettings settings) {
+        if (file == null) {
+            return;
+        }
+        members.forEach((name, address) -> address.filter(any -> !name.equals(settings.name))
+                .ifPresent(at -> settings.confinement.checkHost(
+                        "member '" + name + "' at " + at + ", which " + settings.snapshotFile + " remembers,",
+                        at.host())));
+    }
+
     /** Restores the node's clocks, before it starts. */
     void restore(Node node) {
         if (file != null) {
             self = node.self().name();
             node.restore(remembered.clock(), remembered.eventClock(), remembered.queryClock());
-            unmet.addAll(file.rememberedFailures());
-            unmet.addAll(file.rememberedBeforeLeave().keySet());
-            company.addAll(unmet);
-            for (SnapshotContent.Known known : remembered.alive()) {
-                node.remember(known.name(), known.address());
-                company.add(known.name());
-                rejoinable.put(known.name(), known.address());
-                giveUpIfAt(node.self().address(), known.name(), known.address());
-            }
-            file.rememberedBeforeLeave().forEach((name, address) -> {
-                if (address != null) {
-                    giveUpIfAt(node.self().address(), name, address);
+            members.forEach((name, address) -> {
+                // A member at the node's own address is the node, under an earlier name.
+                if (name.equals(self) || address.equals(Optional.of(node.self().address()))) {
+                    forget(name);
+                } else {
+                    address.ifPresent(at -> node.remember(name, at));
                 }
             });
-            giveUp(self);
+            namesOthers = !members.isEmpty();
         }
     }
 
-    /** A member at the node's own address is the node, under an earlier name. */
-    private void giveUpIfAt(Address own, String name, Address address) {
-        if (own.equals(address)) {
-            giveUp(name);
-        }
+    @Override
+    public boolean wasAlone() {
+        return !namesOthers && !remembered.leftOthers();
     }
 
-    /** Tells the node whether it had company, and follows its doubt, if there is a file. */
-    void connect(NodeLifecycle lifecycle, NodePresence presence) {
-        if (file != null) {
-            lifecycle.onSnapshot(!company.isEmpty());
-            presence.onDoubt(() -> onDoubt(presence.doubt()));
-        }
+    /** Serf and releases up to 0.8 also wrote the node's own names. Only a clock or a failure proves company. */
+    @Override
+    public boolean expectsOthers() {
+        return namesOthers && (remembered.clock() > 0 || !remembered.failed().isEmpty());
     }
 
-    /** Returns whether the node tries to rejoin any member. Any thread. */
-    public boolean rejoins() {
-        return !rejoinable.isEmpty();
+    @Override
+    public Map<String, Optional<Address>> members() {
+        return Collections.unmodifiableMap(members);
+    }
+
+    @Override
+    public boolean forget(String name) {
+        if (file == null || !(members.keySet().remove(name) || expired.keySet().remove(name))) {
+            return false;
+        }
+        file.notAlive(name);
+        return true;
     }
 
     /**
-     * Returns the members that the node was with before this start, and has not forgotten. Any thread.
-     *
-     * @param seeksOthers whether the node has seeds or discovery. Without them, a node that has left is alone on purpose
+     * Joins the remembered members in random order, the failed ones last, until one answers. Repeats that after each
+     * reconnect interval while the node is alone or has not found a ready member. The node hears the events that it has
+     * missed, as far as others remember them.
      */
-    public List<String> formerCompany(boolean seeksOthers) {
-        if (file == null || seeksOthers) {
-            return List.copyOf(company);
-        }
-        // Releases up to 0.8 also wrote the node's own names. Only a clock or a failure proves company.
-        boolean proven = remembered.clock() > 0 || !file.rememberedFailures().isEmpty();
-        return company.stream()
-                .filter(name -> proven && !file.rememberedBeforeLeave().containsKey(name))
-                .toList();
-    }
-
-    /** Returns whether the node had that member in {@link Doubt} before this start. Any thread. */
-    public boolean wasInDoubt(String name) {
-        return file != null && file.rememberedDoubts().contains(name);
-    }
-
-    /** Lets the file forget the members that had failed or were left behind, once the node has company. Any thread. */
-    public void releaseUnmet() {
-        needsUnmet = false;
-        dropUnmet();
-    }
-
-    private synchronized void dropUnmet() {
-        if (file != null && hasMetOthers && !needsUnmet) {
-            unmet.forEach(file::notAlive);
-            unmet.clear();
-        }
-    }
-
-    /** Records who may run beyond a split. If all members on this side restart, only the file knows. */
-    synchronized void onDoubt(Doubt doubt) {
+    void rejoin(NetCluster cluster, EventLoop loop, Config config) {
         if (file == null) {
             return;
         }
-        Set<String> before = inDoubt;
-        inDoubt = doubt.members();
-        for (String name : failed) {
-            if (before.contains(name) != inDoubt.contains(name)) {
-                recordFailure(file, name);
-            }
-        }
-        for (String name : List.copyOf(doubted)) {
-            if (!doubt.unlisted().containsKey(name)) {
-                doubted.remove(name);
-                file.notAlive(name);
-            }
-        }
-        for (String name : doubt.unlisted().keySet()) {
-            if (doubted.add(name)) {
-                unmet.remove(name);
-                file.inDoubt(name, rejoinable.get(name));
-            }
+        NodeLifecycle lifecycle = cluster.feature(NodeLifecycle.class);
+        lifecycle.onSnapshot(this);
+        if (namesOthers) {
+            var unused = loop.schedule(() -> expire(cluster), config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
+            attempt(cluster, loop, config.reconnectIntervalNanos(), addresses(cluster), 0);
+            lifecycle.when(() -> lifecycle.hasArrived() && !lifecycle.founded(), () -> adoptList(cluster));
         }
     }
 
-    /** Forgets a member that the node knows only from the file, and returns whether there was one. Any thread. */
-    public boolean giveUp(String name) {
-        if (file != null && (company.contains(name) || unmet.contains(name) || doubted.contains(name))) {
-            file.notAlive(name);
-        }
-        boolean wasTried = rejoinable.remove(name) != null;
-        return company.remove(name) || wasTried;
+    /** A running cluster knows better who is missing. Otherwise, frequent restarts would keep names from expiring. */
+    private void adoptList(NetCluster cluster) {
+        var absent = cluster.feature(NodePresence.class).unlistedAbsentees();
+        members.keySet().stream()
+                .filter(name -> cluster.member(name).isEmpty() && !absent.contains(name))
+                .forEach(this::forget);
     }
 
-    /**
-     * Joins the remembered members in random order until one answers, and repeats that after each reconnect interval
-     * while the node is alone. The node hears the events that it has missed, as far as others remember them.
-     */
-    void rejoin(NetCluster cluster, EventLoop loop, Config config) {
-        if (file != null && !company.isEmpty()) {
-            Runnable forget = () -> {
-                company.stream().filter(name -> cluster.member(name).isEmpty()).forEach(name -> forget(file, name));
-                releaseUnmet();
-                company.clear();
-            };
-            var unused = loop.schedule(forget, config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
+    private void expire(NetCluster cluster) {
+        expired.putAll(members);
+        expired.keySet().removeIf(name -> cluster.member(name).isPresent());
+        members.clear();
+        if (hasMetOthers) {
+            expired.keySet().forEach(this::forget);
         }
-        List<String> known = new ArrayList<>();
-        rejoinable.values().forEach(address -> known.add(address.toString()));
-        Collections.shuffle(known);
-        attempt(cluster, loop, config.reconnectIntervalNanos(), known, 0);
     }
 
-    private void forget(SnapshotFile file, String name) {
-        if (rejoinable.containsKey(name)) {
-            unmet.add(name);
-        } else {
-            file.notAlive(name);
-        }
+    /** Returns the addresses of the remembered members that are not live. */
+    private List<String> addresses(NetCluster cluster) {
+        List<Map.Entry<String, Optional<Address>>> all = new ArrayList<>(members.entrySet());
+        all.addAll(expired.entrySet());
+        Collections.shuffle(all);
+        return all.stream()
+                .filter(each -> cluster.member(each.getKey())
+                        .filter(met -> met.status().live())
+                        .isEmpty())
+                .sorted(Comparator.comparing(each -> remembered.failed().containsKey(each.getKey())))
+                .flatMap(each -> each.getValue().stream())
+                .map(Address::toString)
+                .distinct()
+                .toList();
     }
 
     private void attempt(NetCluster cluster, EventLoop loop, long intervalNanos, List<String> known, int from) {
-        if (cluster.hasCompany() || known.isEmpty()) {
+        boolean alone = !cluster.hasCompany();
+        if (!alone && !cluster.feature(NodeLifecycle.class).isSearching()) {
             return;
         }
-        if (!rejoins()) {
+        if (members.isEmpty() && expired.isEmpty()) {
             cluster.conditionList().clear(ConditionKind.CUT_OFF);
             return;
         }
         if (from >= known.size()) {
-            cluster.conditionList()
-                    .raise(
-                            ConditionKind.CUT_OFF,
-                            "could not re-join any of the " + known.size() + " members that it remembers",
-                            "check the network, or join a running member. If they are gone for good, force-leave them");
+            if (alone && !known.isEmpty()) {
+                cluster.conditionList()
+                        .raise(
+                                ConditionKind.CUT_OFF,
+                                "could not re-join any of the " + known.size() + " members that it remembers",
+                                "join a running member, or " + SilentMembers.ifStopped("force-leave it"));
+            }
             if (intervalNanos > 0) {
                 var unused = loop.schedule(
-                        () -> attempt(cluster, loop, intervalNanos, known, 0), intervalNanos, TimeUnit.NANOSECONDS);
+                        () -> attempt(cluster, loop, intervalNanos, addresses(cluster), 0),
+                        intervalNanos,
+                        TimeUnit.NANOSECONDS);
             }
             return;
         }
@@ -249,11 +211,14 @@ public final class SnapshotKeeper {
         log.info("member '{}' attempts to re-join members that it remembers: {}", cluster.nodeName(), tried);
         var unused = cluster.rejoin(tried)
                 .whenComplete((result, failure) -> cluster.execute(() -> {
-                    if (!joined(cluster, result)) {
-                        List<String> others = new ArrayList<>(known);
-                        boolean some = result != null && others.removeAll(own(result));
-                        attempt(cluster, loop, intervalNanos, others, some ? from : to);
-                    }
+                    List<String> others = new ArrayList<>(known);
+                    boolean some = result != null && others.removeAll(own(result));
+                    attempt(
+                            cluster,
+                            loop,
+                            intervalNanos,
+                            others,
+                            joined(cluster, result) ? others.size() : some ? from : to);
                 }));
     }
 
@@ -287,30 +252,18 @@ public final class SnapshotKeeper {
         }
     }
 
-    private synchronized void record(SnapshotFile file, Event.MemberEvent event) {
+    private void record(SnapshotFile file, Event.MemberEvent event) {
         String name = event.member().name();
-        unmet.remove(name);
-        doubted.remove(name);
+        expired.remove(name);
+        expired.keySet().forEach(this::forget);
         hasMetOthers = true;
-        dropUnmet();
         if (event instanceof Event.MemberJoined || event instanceof Event.MemberUpdated) {
-            failed.remove(name);
             file.alive(name, event.member().address());
         } else if (event instanceof Event.MemberFailed) {
-            failed.add(name);
-            recordFailure(file, name);
+            file.failed(name, event.member().address());
         } else if (event instanceof Event.MemberLeft || event instanceof Event.MemberReaped) {
             file.notAlive(name);
-            failed.remove(name);
-            company.remove(name);
-        }
-    }
-
-    private void recordFailure(SnapshotFile file, String name) {
-        if (inDoubt.contains(name)) {
-            file.inDoubt(name, null);
-        } else {
-            file.failed(name);
+            members.remove(name);
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * The driver over real sockets. It feeds packets, streams, timers and commands to a {@link dev.hearsay.core.Node}, and
- * carries out what the node puts into its {@link dev.hearsay.core.Outbox}.
+ * The driver over real sockets. It feeds packets, streams, timers and commands to a {@code Node}, and
+ * carries out what the node puts into its {@code Outbox}.
  *
  * <p>A node runs on one event loop, one input at a time: start with {@link dev.hearsay.net.NodeDriver}. Other threads
  * post commands to the loop and read an immutable {@code PublishedView}. The application's callbacks never run on the

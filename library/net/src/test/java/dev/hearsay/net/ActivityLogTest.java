@@ -145,6 +145,7 @@ class ActivityLogTest {
         try (Cluster a = member("a").start();
                 Cluster b = member("b").start()) {
             a.join(address(b)).join().orThrow();
+            a.ready().join();
             var map = a.state().map("m", Codec.TEXT);
             String value = "x".repeat(1000);
             var writes = IntStream.range(0, 10_000)
@@ -180,15 +181,15 @@ class ActivityLogTest {
     }
 
     @Test
-    void onlyAReachableMemberWithoutAKeyWarns() {
-        member("local").start().close();
+    void onlyAMemberThatStaysOnLoopbackSaysSo() {
         member("keyed")
                 .bind("0.0.0.0", 0)
                 .encrypt("AAAAAAAAAAAAAAAAAAAAAA==")
                 .start()
                 .close();
-        assertEquals(0, count("without a key or TLS"));
-        member("open").bind("0.0.0.0", 0).start().close();
-        assertEquals(1, count("without a key or TLS"));
+        member("open").encrypt("none").start().close();
+        assertEquals(0, count("stays on loopback"));
+        member("local").start().close();
+        assertEquals(1, count("stays on loopback"));
     }
 }

@@ -37,7 +37,7 @@ class AddressDoubtTest {
 
     /** The seconds at which a node looks that asks once a second. */
     private static List<Integer> looks(long period, int seconds, IntUnaryOperator pings, IntPredicate pressing) {
-        AddressDoubt doubt = new AddressDoubt(period, 0);
+        AddressCheckTimer doubt = new AddressCheckTimer(period, 0);
         return IntStream.rangeClosed(1, seconds)
                 .filter(second -> doubt.raised(pings.applyAsInt(second), pressing.test(second), second * SECOND))
                 .boxed()

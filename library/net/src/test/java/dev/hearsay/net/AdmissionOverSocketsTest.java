@@ -108,7 +108,7 @@ class AdmissionOverSocketsTest {
         rule.fails.set(true);
         Cluster strict = nodes.start(Nodes.builder("strict").admission(rule));
         Cluster a = nodes.start("a");
-        Nodes.join(a, strict);
+        Nodes.contact(a, strict);
         Await.until("it failed", () -> Nodes.stat(strict, "hearsay.vetoes_failed") > 0);
         assertEquals(Optional.empty(), strict.member("a"));
 
@@ -155,6 +155,7 @@ class AdmissionOverSocketsTest {
         assertTrue(error(Nodes.builder("a_b").validateNames(true)).startsWith("name 'a_b' is refused"));
         assertThrows(IllegalArgumentException.class, () -> Nodes.builder("a").allow("10.0.0.1/8"));
         nodes.start(Nodes.builder("a-b")
+                .encrypt("none")
                 .allow("10.0.0.0/8")
                 .advertise("10.1.2.3")
                 .validateNames(true)

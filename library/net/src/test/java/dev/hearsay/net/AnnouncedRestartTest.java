@@ -2,7 +2,6 @@ package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.Hearsay;
@@ -13,7 +12,6 @@ import dev.hearsay.api.MemberEvent.Kind;
 import dev.hearsay.core.Config;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,14 +53,10 @@ class AnnouncedRestartTest {
 
     @Test
     void what_nobody_could_understand_is_refused() throws Exception {
-        Cluster full = nodes.start(Nodes.builder("full").tag("a", "x".repeat(495)));
-        ExecutionException noRoom = assertThrows(
-                ExecutionException.class,
-                () -> full.announceRestart(Duration.ofMinutes(1)).get(20, TimeUnit.SECONDS));
-        assertInstanceOf(IllegalArgumentException.class, noRoom.getCause());
+        Cluster member = nodes.start(Nodes.builder("member"));
         assertEquals(
                 "within is PT1H0.001S: must be more than zero, and at most PT1H",
-                assertThrows(IllegalArgumentException.class, () -> full.announceRestart(Duration.ofMillis(3_600_001)))
+                assertThrows(IllegalArgumentException.class, () -> member.announceRestart(Duration.ofMillis(3_600_001)))
                         .getMessage());
     }
 }

@@ -1,5 +1,6 @@
 package dev.hearsay.net;
 
+import dev.hearsay.node.feature.NoDataYet;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,9 +46,17 @@ public final class Await {
         }
     }
 
+    private static boolean holds(BooleanSupplier condition) {
+        try {
+            return condition.getAsBoolean();
+        } catch (NoDataYet notYet) {
+            return false;
+        }
+    }
+
     private static boolean holdsWithin(Duration bound, long pauseNanos, BooleanSupplier condition) {
         long deadline = System.nanoTime() + bound.toNanos();
-        while (!condition.getAsBoolean()) {
+        while (!holds(condition)) {
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }

@@ -57,8 +57,8 @@ class CertificatesTest {
     @CsvSource({
         "rsa:2048, RSA PRIVATE KEY, UTF-8",
         "rsa:2048, PRIVATE KEY, UTF-16",
-        TestCa.EC + ", EC PRIVATE KEY, UTF-16LE",
-        "ec -pkeyopt ec_paramgen_curve:P-384, EC PRIVATE KEY, ISO-8859-1",
+        TestCa.EC + ", EC PRIVATE KEY, x-UTF-16LE-BOM",
+        "ec -pkeyopt ec_paramgen_curve:P-384, EC PRIVATE KEY, UTF-8",
         "ed25519, PRIVATE KEY, UTF-8"
     })
     void keysAreReadInEachEncodingWithCrlfAndTextInFront(String kind, String label, String charset) throws Exception {
@@ -70,6 +70,15 @@ class CertificatesTest {
         Files.writeString(
                 issued.resolve("tls.key"), ("Schlüssel\n\n" + key).replace("\n", "\r\n"), Charset.forName(charset));
         assertJoins(TestCa.config(issued));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16LE, Key, line 1 has a NUL character", "ISO-8859-1, Schlüssel, neither UTF-8 nor UTF-16"})
+    void pemInAnotherEncodingIsRefusedWithItsCause(String charset, String comment, String cause) throws Exception {
+        Path issued = ca.issue("a");
+        Path key = issued.resolve("tls.key");
+        Files.writeString(key, comment + "\n" + Files.readString(key), Charset.forName(charset));
+        assertRefused(TestCa.config(issued), "tls.key", cause);
     }
 
     @Test
@@ -118,7 +127,7 @@ class CertificatesTest {
     }
 
     @Test
-    void denyFileTakesWhatOpenSslPrintsAndNamesEachOtherLine() throws Exception {
+    void denyFileTakesWhatOpenSslPrintsAndAnyOtherLineStopsTheStart() throws Exception {
         Path issued = ca.issue("a");
         TestCa.openssl(issued, "x509 -in tls.crt -noout -fingerprint -sha256 -out fingerprint");
         TestCa.openssl(issued, "x509 -in tls.crt -noout -ext subjectAltName -out names");
@@ -156,12 +165,7 @@ class CertificatesTest {
                 "sha1 Fingerprint=AB:CD",
                 fingerprint.substring(0, 90))) {
             Files.writeString(file, "DNS:b, 127.0.0.2/31\n" + line);
-            assertEquals(
-                    List.of(file + ", line 2"),
-                    tls.validate("a").stream()
-                            .map(each -> each.split(": ", 2)[0])
-                            .toList(),
-                    line);
+            assertRefused(tls, "denied, line 2: ", "cannot use");
         }
         Files.writeString(file, fingerprint);
         assertEquals(

@@ -8,6 +8,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent.Kind;
+import dev.hearsay.api.internal.LocalState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +49,7 @@ class CloseTest {
             node.state().counter("restarts").add(1).get(20, TimeUnit.SECONDS);
             node.close();
             node = nodes.start(keeping("node").bind("127.0.0.1", port));
-            assertEquals(i, node.state().counter("restarts").value());
+            assertEquals(i, LocalState.of(node).snapshot().counter("restarts"));
         }
     }
 

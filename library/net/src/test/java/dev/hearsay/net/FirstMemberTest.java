@@ -67,11 +67,11 @@ class FirstMemberTest {
     }
 
     @Test
-    void noLibraryIsLoadedForAStoreForTlsForDnsOrForChecks() {
+    void noLibraryIsLoadedForAStoreForTlsForDnsForChecksOrForTextFiles() {
         assertEquals(
                 List.of(),
                 matching(
-                        "dev.hearsay.net.store.Log|sun.security.ssl.SSLContext|io.netty.(handler|resolver.dns)|dev.hearsay.net.check"));
+                        "dev.hearsay.net.store.Log|sun.security.ssl.SSLContext|io.netty.(handler|resolver.dns)|dev.hearsay.net.check|org.yaml"));
     }
 
     @Test

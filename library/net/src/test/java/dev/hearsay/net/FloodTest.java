@@ -89,7 +89,7 @@ class FloodTest {
         assertTrue(output.contains(SURVIVED), output);
     }
 
-    /** Makes several times as many calls as the entrance holds. */
+    /** Makes several times as many calls as the call limiter holds. */
     static final class Burst {
         static final int CALLS = 150_000;
 
@@ -158,7 +158,7 @@ class FloodTest {
         }
     }
 
-    /** Fills the entrance, and keeps calling until the member has handed its partitions to a healthy one. */
+    /** Fills the call limiter, and keeps calling until the member has handed its partitions to a healthy one. */
     static final class BusyShutdown {
         private static final int EARLIER_CALLS = 100_000;
 

@@ -1,6 +1,7 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
@@ -82,7 +83,7 @@ class ForeignClusterTest {
         assertAlone(prod);
         assertAlone(staging);
 
-        staging.close();
+        Crash.now(staging);
         Nodes.awaitAlive(List.of(prod, nodes.start(atPort("prod-2"))), 2);
         Await.until("it is no longer cut off", () -> Nodes.stat(prod, "hearsay.condition_cut_off") == 0);
     }
@@ -127,7 +128,7 @@ class ForeignClusterTest {
             case "failed" -> fail(plain, typo);
             default -> typo.announceRestart(Duration.ofMinutes(1)).join();
         }
-        typo.close();
+        Crash.now(typo);
         Cluster corrected = nodes.start(atPort(next).datacenter("eu"));
         assertEquals("", corrected.join(Nodes.address(plain)).join().failures());
         Nodes.awaitAlive(List.of(plain, corrected), 2);
@@ -143,14 +144,18 @@ class ForeignClusterTest {
     }
 
     @Test
-    void mixedPoolSurvivesItsUpgradeWithAWarning() throws Exception {
-        Cluster us = nodes.start(builder("a").datacenter("us"));
-        // Like a member before 0.4, it announces no id of its process, because its tags leave no room.
-        fail(us, joined(atPort("b").tag("k", "v".repeat(498)), us));
-        Cluster eu = joined(atPort("b").datacenter("eu"), us);
-        Nodes.awaitAlive(List.of(us, eu, joined(builder("c").datacenter("eu"), us)), 3);
+    void formerMemberThatReturnsToAnotherDatacenterIsReportedUntilItLeaves() throws Exception {
+        Cluster plain = nodes.start(builder("plain"));
+        joined(atPort("a").datacenter("us"), plain).close();
+        Nodes.awaitStatus(plain, "a", ClusterMember.Status.LEFT);
+        Cluster eu = joined(builder("b").datacenter("eu"), plain);
+
+        Cluster us = joined(atPort("a").datacenter("us"), plain);
+
         awaitCondition(us, "datacenters_mixed");
         awaitCondition(eu, "datacenters_mixed");
+        us.close();
+        Await.until("the condition ends", () -> Nodes.stat(eu, "hearsay.condition_datacenters_mixed") == 0);
     }
 
     @Test
@@ -160,9 +165,14 @@ class ForeignClusterTest {
     }
 
     @Test
-    void tagsThatLeaveNoRoomForTheDatacenterAreReported() {
-        awaitCondition(
-                nodes.start(builder("a").tag("k", "v".repeat(498)).datacenter("prod")), "datacenter_unannounced");
+    void longestTagsKeepOtherDatacentersOut() {
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> nodes.start(builder("a").tag("k", "v".repeat(473)).datacenter("prod")));
+        Cluster prod = nodes.start(builder("a").tag("k", "v".repeat(472)).datacenter("prod"));
+        Cluster staging = nodes.start(builder("b").datacenter("staging"));
+        String failures = staging.join(Nodes.address(prod)).join().failures();
+        assertTrue(failures.contains("wrong datacenter"), failures);
     }
 
     private static Hearsay.Builder builder(String name) {
@@ -181,7 +191,7 @@ class ForeignClusterTest {
     }
 
     private static void fail(Cluster observer, Cluster node) {
-        node.close();
+        Crash.now(node);
         Nodes.awaitStatus(observer, node.self().name(), ClusterMember.Status.FAILED);
     }
 

@@ -45,7 +45,11 @@ class FrameworkShutdownTest {
 
         public static void main(String[] args) {
             boolean hook = Boolean.parseBoolean(args[0]);
-            Cluster seed = Hearsay.builder().name("seed").bind("127.0.0.1", 0).start();
+            Cluster seed = Hearsay.builder()
+                    .name("seed")
+                    .bind("127.0.0.1", 0)
+                    .shutdownHook(false)
+                    .start();
             Cluster shop = Hearsay.builder()
                     .name("shop")
                     .bind("127.0.0.1", 0)

@@ -51,7 +51,7 @@ class GuardStreamsOverSocketsTest {
                 () -> Nodes.stat(three.get(0), "hearsay.probes") > 3 + 1000 / 200);
         assertEquals(0, Nodes.stat(three.get(0), "hearsay.guards_broken"));
 
-        three.get(2).close();
+        Crash.now(three.get(2));
 
         Await.until(
                 "both ends of its streams are heard",
@@ -77,7 +77,7 @@ class GuardStreamsOverSocketsTest {
         Cluster second = nodes.start(Nodes.builder("second").wire(wire));
         Nodes.join(second, first);
         awaitGuards(List.of(first, second), 1);
-        second.close();
+        Crash.now(second);
         Await.until("the break is heard", () -> Nodes.stat(first, "hearsay.guards_broken") > 0);
     }
 

@@ -59,7 +59,7 @@ class HeartbeatsOverSocketsTest {
         assertTrue(observer.phi("beat-0").join().isEmpty(), "of itself");
         assertTrue(observer.phi("nobody").join().isEmpty());
 
-        all.get(3).close();
+        Crash.now(all.get(3));
         Await.until(
                 "it is given up", () -> observer.member("beat-3").orElseThrow().status() == Status.FAILED);
         assertFalse(observer.phi().join().containsKey("beat-3"));

@@ -35,7 +35,7 @@ class JoinTest {
     @Test
     void each_seed_gets_a_result_of_its_own_in_the_order_of_the_seeds() throws Exception {
         Cluster seed = nodes.start("seed");
-        Cluster node = nodes.start("node");
+        Cluster node = nodes.start(Nodes.builder("node").encrypt("none"));
         String dead = "127.0.0.1:" + Ports.free();
 
         JoinResult result = node.join(dead, Nodes.address(seed), "nope.invalid", "seed/" + Nodes.address(seed))
@@ -43,13 +43,13 @@ class JoinTest {
 
         assertEquals(2, result.contacted());
         assertEquals(
-                new JoinResult.Seed(dead, dead, false, 0, "connection refused"),
+                new JoinResult.Seed(dead, dead, false, 0, "connection refused", false),
                 result.seeds().get(0));
         assertEquals(
-                new JoinResult.Seed(Nodes.address(seed), Nodes.address(seed), true, 2, ""),
+                new JoinResult.Seed(Nodes.address(seed), Nodes.address(seed), true, 2, "", false),
                 result.seeds().get(1));
         assertEquals(
-                new JoinResult.Seed("nope.invalid", "", false, 0, "cannot resolve 'nope.invalid': unknown host"),
+                new JoinResult.Seed("nope.invalid", "", false, 0, "cannot resolve 'nope.invalid': unknown host", false),
                 result.seeds().get(2));
         assertTrue(result.seeds().get(3).joined(), "Serf's name/host:port");
     }
@@ -77,7 +77,7 @@ class JoinTest {
             JoinResult result = node.join(mute).get(20, TimeUnit.SECONDS);
 
             assertEquals(
-                    new JoinResult.Seed(mute, mute, false, 0, "timed out: no answer within 300 ms"),
+                    new JoinResult.Seed(mute, mute, false, 0, "timed out: no answer within 300 ms", false),
                     result.seeds().get(0));
         }
     }
@@ -149,7 +149,7 @@ class JoinTest {
         JoinResult result = CompletableFuture.completedFuture(Nodes.address(others.get(0)))
                 .thenComposeAsync(
                         seed -> {
-                            holder.close();
+                            Crash.now(holder);
                             return again.join(seed);
                         },
                         nodes.loop())

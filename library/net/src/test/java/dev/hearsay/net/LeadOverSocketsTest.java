@@ -69,7 +69,7 @@ class LeadOverSocketsTest {
             Cluster b = Nodes.builder("b")
                     .voters("a")
                     .seeds(Nodes.address(a))
-                    .leaveOnClose(Duration.ofMinutes(2))
+                    .shutdownTimeout(Duration.ofMinutes(2))
                     .start();
             b.leases().lead("job", job);
             job.began.get(60, SECONDS);

@@ -12,6 +12,7 @@ import ch.qos.logback.core.AppenderBase;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.LeaveBudget;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.callback.FallbackExecutor;
 import java.time.Duration;
@@ -64,7 +65,7 @@ class LeaveWithBlockingCallbacksTest {
     }
 
     private Cluster join(Hearsay.Builder builder) throws Exception {
-        Cluster goes = nodes.start(builder.leaveOnClose(Duration.ofMinutes(2)));
+        Cluster goes = nodes.start(builder.shutdownTimeout(Duration.ofMinutes(2)));
         Nodes.join(goes, stays);
         Nodes.awaitAlive(List.of(stays, goes), 2);
         return goes;
@@ -99,10 +100,9 @@ class LeaveWithBlockingCallbacksTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 2})
-    void periodicJobsThatFailOrAreCutShortAreReported(int leaveSeconds) throws Exception {
-        Cluster goes = nodes.start(Nodes.builder("goes").voters("goes").leaveOnClose(Duration.ofSeconds(leaveSeconds)));
+    @Test
+    void periodicJobsThatFailOrAreCutShortAreReported() throws Exception {
+        Cluster goes = nodes.start(Nodes.builder("goes").voters("goes").shutdownTimeout(Duration.ofSeconds(2)));
         Semaphore started = new Semaphore(0);
         goes.leases().every("mail", Duration.ofDays(1), lease -> {
             throw new IllegalStateException("the mail server is down");
@@ -152,7 +152,6 @@ class LeaveWithBlockingCallbacksTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // Programs still set a budget.
     void oneWarningCountsWhatIsAbandoned() throws Exception {
         Cluster goes = join(Nodes.builder("goes"));
         for (String name : List.of("one", "two")) {
@@ -160,7 +159,7 @@ class LeaveWithBlockingCallbacksTest {
             stays.send("goes", name, new byte[0]).get();
         }
         goes.lifecycle().watch(phase -> mayReturn.join());
-        goes.gracefulLeave().budget(Duration.ofSeconds(2));
+        goes.feature(LeaveBudget.class).budget(Duration.ofSeconds(2));
         goes.close();
         assertEquals(1, logged("abandons").size(), lines::toString);
         assertTrue(logged("abandons").get(0).contains("abandons 2 handlers, 1 listener"), lines::toString);
@@ -178,7 +177,6 @@ class LeaveWithBlockingCallbacksTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @SuppressWarnings("deprecation") // Programs still set a budget.
     void leaveWaitsForTheRunningCallOfAStateOrMemberListenerButNotForItsBacklog(boolean state) throws Exception {
         Cluster goes = join(Nodes.builder("goes"));
         Semaphore calls = new Semaphore(0);
@@ -192,7 +190,7 @@ class LeaveWithBlockingCallbacksTest {
             var unused = goes.changeTags(Map.of("round", "r" + i), List.of());
         }
         Await.until("the listener runs", calls::hasQueuedThreads);
-        goes.gracefulLeave().budget(Duration.ofMinutes(10));
+        goes.feature(LeaveBudget.class).budget(Duration.ofMinutes(10));
         try {
             CompletableFuture<Void> left = goes.leave();
             assertThrows(TimeoutException.class, () -> left.get(1, SECONDS));

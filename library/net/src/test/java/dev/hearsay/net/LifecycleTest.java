@@ -119,12 +119,12 @@ class LifecycleTest {
                         .getMessage());
         assertThrows(
                 HearsayException.class,
-                () -> Nodes.builder("x").bind("nope.invalid", 0).start());
+                () -> Nodes.builder("x").encrypt("none").bind("nope.invalid", 0).start());
         assertThrows(IllegalArgumentException.class, () -> Nodes.builder("").start());
         IllegalArgumentException tags = assertThrows(
                 IllegalArgumentException.class,
                 () -> Nodes.builder("x").tag("k", "v".repeat(600)).start());
-        assertTrue(tags.getMessage().contains("at most 512"), tags::getMessage);
+        assertTrue(tags.getMessage().contains("at most 487"), tags::getMessage);
     }
 
     @Test
@@ -269,9 +269,10 @@ class LifecycleTest {
 
     @Test
     void a_node_on_every_interface_advertises_an_address_that_others_can_use() throws Exception {
-        Cluster node = nodes.start(Nodes.builder("any").bind("0.0.0.0", 0));
+        Cluster node = nodes.start(Nodes.builder("any").encrypt("none").bind("0.0.0.0", 0));
         assertTrue(!node.self().address().getAddress().isAnyLocalAddress(), () -> "" + node.self());
-        Cluster told = nodes.start(Nodes.builder("told").bind("0.0.0.0", 0).advertise("127.0.0.9", 1234));
+        Cluster told = nodes.start(
+                Nodes.builder("told").encrypt("none").bind("0.0.0.0", 0).advertise("127.0.0.9", 1234));
         assertEquals("/127.0.0.9:1234", told.self().address().toString());
     }
 

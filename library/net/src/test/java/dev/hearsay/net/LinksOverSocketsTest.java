@@ -93,7 +93,7 @@ class LinksOverSocketsTest {
             }
         }));
         client = nodes.start(Nodes.builder("client").config(Config.lan()));
-        Nodes.join(client, server);
+        Nodes.contact(client, server);
         assertEquals("cannot reach 'server': it refused the link: 'client' is not among its members", refusal());
     }
 

@@ -81,7 +81,7 @@ class MembershipOverSocketsTest {
         List<Cluster> three = nodes.cluster("crash-", 3);
         List<MemberEvent> events = Nodes.record(three.get(0));
 
-        three.get(2).close();
+        Crash.now(three.get(2));
 
         Nodes.awaitStatus(three.get(0), "crash-2", Status.FAILED);
         Nodes.awaitStatus(three.get(1), "crash-2", Status.FAILED);
@@ -103,7 +103,7 @@ class MembershipOverSocketsTest {
         three.add(nodes.start(Nodes.builder("restart-2").bind("127.0.0.1", port)));
         Nodes.join(three.get(2), three.get(0));
         Nodes.awaitAlive(three, 3);
-        three.get(2).close();
+        Crash.now(three.get(2));
         three.get(2).closed().get(20, TimeUnit.SECONDS);
         Nodes.awaitStatus(three.get(0), "restart-2", Status.FAILED);
 
@@ -120,7 +120,7 @@ class MembershipOverSocketsTest {
     @Test
     void a_failed_member_can_be_forced_to_count_as_left_and_be_forgotten() throws Exception {
         List<Cluster> three = nodes.cluster("force-", 3);
-        three.get(2).close();
+        Crash.now(three.get(2));
         Nodes.awaitStatus(three.get(0), "force-2", Status.FAILED);
         Nodes.awaitStatus(three.get(1), "force-2", Status.FAILED);
 

@@ -147,6 +147,20 @@ class MutualTlsTest {
     }
 
     @Test
+    void aDenyFileWithAMistakeOnlyAddsEntriesUntilItIsCorrected() throws Exception {
+        Path denied = Files.writeString(folder.resolve("denied"), "b.test");
+        Cluster a = start("a", TestCa.config(ca.issue("a")).withDenyFile(denied));
+        Cluster b = start("b", TestCa.config(ca.issue("b")));
+        Cluster c = start("c", TestCa.config(ca.issue("c")));
+        Files.writeString(denied, "b.test d.test\nc.test");
+        awaitCondition(a, "tls_files_unusable", "line 1");
+        assertTrue(failedJoin(a, b).contains("is shut out by"));
+        assertTrue(failedJoin(a, c).contains("is shut out by"));
+        Files.writeString(denied, "c.test");
+        Await.until("b is admitted", () -> a.join(Nodes.address(b)).join().contacted() == 1);
+    }
+
+    @Test
     void renewalMovesPacketsInBothDirectionsAndRevokingTheOldCertificateRefusesNobody() throws Exception {
         Path denied = Files.writeString(folder.resolve("denied"), "");
         Path old = ca.issue("b");

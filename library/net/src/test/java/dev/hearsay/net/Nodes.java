@@ -6,7 +6,9 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.core.Config;
+import dev.hearsay.node.feature.NodeLifecycle;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,9 +59,9 @@ final class Nodes implements AutoCloseable {
         return runtime.nextLane().loop();
     }
 
-    /** A builder of a fast node on a free port of 127.0.0.1. */
+    /** A builder of a fast node on a free port of 127.0.0.1, without a drain period. */
     static Hearsay.Builder builder(String name) {
-        return Hearsay.builder().name(name).bind("127.0.0.1", 0).config(FAST);
+        return Hearsay.builder().name(name).bind("127.0.0.1", 0).config(FAST).drain(Duration.ZERO);
     }
 
     Cluster start(String name) {
@@ -94,13 +96,26 @@ final class Nodes implements AutoCloseable {
         return nodes;
     }
 
-    /** Tries again, because a test may need a stream timeout that is too short for a busy machine. */
     static void join(Cluster node, Cluster seed) throws Exception {
+        contact(node, seed);
+        Await.until(() -> node + " has its cluster's data, or cannot get it", () -> !isFetching(node));
+    }
+
+    /** Joins without waiting for the cluster's data. Tries again, because a test's stream timeout may be too short for a busy machine. */
+    static void contact(Cluster node, Cluster seed) throws Exception {
         JoinResult result = node.join(address(seed)).get(20, TimeUnit.SECONDS);
         for (int again = 0; again < 20 && result.contacted() == 0; again++) {
             result = node.join(address(seed)).get(20, TimeUnit.SECONDS);
         }
         result.orThrow();
+    }
+
+    private static boolean isFetching(Cluster node) {
+        if (node instanceof MemberlistCluster) {
+            return false;
+        }
+        NodeLifecycle lifecycle = node.feature(NodeLifecycle.class);
+        return lifecycle.isSearching() && !lifecycle.isHeld() && lifecycle.obstacle() == null;
     }
 
     /** Where the node listens, as a seed. */
@@ -165,7 +180,7 @@ final class Nodes implements AutoCloseable {
         if (runtime != null) {
             runtime.close();
         }
-        started.forEach(Cluster::close);
+        Crash.now(started);
         started.forEach(node -> node.closed().exceptionally(failure -> null).join());
     }
 }

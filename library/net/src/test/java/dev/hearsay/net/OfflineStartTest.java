@@ -39,7 +39,8 @@ class OfflineStartTest {
         private Member() {}
 
         public static void main(String[] arguments) {
-            try (Cluster member = Nodes.builder("a").seeds("shop.test").start()) {
+            try (Cluster member =
+                    Nodes.builder("a").encrypt("none").seeds("shop.test").start()) {
                 Await.until(
                         "the member is ready, or blames DNS",
                         Duration.ofSeconds(50),

@@ -28,7 +28,8 @@ class OwnAnswerTest {
     @ValueSource(strings = {"127.0.0.1", "127.0.0.2", "0.0.0.0", "localhost"})
     void an_answer_from_oneself_is_neither_success_nor_failure(String own) throws Exception {
         Loopback.assumeAddress(own);
-        Cluster node = nodes.start(Nodes.builder("alone").bind("0.0.0.0", 0).advertise("127.0.0.1"));
+        Cluster node = nodes.start(
+                Nodes.builder("alone").encrypt("none").bind("0.0.0.0", 0).advertise("127.0.0.1"));
 
         JoinResult result = node.join(own + ":" + Nodes.port(node))
                 .get(20, TimeUnit.SECONDS)

@@ -30,8 +30,9 @@ class PortMappingTest {
             List<Cluster> all = List.of(inside, a, b);
             List<MemberEvent> seen = Nodes.record(a);
 
-            Nodes.join(a, inside);
-            Nodes.join(inside, b);
+            // The packets of "inside" do not come from the port that it advertises, so nobody compares state with it.
+            Nodes.contact(a, inside);
+            Nodes.contact(inside, b);
             Nodes.awaitAlive(all, 3);
 
             assertEquals(

@@ -89,6 +89,8 @@ class RejectedCallbacksTest {
                             "the event is counted",
                             () -> dropped.equals(node.stats().get("hearsay.listener_events_dropped")));
                 }
+                // A leave would add its own events.
+                Crash.now(node);
             }
             assertEquals(List.of("dropped: 1", "dropped: 3"), lines);
         } finally {

@@ -65,8 +65,8 @@ class RequestInterceptorTest {
 
     @AfterEach
     void stop() {
-        caller.close();
-        traced.close();
+        Crash.now(caller);
+        Crash.now(traced);
     }
 
     @Test

@@ -34,7 +34,11 @@ class SeedOnMacTest {
         }
 
         private static Cluster start(String name) {
-            return Hearsay.builder().name(name).bind("127.0.0.1", 0).start();
+            return Hearsay.builder()
+                    .name(name)
+                    .encrypt("none")
+                    .bind("127.0.0.1", 0)
+                    .start();
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,26 @@ class SeedResolverTest {
         assertEquals(
                 SeedResolver.MAX_ADDRESSES_PER_SEED,
                 resolve(resolver(), "many.test").size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true, true", "100, true, true", "3, false, true", "100, false, false"})
+    void a_complete_list_has_all_addresses_or_fails(int pods, boolean overTcp, boolean answered) throws Exception {
+        dns.host(
+                "pods.test",
+                IntStream.range(0, pods).mapToObj(pod -> "127.0.1." + pod).toArray(String[]::new));
+        SeedResolver resolver = resolver();
+        if (!overTcp) {
+            dns.refuseStreams();
+        }
+
+        int found = resolver.resolve(new Seed("pods.test", "pods.test", 7946, true))
+                .thenApply(List::size)
+                .exceptionally(failure -> 0)
+                .get(20, TimeUnit.SECONDS);
+
+        assertEquals(answered ? pods : 0, found);
+        assertTrue(resolve(resolver, "pods.test").size() >= 3, "a join still takes a part");
     }
 
     @Test

@@ -12,12 +12,13 @@ class SendFailureTest {
     @Test
     void a_member_that_packets_cannot_be_sent_to_fails_and_each_refused_ping_is_counted() throws Exception {
         try (Nodes nodes = new Nodes()) {
-            Cluster node = nodes.start("sender");
-            Cluster elsewhere = nodes.start(Nodes.builder("elsewhere").advertise("192.0.2.1"));
+            Cluster node = nodes.start(Nodes.builder("sender").encrypt("none"));
+            Cluster elsewhere =
+                    nodes.start(Nodes.builder("elsewhere").encrypt("none").advertise("192.0.2.1"));
             List<MemberEvent> events = Nodes.record(node);
             Nodes.join(elsewhere, node);
             Await.until("it has joined", () -> Nodes.saw(events, MemberEvent.Kind.JOINED, "elsewhere"));
-            elsewhere.close();
+            Crash.now(elsewhere);
             Nodes.awaitStatus(node, "elsewhere", Status.FAILED);
             Await.until(
                     () -> "refused packets and pings are counted: " + node.stats(),

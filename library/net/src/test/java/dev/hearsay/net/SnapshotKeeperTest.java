@@ -45,7 +45,7 @@ class SnapshotKeeperTest {
         Nodes.join(first, other);
         other.event("before", new byte[0]).get(5, TimeUnit.SECONDS);
         Await.until(() -> "an event, of " + heard, () -> heard.equals(List.of("before")));
-        first.close();
+        Crash.now(first);
         first.closed().get(20, TimeUnit.SECONDS);
         other.event("missed", new byte[0]).get(5, TimeUnit.SECONDS);
 
@@ -77,7 +77,7 @@ class SnapshotKeeperTest {
 
         Cluster back = nodes.start(remembering(true));
         Nodes.awaitAlive(List.of(other, back), 2);
-        back.close();
+        Crash.now(back);
         back.closed().get(20, TimeUnit.SECONDS);
 
         Files.write(folder.resolve("snapshot"), file);
@@ -96,9 +96,9 @@ class SnapshotKeeperTest {
         Nodes.join(first, other);
         Nodes.awaitAlive(List.of(other, first), 2);
 
-        first.close();
+        Crash.now(first);
         first.closed().get(20, TimeUnit.SECONDS);
-        other.close();
+        Crash.now(other);
         other.closed().get(20, TimeUnit.SECONDS);
         Cluster second = nodes.start(remembering(false)
                 .config(Nodes.FAST.toBuilder()

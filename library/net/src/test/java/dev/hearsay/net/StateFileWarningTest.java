@@ -62,7 +62,7 @@ class StateFileWarningTest {
         if (!cutOff) {
             far.leave().get(20, TimeUnit.SECONDS);
         }
-        far.close();
+        Crash.now(far);
         far.closed().get(20, TimeUnit.SECONDS);
 
         int withoutSuccessor = 0;

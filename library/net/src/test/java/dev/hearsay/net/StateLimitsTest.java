@@ -209,7 +209,7 @@ class StateLimitsTest {
     @Test
     void a_leave_that_reaches_nobody_says_how_many_writes_are_lost() {
         try (Cluster job =
-                Nodes.builder("job").leaveOnClose(Duration.ofSeconds(5)).start()) {
+                Nodes.builder("job").shutdownTimeout(Duration.ofSeconds(5)).start()) {
             fill(job, 7, 1);
         }
 

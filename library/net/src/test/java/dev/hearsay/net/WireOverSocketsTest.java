@@ -46,7 +46,7 @@ class WireOverSocketsTest {
         Await.until(
                 "the tag is seen",
                 () -> three.get(2).member("b").orElseThrow().tags().equals(Map.of("k", "v")));
-        three.get(1).close();
+        Crash.now(three.get(1));
         Nodes.awaitStatus(three.get(2), "b", Status.FAILED);
 
         assertEquals("true", three.get(0).stats().get("encrypted"));

@@ -63,6 +63,9 @@ public abstract class ClusterFacade implements Cluster {
             boolean[] known = {
                 context().feature(NodePresence.class).unlistedAbsentees().contains(name)
             };
+            if (context().loop().member(name) == null) {
+                known[0] |= context().lifecycle().remembered().forget(name);
+            }
             context().loop().turn((node, now, out) -> known[0] |= node.forceLeave(name, prune, now, out));
             context().loop().publish();
             context().promises().complete(result, known[0]);

@@ -11,6 +11,7 @@ import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
+import dev.hearsay.node.feature.TagRoom;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.lease.NodeLeases;
 import dev.hearsay.node.link.Connection;
@@ -26,11 +27,11 @@ import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.shutdown.Losses;
 import dev.hearsay.node.shutdown.NodeShutdown;
-import dev.hearsay.node.state.NodeCooldowns;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.NodeState;
-import dev.hearsay.node.state.StateFetches;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.cooldown.NodeCooldowns;
+import dev.hearsay.node.state.store.StateStore;
+import dev.hearsay.node.state.transfer.StateFetches;
 import dev.hearsay.node.topic.NodeTopics;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ record FeatureList(
         REQUESTS(Requests.class),
         SERVICES(NodeServices.class),
         TOPICS(NodeTopics.class),
+        TAG_ROOM(TagRoom.class),
         PARTITIONS(NodePartitions.class),
         ENTITIES(NodeEntities.class),
         STATE_FETCHES(StateFetches.class),
@@ -94,9 +96,10 @@ record FeatureList(
             case REQUESTS -> requests();
             case SERVICES -> new NodeServices(context, checks.get());
             case TOPICS -> new NodeTopics(context);
+            case TAG_ROOM -> new TagRoom(context);
             case PARTITIONS -> new NodePartitions(context);
             case ENTITIES -> new NodeEntities(context);
-            case STATE_FETCHES -> new StateFetches(context);
+            case STATE_FETCHES -> new StateFetches(context, context.feature(NodeSharedState.class));
             case LEASES -> new NodeLeases(context);
             case COOLDOWNS -> new NodeCooldowns(context);
             case LIFECYCLE -> context.lifecycle();
@@ -115,7 +118,6 @@ record FeatureList(
         context.feature(NodePresence.class).answer(requests::register);
         NodeSharedState.answer(context, requests);
         NodePartitions.assist(context, requests);
-        NodeServices.answer(context, requests);
         NodeArrival.answer(context, requests);
         NodeConditions.answer(context, requests);
         return requests;

@@ -13,7 +13,6 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
-import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
@@ -54,7 +53,7 @@ import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.shutdown.Losses;
 import dev.hearsay.node.shutdown.NodeShutdown;
 import dev.hearsay.node.state.NodeSharedState;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.store.StateStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -224,6 +223,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         return joins.rejoin(addresses);
     }
 
+    /** See {@link Joins#joinSeeds}. */
+    public final CompletableFuture<JoinResult> joinSeeds(Collection<String> seeds, boolean replay) {
+        return joins.joinSeeds(seeds, replay);
+    }
+
     // ---- what applications see
 
     @Override
@@ -266,12 +270,6 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     @Override
     public CompletableFuture<Void> leave() {
         return shutdown.leave();
-    }
-
-    @Override
-    public CompletableFuture<ShutdownReport> shutdown() {
-        shutdown.drainByDefault();
-        return super.shutdown();
     }
 
     @Override
@@ -330,24 +328,21 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         shutdown.close();
     }
 
+    /** Returns whether a framework manages this member, and so closes it. */
+    public final boolean hasFramework() {
+        return lifecycle.hasFramework();
+    }
+
     /** Closes the member, and adds the advice to the message of each call that fails for that reason. */
     public final void closeWithAdvice(String advice) {
         promises.setClosingAdvice(advice);
         close();
     }
 
-    /**
-     * Makes {@link #close()} leave first, for at most this long. With zero, the default, it does not leave.
-     *
-     * @throws IllegalArgumentException if it is negative
-     */
-    public final void leaveOnClose(Duration atMost) {
-        shutdown.leaveOnClose(atMost);
-    }
-
-    /** Makes {@link #close()} drain and leave, as for a member from {@code open()}. */
-    public final void closeGracefully() {
-        shutdown.closeGracefully();
+    /** See {@link NodeShutdown#closeWithoutGoodbye}. */
+    public final void closeWithoutGoodbye() {
+        shutdown.closeWithoutGoodbye();
+        close();
     }
 
     /** Unlike {@link #feature}, this also works on bare memberlist. */
@@ -356,9 +351,9 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         return shutdown;
     }
 
-    /** Returns how many nanoseconds {@link #close()} may take to leave. */
-    protected final long goodbyeNanos() {
-        return shutdown.goodbyeNanos();
+    /** See {@link NodeShutdown#timeoutNanos}. */
+    protected final long shutdownNanos() {
+        return shutdown.timeoutNanos();
     }
 
     /** See {@link NodeShutdown#polls}. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.TagRoom;
 import dev.hearsay.wire.Tags;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +20,7 @@ record OwnMetadata(FeatureContext context) {
     CompletableFuture<Void> tags(Map<String, String> tags) {
         Map<String, String> all = new TreeMap<>(checkTags(tags));
         // Tags that cannot fit throw at once.
-        var unused = context.setup().meta(all);
+        context.setup().metadata().check(all);
         return retag(all, key -> true);
     }
 
@@ -40,7 +41,7 @@ record OwnMetadata(FeatureContext context) {
                 Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
                 tags.keySet().removeIf(key -> removed.test(key) && !key.equals(Partitions.HOLDS_TAG));
                 tags.putAll(added);
-                node.updateMeta(context.setup().withProcess(context.setup().meta(tags), node), now, out);
+                node.updateMeta(context.feature(TagRoom.class).admit(tags, node), now, out);
             });
             if (changed) {
                 context.loop().publish();
@@ -50,13 +51,12 @@ record OwnMetadata(FeatureContext context) {
         return result;
     }
 
-    /** Replaces the node's metadata. */
+    /** Replaces the metadata of a node on bare memberlist. */
     CompletableFuture<Void> updateMeta(Bytes meta) {
         CompletableFuture<Void> result = context.promises().make();
         context.members().onRetag();
         context.promises().post(result, meta.length(), () -> {
-            context.loop()
-                    .turn((node, now, out) -> node.updateMeta(context.setup().withProcess(meta, node), now, out));
+            context.loop().turn((node, now, out) -> node.updateMeta(meta, now, out));
             context.loop().publish();
             context.promises().complete(result, null);
         });

@@ -28,7 +28,6 @@ public final class AnnouncedPeers implements Peers {
             case STATE -> announced.contains(Capability.STATE);
             case HEARTBEATS -> announced.contains(Capability.HEARTBEATS);
             case COMPACT_ACKS -> announced.contains(Capability.COMPACT_ACKS);
-            case LONG_ROUTES -> announced.contains(Capability.LONG_ROUTES);
             case WAVES -> announced.contains(Capability.WAVES);
             case DATAGRAMS -> !Trailer.acceptsTcp(member.meta());
         };

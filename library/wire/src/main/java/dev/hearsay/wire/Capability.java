@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public enum Capability {
     /**
-     * It skips extension frames ({@link dev.hearsay.core.Message.Extension}) of versions and kinds it does not know, so
+     * It skips extension frames ({@code Message.Extension}) of versions and kinds it does not know, so
      * they may be sent to it.
      */
     EXTENSION_FRAMES("extension-frames"),
@@ -47,7 +47,7 @@ public enum Capability {
     /** It relays links between other members, and accepts relayed links unless its certificates bind names. */
     TUNNELS("tunnels"),
 
-    /** See {@link Peers.Ability#LONG_ROUTES}. */
+    /** It passes on a batch whose route has more than 32 members. Only members of 0.9.0 ask. */
     LONG_ROUTES("long-routes"),
 
     /** See {@link Peers.Ability#WAVES}. */

@@ -1,6 +1,8 @@
 package dev.hearsay.wire;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Message;
+import dev.hearsay.core.query.Replies;
 import dev.hearsay.wire.message.Kind;
 import dev.hearsay.wire.msgpack.Field;
 import dev.hearsay.wire.msgpack.Fields;
@@ -12,6 +14,13 @@ import java.util.List;
 
 /** The payloads of Serf's queries about keys, and of the answers to them. */
 public final class KeyMessages {
+    public static final String INSTALL = Replies.INTERNAL + "install-key";
+    public static final String USE = Replies.INTERNAL + "use-key";
+    public static final String REMOVE = Replies.INTERNAL + "remove-key";
+    public static final String LIST = Replies.INTERNAL + "list-keys";
+
+    private static final List<String> QUERIES = List.of(INSTALL, USE, REMOVE, LIST);
+
     private static final long ANSWER_FIELDS =
             Field.KEYS.bit() | Field.MESSAGE.bit() | Field.PRIMARY_KEY.bit() | Field.RESULT.bit();
 
@@ -32,6 +41,11 @@ public final class KeyMessages {
      * @param result whether it could do what it was asked
      */
     public record Answer(List<String> keys, String message, String primaryKey, boolean result) {}
+
+    /** Returns whether the message is a query about keys. */
+    static boolean isQuery(Message message) {
+        return message instanceof Message.Query query && QUERIES.contains(query.name());
+    }
 
     /** Returns the payload of a query that is about that key. */
     public static Bytes request(GossipKey key) {

@@ -274,9 +274,20 @@ public final class PacketCodec {
         return total;
     }
 
+    /**
+     * Drops a query about keys unless it came encrypted and will be gossiped on encrypted. While a cluster is being
+     * encrypted, this member would otherwise vouch for a stranger's query, or repeat a key in plain text.
+     */
+    private Message guardKeys(Message message) throws WireException {
+        if (config.keyring() != null && !(authenticated && config.verifyOutgoing()) && KeyMessages.isQuery(message)) {
+            throw new WireException(DropReason.NOT_ENCRYPTED, "a query about keys may not travel in plain text");
+        }
+        return message;
+    }
+
     private Message readParts(byte[] packet, int from, int to, int depth) throws WireException {
         if (kind(packet, from, to) != Kind.COMPOUND || depth > Limits.COMPOUND_DEPTH) {
-            return messages.read(packet, from, to, config.serf());
+            return guardKeys(messages.read(packet, from, to, config.serf()));
         }
         int count = to - from < 2 ? 0 : packet[from + 1] & 0xFF;
         int start = from + 2 + 2 * count;

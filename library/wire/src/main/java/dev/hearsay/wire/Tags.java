@@ -17,9 +17,6 @@ public final class Tags {
     /** The one tag of old Serf members, whose whole metadata is its value. */
     private static final String ROLE = "role";
 
-    /** Behind longer tags, release 0.8 spends only one byte on capabilities. What fitted then has to fit still. */
-    private static final int SHORT_TAGS_BYTES = 384;
-
     private Tags() {}
 
     /** Encodes these tags alone, as a Serf agent does. */
@@ -34,9 +31,8 @@ public final class Tags {
      */
     public static Bytes encode(Map<String, String> tags, Set<Capability> capabilities) {
         SortedMap<String, String> sorted = new TreeMap<>(tags);
-        Set<Capability> announced = size(sorted) > SHORT_TAGS_BYTES ? Trailer.abbreviate(capabilities) : capabilities;
-        int trailer = Trailer.size(announced);
-        long size = 1L + size(sorted) + trailer;
+        int trailer = Trailer.size(capabilities);
+        long size = encodedSize(sorted) + trailer;
         if (size > Limits.META_BYTES) {
             throw new IllegalArgumentException("the tags take " + (size - trailer) + " bytes encoded"
                     + (trailer == 0 ? "" : ", and the capabilities after them " + trailer) + ": must be at most "
@@ -46,8 +42,13 @@ public final class Tags {
         RawWriter out = new RawWriter(meta, 0);
         out.octet(MAGIC);
         write(sorted, out);
-        Trailer.write(announced, out);
+        Trailer.write(capabilities, out);
         return Bytes.adopt(meta);
+    }
+
+    /** Returns how many bytes of metadata these tags take. */
+    public static long encodedSize(Map<String, String> tags) {
+        return 1 + size(tags);
     }
 
     /**
@@ -105,7 +106,7 @@ public final class Tags {
     }
 
     /** Returns the length of what {@link #write} writes. */
-    static long size(SortedMap<String, String> tags) {
+    static long size(Map<String, String> tags) {
         long size = ValueSizes.container(tags.size());
         for (Map.Entry<String, String> tag : tags.entrySet()) {
             size += (long) ValueSizes.text(tag.getKey()) + ValueSizes.text(tag.getValue());

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sender {@code ip:port}, as the sender states it
  * @param packet null if a stream follows
- * @param wantsReceipt whether the receiver should answer with a receipt on the same connection. Alertmanager and release
- *     0.4 ignore it
+ * @param wantsReceipt whether the receiver should answer with a receipt on the same connection. Alertmanager
+ *     ignores it
  */
 public record TcpFrame(String sender, @Nullable Bytes packet, boolean wantsReceipt) {
     /** The frame that begins a stream. */

@@ -28,6 +28,9 @@ import java.util.Set;
  * seconds: 2 bytes. A record of version 10 has 1 byte of flags about a shutdown: {@link #DRAINING}, {@link #LOST_DATA}
  * and {@link #STOPPING}.
  *
+ * <p>A method that adds a record throws {@link IllegalArgumentException} if the metadata has no room for it. A member
+ * reserves that room before it accepts tags.
+ *
  * @param capabilities what the member announced and is known here; immutable
  * @param skipped records of versions not known here, and one more if bytes are left that are no record
  * @param restartSeconds within how many seconds a restarting member will be back; 0 if it announces no restart
@@ -66,8 +69,8 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int SHUTDOWN_VERSION = 10;
 
     /**
-     * What a set with {@link Capability#LEASES} but without the first of these stands for. That bit is free, because every
-     * release sets it and none depends on it.
+     * What a set with {@link Capability#LEASES} but without the first of these stands for. Members of 0.9.0 write
+     * this short form behind long tags.
      */
     private static final Set<Capability> IMPLIED = EnumSet.of(
             Capability.EXTENSION_FRAMES,
@@ -125,19 +128,20 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
      * Returns the metadata with the announcement that the member will be back within that many seconds.
      *
      * @param seconds 1 to {@value #MAX_RESTART_SECONDS}
-     * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
      */
     public static Bytes announceRestart(Bytes meta, int seconds) {
-        Bytes restarting =
-                append(withoutProcess(meta), "the announcement of a restart", RESTART_VERSION, RESTART_BYTES, seconds);
+        Bytes restarting = append(
+                without(withoutProcess(meta), RESTART_VERSION, RESTART_BYTES),
+                "the announcement of a restart",
+                RESTART_VERSION,
+                RESTART_BYTES,
+                seconds);
         return announceProcess(restarting, process(meta));
     }
 
-    /** Returns the metadata with the id of a process, or unchanged if the id is 0 or the tags leave no room for it. */
+    /** Returns the metadata with the id of a process, or unchanged if the id is 0. */
     public static Bytes announceProcess(Bytes meta, int process) {
-        return process == 0 || meta.length() + HEADER + PROCESS_BYTES > Limits.META_BYTES
-                ? meta
-                : append(meta, "the process id", PROCESS_VERSION, PROCESS_BYTES, process);
+        return process == 0 ? meta : append(meta, "the process id", PROCESS_VERSION, PROCESS_BYTES, process);
     }
 
     /** Returns the id of a member's process, or 0 if it announces none. Never throws. */
@@ -148,20 +152,20 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
 
     /** Returns the metadata without the id of the process, which is the part that equal members have in common. */
     public static Bytes withoutProcess(Bytes meta) {
-        int body = find(meta, PROCESS_VERSION, PROCESS_BYTES);
+        return without(meta, PROCESS_VERSION, PROCESS_BYTES);
+    }
+
+    private static Bytes without(Bytes meta, int version, int length) {
+        int body = find(meta, version, length);
         if (body < 0) {
             return meta;
         }
         byte[] all = meta.toArray();
-        System.arraycopy(all, body + PROCESS_BYTES, all, body - HEADER, all.length - body - PROCESS_BYTES);
-        return Bytes.adopt(Arrays.copyOf(all, all.length - HEADER - PROCESS_BYTES));
+        System.arraycopy(all, body + length, all, body - HEADER, all.length - body - length);
+        return Bytes.adopt(Arrays.copyOf(all, all.length - HEADER - length));
     }
 
-    /**
-     * Returns the metadata with a digest of the voters that the member names.
-     *
-     * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
-     */
+    /** Returns the metadata with a digest of the voters that the member names. */
     public static Bytes announceVoters(Bytes meta, int digest) {
         return append(meta, "the digest of the voters", VOTERS_VERSION, VOTERS_BYTES, digest);
     }
@@ -172,14 +176,9 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         return body < 0 ? 0 : s32(meta, body);
     }
 
-    /**
-     * Returns the metadata with the mark of a member that is not among its own voters. The mark is optional, so it leaves
-     * the last quarter of the room to other records.
-     */
+    /** Returns the metadata with the mark of a member that is not among its own voters. */
     public static Bytes announceNonVoter(Bytes meta, int maxTermSeconds) {
-        return meta.length() > Limits.META_BYTES / 4 * 3
-                ? meta
-                : append(meta, "the mark of a non-voter", NON_VOTER_VERSION, NON_VOTER_BYTES, maxTermSeconds);
+        return append(meta, "the mark of a non-voter", NON_VOTER_VERSION, NON_VOTER_BYTES, maxTermSeconds);
     }
 
     /** Returns the maximum term of a member that does not vote, in seconds, or 0 if it may vote. Never throws. */
@@ -188,11 +187,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         return body < 0 ? 0 : u16(meta, body);
     }
 
-    /**
-     * Returns the metadata with the digests of a lease group's name and of its voters.
-     *
-     * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
-     */
+    /** Returns the metadata with the digests of a lease group's name and of its voters. */
     public static Bytes announceGroupVoters(Bytes meta, int group, int digest) {
         return append(
                 meta,
@@ -208,11 +203,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         return body < 0 || s32(meta, body) != group ? 0 : s32(meta, body + Integer.BYTES);
     }
 
-    /**
-     * Returns the metadata with an empty record of version 7, which says that the member accepts {@link TcpFrame}s.
-     *
-     * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
-     */
+    /** Returns the metadata with an empty record of version 7, which says that the member accepts {@link TcpFrame}s. */
     public static Bytes announceTcp(Bytes meta) {
         return append(meta, "the announcement of the transport", TCP_VERSION, 0, 0);
     }
@@ -222,10 +213,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         return find(meta, TCP_VERSION, 0) >= 0;
     }
 
-    /**
-     * Returns the metadata with these shutdown flags added. The flags are optional, so they are left out if they would
-     * take the room for the announcement of a restart.
-     */
+    /** Returns the metadata with these shutdown flags added. */
     public static Bytes announceShutdown(Bytes meta, int flags) {
         int body = find(meta, SHUTDOWN_VERSION, 1);
         if (body >= 0) {
@@ -233,9 +221,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
             marked[body] |= (byte) flags;
             return Bytes.adopt(marked);
         }
-        return flags == 0 || meta.length() + 2 * HEADER + 1 + RESTART_BYTES > Limits.META_BYTES
-                ? meta
-                : append(meta, "the shutdown flags", SHUTDOWN_VERSION, 1, flags);
+        return flags == 0 ? meta : append(meta, "the shutdown flags", SHUTDOWN_VERSION, 1, flags);
     }
 
     /** Returns a member's shutdown flags, or 0 if it announces none. Never throws. */
@@ -260,14 +246,13 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         return u16(meta, at) << 16 | u16(meta, at + 2);
     }
 
-    /** Returns the metadata with a datacenter's name, or unchanged if the name is empty or the tags leave no room for it. */
+    /** Returns the metadata with a datacenter's name, or unchanged if the name is empty. */
     public static Bytes announceDatacenter(Bytes meta, String datacenter) {
-        Bytes name = Bytes.of(datacenter);
-        int size = meta.length() + HEADER + name.length();
-        if (datacenter.isEmpty() || size > Limits.META_BYTES) {
+        if (datacenter.isEmpty()) {
             return meta;
         }
-        byte[] marked = Arrays.copyOf(meta.toArray(), size);
+        Bytes name = Bytes.of(datacenter);
+        byte[] marked = extend(meta, "the datacenter", name.length());
         header(marked, meta.length(), DATACENTER_VERSION).octets(name);
         return Bytes.adopt(marked);
     }
@@ -296,15 +281,19 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     }
 
     private static Bytes append(Bytes meta, String what, int version, int length, long value) {
+        byte[] marked = extend(meta, what, length);
+        header(marked, meta.length(), version).fixed(value, length);
+        return Bytes.adopt(marked);
+    }
+
+    private static byte[] extend(Bytes meta, String what, int length) {
         int size = meta.length() + HEADER + length;
         if (size > Limits.META_BYTES) {
             throw new IllegalArgumentException("the tags and capabilities take " + meta.length()
                     + " bytes encoded, and " + what + " " + (size - meta.length()) + ": must be at most "
                     + Limits.META_BYTES + " (memberlist's limit for metadata)");
         }
-        byte[] marked = Arrays.copyOf(meta.toArray(), size);
-        header(marked, meta.length(), version).fixed(value, length);
-        return Bytes.adopt(marked);
+        return Arrays.copyOf(meta.toArray(), size);
     }
 
     private static void read(Bytes meta, int from, int to, Set<Capability> found) {
@@ -317,16 +306,6 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         if (found.contains(Capability.LEASES) && !found.contains(Capability.EXTENSION_FRAMES)) {
             found.addAll(IMPLIED);
         }
-    }
-
-    /** Returns the bits that stand for these capabilities in the fewest bytes. Earlier releases see fewer capabilities in them. */
-    static Set<Capability> abbreviate(Set<Capability> capabilities) {
-        if (!capabilities.contains(Capability.LEASES) || !capabilities.containsAll(IMPLIED)) {
-            return capabilities;
-        }
-        Set<Capability> bits = EnumSet.copyOf(capabilities);
-        bits.removeAll(IMPLIED);
-        return bits;
     }
 
     /** Bytes that {@link #write} adds: none for no capabilities. */

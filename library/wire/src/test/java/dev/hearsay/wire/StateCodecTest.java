@@ -26,8 +26,8 @@ class StateCodecTest {
     /** A user message, an extension frame, its version, its kind. */
     private static final String HEAD = "08" + "48" + "01" + "05";
 
-    private static final StateFrame.Settled SETTLED = new StateFrame.Settled(0x1112131415161718L, -2, 0x1A2B3C4D5EL);
-    private static final String SETTLED_HEX = "1112131415161718" + "fffffffffffffffe" + "001a2b3c4d5e";
+    private static final StateFrame.Settled SETTLED = new StateFrame.Settled(0x1112131415161718L, 0x1A2B3C4D5EL);
+    private static final String SETTLED_HEX = "ffffffffffffffff" + "1112131415161718" + "001a2b3c4d5e";
 
     /** A key of a map: all flags off but that somebody wrote it. */
     private static final Entry MAP = new Entry(
@@ -81,9 +81,6 @@ class StateCodecTest {
     @Test
     void a_summary_is_its_number_the_sum_the_count_and_what_may_be_forgotten() throws WireException {
         golden(
-                "03" + "01" + "0a0b0c0d" + "0102030405060708" + "ac02" + SETTLED_HEX,
-                new StateFrame.Summary(0x0A0B0C0D, true, 0x0102030405060708L, 300, SETTLED));
-        golden(
                 "03" + "01" + "0a0b0c0d" + "0102030405060708" + "ac02" + SETTLED_HEX + "901c",
                 new StateFrame.Summary(0x0A0B0C0D, true, 0x0102030405060708L, 300, SETTLED, 3600));
     }
@@ -92,7 +89,7 @@ class StateCodecTest {
     void a_packet_with_a_summary_has_at_most_50_bytes_with_its_checksum() {
         // At the default limits: 4 of user message and extension frame, 2 + 4 + 8 + 3 + 22 + 2 of summary, 5 of
         // checksum.
-        StateFrame.Settled most = new StateFrame.Settled(-1, -1, (1L << 48) - 1);
+        StateFrame.Settled most = new StateFrame.Settled(-1, (1L << 48) - 1);
         Message summary = new Message.State(new StateFrame.Summary(-1, true, -1, 1_100_000, most, 3600));
         assertEquals(50, packets.encode(summary, true).length);
     }
@@ -197,19 +194,6 @@ class StateCodecTest {
             if (frame instanceof StateFrame.Relayed batch
                     && cut == packets.encode(new Message.State(new StateFrame.Offer(batch.entries())), false).length) {
                 continue; // Without its route, a batch is an offer.
-            }
-            if (frame instanceof StateFrame.Summary said
-                    && cut
-                            == packets.encode(
-                                            new Message.State(new StateFrame.Summary(
-                                                    said.number(),
-                                                    said.answer(),
-                                                    said.sum(),
-                                                    said.count(),
-                                                    said.settled())),
-                                            false)
-                                    .length) {
-                continue; // Releases up to 0.7 end a summary here.
             }
             WireException refused = assertThrows(WireException.class, () -> packets.decode(packet, 0, cut));
             assertEquals(DropReason.TRUNCATED, refused.reason(), "of " + frame + " the first " + cut + " bytes");

@@ -35,13 +35,7 @@ final class StateSamples {
     }
 
     private static Arbitrary<StateFrame> summaries() {
-        return Combinators.combine(
-                        Arbitraries.integers(),
-                        flags(),
-                        Arbitraries.longs(),
-                        counts(),
-                        settled(),
-                        Arbitraries.integers().greaterOrEqual(StateFrame.Summary.EARLIER_RELEASE))
+        return Combinators.combine(Arbitraries.integers(), flags(), Arbitraries.longs(), counts(), settled(), counts())
                 .as(StateFrame.Summary::new);
     }
 
@@ -133,10 +127,7 @@ final class StateSamples {
     }
 
     private static Arbitrary<StateFrame.Settled> settled() {
-        return Combinators.combine(
-                        Arbitraries.longs(),
-                        Arbitraries.longs(),
-                        Arbitraries.longs().between(0, (1L << 48) - 1))
+        return Combinators.combine(Arbitraries.longs(), Arbitraries.longs().between(0, (1L << 48) - 1))
                 .as(StateFrame.Settled::new);
     }
 

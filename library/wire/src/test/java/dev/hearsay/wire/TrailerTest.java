@@ -59,15 +59,11 @@ class TrailerTest {
     }
 
     @Test
-    void long_tags_leave_one_byte_for_all_capabilities() {
-        Map<String, String> longest = Map.of("k", "x".repeat(500));
-        Bytes meta = Tags.encode(longest, Capability.ours());
-        assertTrue(meta.hex().endsWith("48530101ee"));
-        assertEquals(Capability.ours(), Trailer.decode(meta).capabilities());
-        // That of release 0.8.
-        assertEquals(7, decode(WEB + "48530101ef").capabilities().size());
-        assertEquals(Limits.META_BYTES, meta.length());
-        assertEquals(longest, Tags.decode(meta));
+    void the_short_form_of_capabilities_is_read_but_not_written() {
+        assertEquals(Capability.ours(), decode(WEB + "48530101ee").capabilities());
+        assertTrue(Tags.encode(Map.of("k", "x".repeat(480)), Capability.ours())
+                .hex()
+                .endsWith("48530102ef1e"));
         assertEquals(
                 "ff80" + "48530102ef1e",
                 Tags.encode(Map.of(), Capability.ours()).toString());
@@ -151,12 +147,11 @@ class TrailerTest {
     }
 
     @Test
-    void nonVoterAnnouncesItsTermUnlessRoomIsShort() {
+    void nonVoterAnnouncesItsTerm() {
         Bytes meta = Trailer.announceNonVoter(bytes(WEB + FRAMES), 300);
         assertEquals(bytes(WEB + FRAMES + "48530902012c"), meta);
         assertEquals(new Trailer(ALL, 0), Trailer.decode(meta));
         assertEquals(300, Trailer.nonVoterTerm(meta));
-        assertEquals(0, Trailer.nonVoterTerm(Trailer.announceNonVoter(Tags.encode(Map.of("a", "b".repeat(400))), 5)));
     }
 
     @Test

@@ -64,7 +64,7 @@ public final class FrameHash {
     }
 
     private FrameHash settled(StateFrame.Settled settled) {
-        return number(settled.horizon()).number(settled.keeps()).number(settled.wallMillis());
+        return number(settled.dropped()).number(settled.wallMillis());
     }
 
     private FrameHash hashes(List<Long> hashes) {

@@ -18,8 +18,10 @@
  * the moment and the last inputs. Everything here is single-threaded and compiles to JavaScript: no threads, no clocks,
  * no reflection.
  *
- * <p><b>Public API</b>, except {@link dev.hearsay.sim.Agreement}, {@link dev.hearsay.sim.FrameHash},
- * {@link dev.hearsay.sim.Invariants}, {@link dev.hearsay.sim.TcpModel}.
+ * <p><b>Public API</b>, except {@link dev.hearsay.sim.Adversary}, {@link dev.hearsay.sim.Agreement},
+ * {@link dev.hearsay.sim.Codec}, {@link dev.hearsay.sim.Command}, {@link dev.hearsay.sim.Damage},
+ * {@link dev.hearsay.sim.FrameHash}, {@link dev.hearsay.sim.Invariants}, {@link dev.hearsay.sim.TcpModel},
+ * {@link dev.hearsay.sim.WireCodec}.
  */
 @NullMarked
 package dev.hearsay.sim;

@@ -12,7 +12,6 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
 import dev.hearsay.wire.Tags;
-import dev.hearsay.wire.Trailer;
 import java.util.List;
 import java.util.Map;
 
@@ -38,24 +37,20 @@ class ProcessIdTest {
     }
 
     @SimulatedTest(nodes = 2, seeds = 1)
-    void theIdGivesWayToTagsAndToTheAnnouncementOfARestart(SimulatedClustersBuilder builder) {
+    void theIdStaysBesideTheLongestTagsAndTheAnnouncementOfARestart(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters = builder.together().start();
         Cluster node = clusters.cluster(1);
         clusters.await(node.services().register(Service.of("web", 80)), ofSeconds(5));
         ClusterMember first = seen(clusters);
-        int longest = 300
-                + 512
-                - Tags.encode(Map.of("a", "x".repeat(300)), first.capabilities())
-                        .length();
+        int longest = 300 + 487 - (int) Tags.encodedSize(Map.of("a", "x".repeat(300)));
 
         clusters.await(node.tag("a", "x".repeat(longest)), ofSeconds(5));
-        assertEquals(0, Trailer.process(seen(clusters).meta()));
+        assertTrue(seen(clusters).isSameProcess(first));
         assertEquals(1, clusters.cluster(0).services().instances("web").size());
 
-        clusters.await(node.tag("a", "x".repeat(longest - 8)), ofSeconds(5));
-        assertTrue(seen(clusters).isSameProcess(first));
         clusters.await(node.announceRestart(ofSeconds(60)), ofSeconds(10));
         assertTrue(seen(clusters).restarting());
+        assertTrue(seen(clusters).isSameProcess(first));
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)

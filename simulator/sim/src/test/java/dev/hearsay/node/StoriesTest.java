@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the transcripts of topics and handover in {@code src/test/transcripts}. They have the core's form: a line
+ * Runs the transcripts of topics and handoff in {@code src/test/transcripts}. They have the core's form: a line
  * {@code > command} is run ({@link Story}), and the indented lines below it are what the nodes did.
  * {@code -Dtranscripts.rewrite=true} records what they do: review the diff.
  */

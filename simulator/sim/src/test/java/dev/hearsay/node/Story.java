@@ -11,7 +11,7 @@ import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
 import dev.hearsay.node.lease.LeaseFrames;
 import dev.hearsay.node.link.Frame;
-import dev.hearsay.node.partition.HandoverCalls;
+import dev.hearsay.node.partition.HandoffCalls;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.topic.TopicFrames;
 import dev.hearsay.sim.Network;
@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
  * run 1s              lets the time pass; with "calls" behind it, frames are not shown
  * subscribe n1 [2]    listens to the one topic, with that much history
  * publish n0 TEXT     publishes to it
- * partitions n0       starts a handover of two partitions. A release adds the node's name to the state
+ * partitions n0       starts a handoff of two partitions. A release adds the node's name to the state
  * cut n0 n1           cuts the link between two
  * heal                mends all cuts
  * isolate, pause, resume, crash, leave n0
@@ -172,9 +172,9 @@ final class Story {
         long id = in.getLong();
         if (type != REQUEST) {
             Function<byte[], String> reply = replies.remove(to + " " + id);
-            return reply == null ? null : type == REPLY ? reply.apply(body) : "runs no handover";
+            return reply == null ? null : type == REPLY ? reply.apply(body) : "runs no handoff";
         }
-        HandoverCalls.Described call = HandoverCalls.describe(UTF_8.decode(in).toString(), body);
+        HandoffCalls.Described call = HandoffCalls.describe(UTF_8.decode(in).toString(), body);
         replies.put(from + " " + id, call == null ? null : call.reply());
         return call == null ? null : call.text();
     }

@@ -24,7 +24,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two members with many entries: what a large difference costs, and how much one input drops. */
 class LargeStateTest {
@@ -32,9 +32,8 @@ class LargeStateTest {
     private static final int DELETED = 1_000;
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** Counts the entries in streams. It can play an earlier release, or a link that carries no offers. */
+    /** Counts the entries in streams. It can play a link that carries no offers. */
     private static final class Link implements Codec {
-        boolean earlier;
         boolean refusesOffers;
         int copies;
         boolean packed;
@@ -47,9 +46,7 @@ class LargeStateTest {
         @Override
         public StreamMessage stream(SimNode from, SimNode to, StreamMessage message) {
             StateFrame frame = message instanceof StreamMessage.StateExchange state ? state.frame() : null;
-            if (frame instanceof StateFrame.Want want && earlier) {
-                return new StreamMessage.StateExchange(new StateFrame.Want(want.hashes()));
-            } else if (frame instanceof StateFrame.Offer && refusesOffers) {
+            if (frame instanceof StateFrame.Offer && refusesOffers) {
                 return new StreamMessage.Refusal("no");
             } else if (frame instanceof StateFrame.Offer offer) {
                 copies += offer.entries().size();
@@ -65,16 +62,15 @@ class LargeStateTest {
     private final Link link = new Link();
 
     @ParameterizedTest
-    @CsvSource({"0, false", "200, false", "400, false", "0, true", "200, true", "400, true"})
-    void one_comparison_brings_both_the_later_versions_and_few_outdated_ones(int laterAtFirst, boolean earlier) {
-        link.earlier = earlier;
+    @ValueSource(ints = {0, 200, 400})
+    void one_comparison_brings_both_the_later_versions_and_few_outdated_ones(int laterAtFirst) {
         Simulation sim = diverged(laterAtFirst);
 
         sim.run(Duration.ofMillis(100));
 
         assertTrue(hasLaterVersions(sim, 0) && hasLaterVersions(sim, 1));
         assertTrue(link.copies < CHANGED * 1.2, link.copies + " copies");
-        assertEquals(!earlier, link.packed);
+        assertTrue(link.packed);
     }
 
     @Test

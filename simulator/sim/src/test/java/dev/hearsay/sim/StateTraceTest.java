@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Shared state in a trace: what is said about it is seen, and the same with and without an encoding. */
 class StateTraceTest {
-    private static final StateFrame.Settled SETTLED = new StateFrame.Settled(1, 2, 3);
+    private static final StateFrame.Settled SETTLED = new StateFrame.Settled(2, 3);
     private static final Entry ENTRY = Entry.of(new EntryId(StateKind.MAP, "m", Bytes.EMPTY, 0), 1, 2, 0, Bytes.EMPTY);
 
     /** Different in one thing each. */
@@ -38,11 +38,11 @@ class StateTraceTest {
                 new StateFrame.News(List.of(), List.of(), List.of(1L)),
                 new StateFrame.Want(List.of(1L)),
                 new StateFrame.Want(List.of(2L)),
-                new StateFrame.Summary(1, true, 2, 3, SETTLED),
-                new StateFrame.Summary(1, false, 2, 3, SETTLED),
-                new StateFrame.Summary(1, false, 2, 4, SETTLED),
-                new StateFrame.Summary(1, false, 2, 4, new StateFrame.Settled(1, 2, 4)),
-                new StateFrame.Summary(1, false, 2, 4, new StateFrame.Settled(1, 3, 4)),
+                new StateFrame.Summary(1, true, 2, 3, SETTLED, 0),
+                new StateFrame.Summary(1, false, 2, 3, SETTLED, 0),
+                new StateFrame.Summary(1, false, 2, 4, SETTLED, 0),
+                new StateFrame.Summary(1, false, 2, 4, new StateFrame.Settled(2, 4), 0),
+                new StateFrame.Summary(1, false, 2, 4, new StateFrame.Settled(3, 4), 0),
                 new StateFrame.MoreCells(1, 2),
                 new StateFrame.MoreCells(2, 2),
                 new StateFrame.Cells(1, 2, SETTLED, List.of()),

@@ -10,8 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
-import dev.hearsay.core.Message;
-import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
@@ -20,7 +18,6 @@ import dev.hearsay.core.state.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -33,27 +30,6 @@ class TombstonesTest {
 
     private Simulation pool(IntUnaryOperator maxEntries) {
         return pool(maxEntries, Codec.NONE);
-    }
-
-    /** The last member's summaries are those of releases up to 0.7. */
-    private Simulation besideAnEarlierRelease(AtomicBoolean upgraded) {
-        return pool(node -> 1000, new Codec() {
-            @Override
-            public Message packet(SimNode from, SimNode to, Message message) {
-                return from.index() == 2
-                                && !upgraded.get()
-                                && message instanceof Message.State state
-                                && state.frame() instanceof StateFrame.Summary said
-                        ? new Message.State(new StateFrame.Summary(
-                                said.number(), said.answer(), said.sum(), said.count(), said.settled()))
-                        : message;
-            }
-
-            @Override
-            public StreamMessage stream(SimNode from, SimNode to, StreamMessage message) {
-                return message;
-            }
-        });
     }
 
     private Simulation pool(IntUnaryOperator maxEntries, Codec codec) {
@@ -158,24 +134,6 @@ class TombstonesTest {
     }
 
     @Test
-    void nothing_lapses_beside_an_earlier_release_until_it_is_upgraded() {
-        AtomicBoolean upgraded = new AtomicBoolean();
-        Simulation sim = besideAnEarlierRelease(upgraded);
-        write(sim, 0, new Write.MapPut("map", bytes("before it is heard"), bytes("v"), 20_000));
-        write(sim.run(GRACE), 0, new Write.MapPut("map", bytes("afterwards"), bytes("v"), 1000));
-        sim.run(GRACE.multipliedBy(2));
-        assertEquals(2, vitals(sim, 2).entries());
-        assertEquals(0, vitals(sim, 2).live());
-        assertTrue(equal(sim));
-
-        upgraded.set(true);
-        write(sim.run(GRACE), 0, new Write.MapPut("map", bytes("after the upgrade"), bytes("v"), 1000));
-
-        assertEquals(2, vitals(sim.run(GRACE), 2).entries());
-        assertTrue(equal(sim));
-    }
-
-    @Test
     void a_clear_deletes_a_version_that_was_pinned_since_the_clear_began() {
         Simulation sim = pool(node -> 1000);
         write(sim, 0, new Write.MapPut("map", bytes("k"), bytes("v"), 60_000));
@@ -217,9 +175,9 @@ class TombstonesTest {
         assertEquals(List.of(), heard(Event.StateReturned.class));
     }
 
-    /** Members of earlier releases answer an old version that they do not know with a tombstone of the same stamp and time. */
+    /** Files of 0.1 and 0.2 hold tombstones with the stamp and time of an old version that their writer did not know. */
     @Test
-    void a_deletion_that_an_older_member_only_inferred_is_refused_in_either_order() {
+    void a_deletion_that_was_only_inferred_is_refused_in_either_order() {
         Simulation sim = pool(node -> 1000);
         sim.partition(sim.nodes(0, 1), sim.nodes(1, 3));
         write(sim, 0, new Write.MapPut("map", bytes("k"), bytes("v"), 0));

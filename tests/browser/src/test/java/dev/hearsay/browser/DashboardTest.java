@@ -361,7 +361,8 @@ class DashboardTest {
 
     @Test
     void withATokenThePageAsksForItAndKeepsItOutOfAddresses() throws Exception {
-        try (AgentProcess guarded = agent("orders-6", 6, "-http-token=" + TOKEN)) {
+        try (AgentProcess guarded = AgentProcess.startHearsayGuarded(
+                "orders-6", NET + 6, TOKEN, "-http-addr=" + NET + "6:7474", "-http-token=" + TOKEN)) {
             browser.open(page(6));
             phase("denied");
             browser.accessible("the form for the token");

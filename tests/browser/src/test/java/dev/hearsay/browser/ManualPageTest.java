@@ -80,12 +80,6 @@ class ManualPageTest {
     }
 
     @Test
-    void anOldAddressRedirectsAndKeepsItsAnchor() {
-        browser.open(server.page("docs/agents.html#tools"))
-                .until("the new page is open", "return location.href.endsWith('/assistants.html#tools')");
-    }
-
-    @Test
     void pagesAreAccessibleAndFitDesktopsAndPhones() throws IOException {
         browser.dark(true)
                 .size(1280, 900)

@@ -1,9 +1,12 @@
 package dev.hearsay.browser;
 
+import dev.hearsay.agent.access.Tokens;
+import dev.hearsay.agent.assistants.AssistantRoutes;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
 import dev.hearsay.agent.http.HttpServer;
+import dev.hearsay.agent.http.routes.ExtraRoutes;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.NodeCluster;
@@ -111,6 +114,11 @@ final class ThousandMembers implements AutoCloseable {
     private RunningAgent host() {
         return new RunningAgent() {
             @Override
+            public ExtraRoutes extraRoutes() {
+                return AssistantRoutes::of;
+            }
+
+            @Override
             public boolean hasCatalog() {
                 return true;
             }
@@ -154,8 +162,8 @@ final class ThousandMembers implements AutoCloseable {
             }
 
             @Override
-            public String token() {
-                return "";
+            public Tokens tokens() {
+                return Tokens.NONE;
             }
         };
     }

@@ -6,42 +6,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.repository.Repository;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What people call, ask and configure, in each release, this build has, too. What is new needs no change here. */
+/** What people call, ask and configure, in the last release, this build has, too. What is new needs no change here. */
 @Tag("slow")
 @Tag("landing")
 class AgentOffersTest {
-    private static final String KEEP =
-            " Scripts, files and dashboards of users depend on it, and docs/migrate/compatibility.md promises that it "
-                    + "stays. Keep the old one beside the new one:";
-
-    private final Path root = Repository.here().root();
+    private final Repository repository = Repository.here();
     private final Build build = Build.underTest();
 
     @Test
     void everyCommandFlagAndExitCodeIsThere() throws Exception {
-        Baseline.none(
-                "The command line has lost something: a command, a flag, a word that it takes, or an exit code." + KEEP,
-                Baseline.gone(root, "commands.txt", CommandLines.of(build)));
+        Baseline.assertKept(repository, "commands", CommandLines.of(build));
     }
 
     @Test
     void everySettingIsThereAndMeansTheSame() throws Exception {
-        Baseline.none(
-                "The agent's settings have lost something: a key, a flag, a kind of value, or a default." + KEEP,
-                Baseline.gone(root, "settings.txt", AgentSettings.of(build)));
+        Baseline.assertKept(repository, "settings", AgentSettings.of(build));
     }
 
     @Test
     void everyPropertyOfSpringIsThere() throws IOException {
-        Baseline.none(
-                "The starter or the cache has lost a property, or its type." + KEEP,
-                Baseline.gone(root, "spring.txt", SpringProperties.of(root)));
+        Baseline.assertKept(repository, "spring", SpringProperties.of(repository.root()));
     }
 
     @Test
@@ -51,16 +40,9 @@ class AgentOffersTest {
             Set<String> figures = AgentFigures.of(build, agent);
             Set<String> answers = CommandAnswers.of(build, agent);
             assertAll(
-                    () -> Baseline.none(
-                            "HTTP has lost something: a route, a parameter, a field, or its type." + KEEP,
-                            Baseline.gone(root, "http.txt", http)),
-                    () -> Baseline.none(
-                            "Figures are gone: of /metrics, of 'hearsay info', or of statsd." + KEEP,
-                            Baseline.gone(root, "figures.txt", figures)),
-                    () -> Baseline.none(
-                            "What commands answer to programs has lost something: a field, its type, or an exit code."
-                                    + KEEP,
-                            Baseline.gone(root, "answers.txt", answers)));
+                    () -> Baseline.assertKept(repository, "http", http),
+                    () -> Baseline.assertKept(repository, "figures", figures),
+                    () -> Baseline.assertKept(repository, "answers", answers));
         }
     }
 
@@ -77,7 +59,7 @@ class AgentOffersTest {
         assertEquals(List.of(), Baseline.gone(before, request("[]")));
         assertEquals(List.of(), Baseline.gone(List.copyOf(request("[\"name\"]")), request("[]")));
         assertEquals(
-                List.of("was content with less: POST /v1/events takes application/json needs .name"),
+                List.of("newly required: POST /v1/events takes application/json needs .name"),
                 Baseline.gone(before, request("[\"name\"]")));
     }
 

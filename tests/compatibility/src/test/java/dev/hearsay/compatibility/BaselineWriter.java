@@ -6,20 +6,21 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** No test, but a program with their class path: writes the baseline of a release. CONTRIBUTING.md says how to call it. */
+/** No test, but a program with their class path: replaces the baseline with that of a release. RELEASING.md says how to call it. */
 class BaselineWriter {
     @Test
-    @EnabledIfSystemProperty(named = "baseline", matches = ".+", disabledReason = "writes only when told to")
+    @EnabledIfSystemProperty(named = "checkout", matches = ".+", disabledReason = "writes only when told to")
     void writesWhatAReleaseOffers() throws Exception {
         Repository repository = Repository.here();
-        Path checkout = Path.of(System.getProperty("checkout", repository.root().toString()));
-        write(repository.root().resolve(Baseline.FOLDER).resolve(System.getProperty("baseline")), checkout);
-    }
-
-    private static void write(Path release, Path checkout) throws Exception {
-        Files.createDirectories(release);
-        PublicTypes types = PublicTypes.parse(Files.readString(release.resolveSibling("public.txt")));
-        Baseline.writeSignatures(release, types, checkout);
+        Path checkout = Path.of(System.getProperty("checkout"));
+        Path release = Files.createDirectories(repository.root().resolve(Baseline.LAST_RELEASE));
+        String pom = Files.readString(checkout.resolve("pom.xml"));
+        Files.writeString(
+                release.resolve("version.txt"), pom.replaceFirst("(?s).*?<revision>(.*?)</revision>.*", "$1\n"));
+        PublicTypes types = PublicTypes.parse(repository.read(Baseline.FOLDER + "public.txt"));
+        Files.write(
+                release.resolve("signatures.jar"),
+                ClassFiles.pack(types.shown(Baseline.libraries(checkout), UserDocs.of(checkout))));
         Build build = Build.of(checkout);
         Files.write(release.resolve("commands.txt"), CommandLines.of(build));
         Files.write(release.resolve("settings.txt"), AgentSettings.of(build));

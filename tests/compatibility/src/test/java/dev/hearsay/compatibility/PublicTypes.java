@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.objectweb.asm.Opcodes;
 
 /** The list {@code public.txt}: which classes programs may use, and how. */
 final class PublicTypes {
@@ -15,11 +17,11 @@ final class PublicTypes {
     enum Use {
         /** In any way: they call it, make it, extend or implement it. */
         OFFERED,
-        /** They are given it and call its methods; only Hearsay makes, extends or implements it. */
-        READ,
         /** Not at all, though a public signature names it. Nothing of it has to stay. */
         INTERNAL
     }
+
+    private static final Pattern CLASS = Pattern.compile("L([\\w/$]+)[;<]");
 
     /** By name, or by package with a dot at its end. */
     private final Map<String, Use> lines;
@@ -28,7 +30,7 @@ final class PublicTypes {
         this.lines = lines;
     }
 
-    /** Reads the list: headings {@code [offered]}, {@code [read]} and {@code [internal]}, below them classes and {@code package.*}. */
+    /** Reads the list: headings {@code [offered]} and {@code [internal]}, below them classes and {@code package.*}. */
     static PublicTypes parse(String text) {
         Map<String, Use> lines = new LinkedHashMap<>();
         Use use = Use.OFFERED;
@@ -112,6 +114,25 @@ final class PublicTypes {
             }
         }
         return signatures;
+    }
+
+    /**
+     * The signatures of the held classes, with the members that the docs show and that name no internal class. Abstract methods
+     * and enum constants stay too, because programs implement them and switch over them.
+     */
+    Map<String, byte[]> shown(Map<String, byte[]> classes, UserDocs docs) {
+        Map<String, byte[]> shown = signatures(classes);
+        shown.replaceAll((type, signature) -> Signature.only(
+                signature,
+                (access, member, types) -> (access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_ENUM)) != 0
+                        || (docs.show(type, member) && !namesInternalClass(types))));
+        return shown;
+    }
+
+    private boolean namesInternalClass(String types) {
+        return CLASS.matcher(types)
+                .results()
+                .anyMatch(name -> use(name.group(1)).equals(Optional.of(Use.INTERNAL)));
     }
 
     /** What public signatures mention, but the list does not. */

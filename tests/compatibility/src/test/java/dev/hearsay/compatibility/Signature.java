@@ -14,12 +14,13 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.RecordComponentVisitor;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
 /**
- * What a class shows to those who compile against it, as a class file: its public and protected members, without code. Compilers and
- * tools read it as they read the class itself.
+ * What a class shows to those who compile against it, as a class file: its public and protected members that are not
+ * deprecated, without code. Compilers and tools read it as they read the class itself.
  */
 final class Signature extends ClassRemapper {
     private static final int VISIBLE = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED;
@@ -42,6 +43,46 @@ final class Signature extends ClassRemapper {
         new ClassReader(classFile)
                 .accept(new Signature(writer, new Names()), ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
         return writer.toByteArray();
+    }
+
+    /** Chooses among the members of a class. */
+    interface MemberFilter {
+        /** Takes the member's descriptor and its generic signature together, as {@code types}. */
+        boolean keeps(int access, String name, String types);
+    }
+
+    /** A signature with only some of its members. */
+    static byte[] only(byte[] signature, MemberFilter filter) {
+        ClassWriter writer = new ClassWriter(0);
+        new ClassReader(signature)
+                .accept(
+                        new ClassVisitor(API, writer) {
+                            @Override
+                            public @Nullable FieldVisitor visitField(
+                                    int access,
+                                    String name,
+                                    String type,
+                                    @Nullable String generic,
+                                    @Nullable Object value) {
+                                return filter.keeps(access, name, type + generic)
+                                        ? super.visitField(access, name, type, generic, value)
+                                        : null;
+                            }
+
+                            @Override
+                            public @Nullable MethodVisitor visitMethod(
+                                    int access,
+                                    String name,
+                                    String type,
+                                    @Nullable String generic,
+                                    String @Nullable [] thrown) {
+                                return filter.keeps(access, name, type + generic)
+                                        ? super.visitMethod(access, name, type, generic, thrown)
+                                        : null;
+                            }
+                        },
+                        0);
+        return of(writer.toByteArray());
     }
 
     /** The classes that a signature mentions, by their names in class files, the class itself included. */
@@ -74,8 +115,25 @@ final class Signature extends ClassRemapper {
         return values;
     }
 
+    /** The names of a record's components, or none for another class. */
+    static List<String> components(byte[] signature) {
+        List<String> names = new ArrayList<>();
+        new ClassReader(signature)
+                .accept(
+                        new ClassVisitor(API) {
+                            @Override
+                            public @Nullable RecordComponentVisitor visitRecordComponent(
+                                    String name, String type, @Nullable String generic) {
+                                names.add(name);
+                                return null;
+                            }
+                        },
+                        ClassReader.SKIP_CODE);
+        return names;
+    }
+
     /**
-     * Whether other packages see a class: it, and each class around it, is public or protected.
+     * Whether other packages may use a class: it is not deprecated, and it and each class around it are public or protected.
      *
      * @param classes class files by name
      */
@@ -86,6 +144,17 @@ final class Signature extends ClassRemapper {
         new ClassReader(classes.get(name))
                 .accept(
                         new ClassVisitor(API) {
+                            @Override
+                            public void visit(
+                                    int version,
+                                    int access,
+                                    String type,
+                                    @Nullable String generic,
+                                    @Nullable String parent,
+                                    String @Nullable [] interfaces) {
+                                seen[0] &= (access & Opcodes.ACC_DEPRECATED) == 0;
+                            }
+
                             @Override
                             public void visitInnerClass(
                                     String inner, @Nullable String outer, @Nullable String simple, int access) {
@@ -150,7 +219,7 @@ final class Signature extends ClassRemapper {
     }
 
     private static boolean seen(int access) {
-        return (access & VISIBLE) != 0 && (access & Opcodes.ACC_SYNTHETIC) == 0;
+        return (access & VISIBLE) != 0 && (access & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_DEPRECATED)) == 0;
     }
 
     /** Changes no name and keeps them all. */

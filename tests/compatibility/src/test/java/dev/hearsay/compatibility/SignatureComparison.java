@@ -1,6 +1,5 @@
 package dev.hearsay.compatibility;
 
-import dev.hearsay.compatibility.PublicTypes.Use;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -21,46 +20,37 @@ import java.util.stream.Stream;
 
 /** What a program that was written against earlier signatures would miss in later ones. japicmp judges; this says it in words. */
 final class SignatureComparison {
-    private final PublicTypes types;
-
-    SignatureComparison(PublicTypes types) {
-        this.types = types;
-    }
+    private SignatureComparison() {}
 
     /**
      * Compares signatures.
      *
      * @return a line for each member or class that some program could not be compiled, or linked, with any more
      */
-    List<String> missing(Map<String, byte[]> before, Map<String, byte[]> now) {
+    static List<String> missing(Map<String, byte[]> before, Map<String, byte[]> now) {
         Map<String, String> problems = new LinkedHashMap<>();
         for (JApiClass type : compare(before, now)) {
             String name = type.getFullyQualifiedName();
-            Use use = types.use(name.replace('.', '/')).orElse(Use.READ);
-            if (use == Use.INTERNAL) {
-                continue;
-            }
             if (type.getChangeStatus() == JApiChangeStatus.REMOVED) {
-                add(problems, use, name, Stream.of(type));
+                add(problems, name, Stream.of(type));
                 continue;
             }
             add(
                     problems,
-                    use,
                     name,
                     Stream.concat(Stream.of(type, type.getSuperclass()), type.getGenericTemplates().stream()));
             type.getInterfaces()
-                    .forEach(each -> add(problems, use, name + " as " + each.getFullyQualifiedName(), Stream.of(each)));
-            type.getConstructors().forEach(each -> add(problems, use, name + parameters(each), parts(each)));
+                    .forEach(each -> add(problems, name + " as " + each.getFullyQualifiedName(), Stream.of(each)));
+            type.getConstructors().forEach(each -> add(problems, name + parameters(each), parts(each)));
             type.getMethods()
                     .forEach(each -> add(
                             problems,
-                            use,
                             name + "." + each.getName() + parameters(each),
                             Stream.concat(parts(each), Stream.of(each.getReturnType()))));
-            type.getFields().forEach(each -> add(problems, use, name + "." + each.getName(), Stream.of(each)));
+            type.getFields().forEach(each -> add(problems, name + "." + each.getName(), Stream.of(each)));
         }
         constants(before, now).forEach(problems::putIfAbsent);
+        recordComponents(before, now).forEach(problems::putIfAbsent);
         return List.copyOf(problems.values());
     }
 
@@ -87,12 +77,10 @@ final class SignatureComparison {
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 
-    private static void add(
-            Map<String, String> problems, Use use, String what, Stream<? extends JApiCompatibility> parts) {
+    private static void add(Map<String, String> problems, String what, Stream<? extends JApiCompatibility> parts) {
         String changes = parts.flatMap(part -> part.getCompatibilityChanges().stream())
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
                 .map(JApiCompatibilityChange::getType)
-                .filter(type -> use == Use.OFFERED || !onlyForThoseWhoMakeOrExtend(type))
                 .map(SignatureComparison::words)
                 .distinct()
                 .collect(Collectors.joining("; "));
@@ -101,38 +89,29 @@ final class SignatureComparison {
         }
     }
 
-    private static boolean onlyForThoseWhoMakeOrExtend(JApiCompatibilityChangeType type) {
-        return switch (type) {
-            case CONSTRUCTOR_REMOVED,
-                    CONSTRUCTOR_LESS_ACCESSIBLE,
-                    CLASS_NOW_ABSTRACT,
-                    CLASS_NOW_NOT_EXTENDABLE,
-                    METHOD_NOW_FINAL,
-                    METHOD_NOW_ABSTRACT,
-                    METHOD_ADDED_TO_INTERFACE,
-                    METHOD_ABSTRACT_ADDED_TO_CLASS,
-                    METHOD_ABSTRACT_ADDED_IN_SUPERCLASS,
-                    METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE -> true;
-            default -> false;
-        };
-    }
-
     private static String words(JApiCompatibilityChangeType type) {
         return switch (type) {
-            case CLASS_REMOVED, METHOD_REMOVED, FIELD_REMOVED ->
-                "is gone. Keep it, deprecated, and let it call what replaces it";
-            case CONSTRUCTOR_REMOVED ->
-                "this constructor is gone. Keep it beside the new one; a record with a new component needs it, too";
+            case CLASS_REMOVED, METHOD_REMOVED, FIELD_REMOVED, CONSTRUCTOR_REMOVED -> "is gone";
             case METHOD_ADDED_TO_INTERFACE,
                     METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE,
                     METHOD_ABSTRACT_ADDED_TO_CLASS,
-                    METHOD_ABSTRACT_ADDED_IN_SUPERCLASS ->
-                "is new and has no body, so classes of programs that implement the type do "
-                        + "not compile. Give it one (default); if nothing else fits, one that throws UnsupportedOperationException";
-            default ->
-                type.name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                        + ". Leave it as it was, and put what is new beside it under another name";
+                    METHOD_ABSTRACT_ADDED_IN_SUPERCLASS -> "is new and has no body";
+            default -> type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         };
+    }
+
+    /** A record pattern names every component in order. */
+    private static Map<String, String> recordComponents(Map<String, byte[]> before, Map<String, byte[]> now) {
+        Map<String, String> problems = new LinkedHashMap<>();
+        before.forEach((name, signature) -> {
+            List<String> old = Signature.components(signature);
+            List<String> present = Signature.components(now.getOrDefault(name, signature));
+            if (!old.equals(present)) {
+                String what = name.replace('/', '.');
+                problems.put(what, what + ": had the components " + old + " and has " + present);
+            }
+        });
+        return problems;
     }
 
     /** Compilers copy constants into the programs that use them, where the old value stays. */
@@ -144,10 +123,7 @@ final class SignatureComparison {
                 Object other = values.getOrDefault(field, value);
                 if (!Objects.equals(value, other)) {
                     String what = name.replace('/', '.') + "." + field;
-                    problems.put(
-                            what,
-                            what + ": was " + value + " and is " + other
-                                    + "; programs keep the value that they were compiled with. Leave it, and give the new one a new name");
+                    problems.put(what, what + ": was " + value + " and is " + other);
                 }
             });
         });

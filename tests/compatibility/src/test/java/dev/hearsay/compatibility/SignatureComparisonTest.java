@@ -10,7 +10,6 @@ import java.util.Map;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Tag("landing")
 class SignatureComparisonTest {
-    private static final PublicTypes OFFERED = PublicTypes.parse("[offered]\nshop.*\n");
-    private static final PublicTypes READ = PublicTypes.parse("[read]\nshop.*\n");
+    private static final PublicTypes OFFERED = PublicTypes.parse("[offered]\nshop.*\n[internal]\nshop.Drawer\n");
 
     @TempDir
     Path folder;
@@ -33,7 +31,9 @@ class SignatureComparisonTest {
         another list              | public interface Till { java.util.List<String> a(); }   | public interface Till { java.util.List<Integer> a(); }  | shop.Till.a(): method return type generics changed
         one more thing to write   | public interface Till { void a(); }                     | public interface Till { void a(); void b(); }           | shop.Till.b(): is new and has no body
         an exception to catch     | public interface Till { void a(); }                     | public interface Till { void a() throws Exception; }    | shop.Till.a(): method now throws checked exception
-        a component of a record   | public record Till(int a) {}                            | public record Till(int a, int b) {}                     | shop.Till(int): this constructor is gone
+        a component of a record   | public record Till(int a) {}                            | public record Till(int a, int b) {}                     | shop.Till(int): is gone
+        a record pattern is short | public record Till(int a) {}                            | public record Till(int a, int b) { public Till(int a) { this(a, 0); } } | shop.Till: had the components [a] and has [a, b]
+        a method is deprecated    | public class Till { public void a() {} }                | public class Till { @Deprecated public void a() {} }    | shop.Till.a(): is gone
         another constant          | public interface Till { int A = 1; }                    | public interface Till { int A = 2; }                    | shop.Till.A: was 1 and is 2
         a constant of an enum     | public enum Till { A, B }                               | public enum Till { A }                                  | shop.Till.B: is gone
         no longer to be extended  | public class Till {}                                    | public final class Till {}                              | shop.Till: class now not extendable
@@ -41,7 +41,7 @@ class SignatureComparisonTest {
         an interface is gone      | public class Till implements Runnable { public void run() {} } | public class Till { public void run() {} }       | shop.Till as java.lang.Runnable: interface removed
         """)
     void whatBreaksProgramsIsNamed(String why, String before, String now, String problem) {
-        List<String> problems = compare(OFFERED, before, now);
+        List<String> problems = compare(before, now);
         assertTrue(problems.stream().anyMatch(p -> p.startsWith(problem)), () -> why + ": " + problems);
     }
 
@@ -49,30 +49,41 @@ class SignatureComparisonTest {
     @CsvSource(delimiter = '|', textBlock = """
         public final class Till {}        | public final class Till { public void open() {} }
         public interface Till { void a(); } | public interface Till { void a(); default void b() {} }
-        public record Till(int a) {}      | public record Till(int a, int b) { public Till(int a) { this(a, 0); } }
         public enum Till { A }            | public enum Till { A, B }
         public class Till { void a() {} private int b; } | public class Till { private void c() {} }
-        public class Till { public void a() {} } | public class Till { @Deprecated public void a() {} }
         """)
     void additionsAndWhatNobodySeesAreFine(String before, String now) {
-        assertEquals(List.of(), compare(OFFERED, before, now));
+        assertEquals(List.of(), compare(before, now));
     }
 
-    @Test
-    void whatProgramsOnlyReadMayBeMadeOtherwiseButNotReadOtherwise() {
-        assertEquals(List.of(), compare(READ, "public record Till(int a) {}", "public record Till(int a, int b) {}"));
-        assertEquals(
-                List.of(),
-                compare(READ, "public interface Till { int a(); }", "public interface Till { int a(); int b(); }"));
-        assertEquals(
-                1,
-                compare(READ, "public record Till(int a) {}", "public record Till(int b) {}")
-                        .size());
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        till.open()  | shop.Till.open(): is gone
+        new Till(1)  | shop.Till(int): is gone
+        Till.LIMIT   | shop.Till.LIMIT: is gone
+        till.old()   |
+        till.inner() |
+        a Till       |
+        """)
+    void aBaselineHoldsWhatTheDocsShow(String docs, String problem) {
+        String before = """
+                public final class Till {
+                    public static final int LIMIT = 1;
+                    public Till(int cash) {}
+                    public void open() {}
+                    @Deprecated public void old() {}
+                    public java.util.List<Drawer> inner() { return null; }
+                }
+                class Drawer {}""";
+        Map<String, byte[]> now = OFFERED.signatures(compile("now", "public final class Till { private Till() {} }"));
+        Map<String, byte[]> baseline = OFFERED.shown(compile("before", before), new UserDocs(docs));
+        now.put("shop/Drawer", baseline.get("shop/Drawer"));
+        assertEquals(problem == null ? List.of() : List.of(problem), SignatureComparison.missing(baseline, now));
     }
 
-    private List<String> compare(PublicTypes types, String before, String now) {
-        return new SignatureComparison(types)
-                .missing(types.signatures(compile("before", before)), types.signatures(compile("now", now)));
+    private List<String> compare(String before, String now) {
+        return SignatureComparison.missing(
+                OFFERED.signatures(compile("before", before)), OFFERED.signatures(compile("now", now)));
     }
 
     private Map<String, byte[]> compile(String name, String declaration) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,11 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 
-/** What programs could compile against and link with, in each release, they still can. */
+/** What the docs of the last release show still compiles and links, and the docs of this build show only public classes. */
 class SignaturesTest {
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern TYPE = Pattern.compile("(?<![\\w.\"])[A-Z][a-z]\\w*");
@@ -26,20 +25,11 @@ class SignaturesTest {
     private final PublicTypes types = PublicTypes.parse(repository.read(Baseline.FOLDER + "public.txt"));
     private final Map<String, byte[]> classes = Baseline.libraries(repository.root());
 
-    @TestFactory
-    List<DynamicTest> programsWrittenForARelease() {
-        Map<String, byte[]> now = types.signatures(classes);
-        return Baseline.releases(repository.root()).stream()
-                .map(release -> DynamicTest.dynamicTest(release.getFileName().toString(), () -> {
-                    Map<String, byte[]> before = Baseline.signatures(release);
-                    assertFalse(before.isEmpty(), "no signatures in " + release);
-                    Baseline.none(
-                            "Programs that were written for " + release.getFileName()
-                                    + " do not compile, or fail when they run, since these have changed. "
-                                    + "docs/migrate/compatibility.md promises that they go on:",
-                            new SignatureComparison(types).missing(before, now));
-                }))
-                .toList();
+    @Test
+    void programsThatFollowTheDocsOfTheLastReleaseCompileAndLink() throws IOException {
+        Map<String, byte[]> before = Baseline.signatures(repository);
+        assertFalse(before.isEmpty(), "the baseline has no signatures");
+        Breaks.of(repository).assertListed("java", SignatureComparison.missing(before, types.signatures(classes)));
     }
 
     @Test

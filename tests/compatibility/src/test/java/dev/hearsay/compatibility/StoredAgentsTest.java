@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
-import dev.hearsay.repository.Repository;
+import dev.hearsay.net.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class StoredAgentsTest {
     Path scratch;
 
     private Path stored(String release) throws IOException {
-        return Baseline.copyStored(Repository.here().root().resolve(Baseline.FOLDER + release), scratch);
+        return StoredFiles.copy(release, scratch);
     }
 
     private AgentRun start(Path folder, String name, String host, String... files) throws Exception {
@@ -58,7 +58,7 @@ class StoredAgentsTest {
     /** The other member is where the snapshot remembers one, with a configuration of Serf's and one key of the keyring. */
     @Test
     void anAgentGoesOnWithItsStateTagsKeysAndMembers() throws Exception {
-        Path files = stored("95988f6");
+        Path files = stored("0.1");
         try (AgentRun other = new AgentRun(
                         build,
                         files.resolve("config"),
@@ -108,7 +108,7 @@ class StoredAgentsTest {
     @Test
     void aKilledAgentGoesOnWithTheClocksOfSerfsSnapshot() throws Exception {
         try (AgentRun agent =
-                start(stored("95988f6"), "stored-c", "127.94.61.3", "-state-file=killed.db", "-snapshot=serf.snap")) {
+                start(stored("0.1"), "stored-c", "127.94.61.3", "-state-file=killed.db", "-snapshot=serf.snap")) {
             assertHas("""
                     {"hearsay.state_store_damaged": "0", "event_time": "7", "query_time": "2"}""", agent.json("/v1/agent"));
             assertServesItsState(agent);
@@ -127,7 +127,7 @@ class StoredAgentsTest {
 
     @Test
     void aFolderOfJsonAndYamlMeansTheSame() throws Exception {
-        Path files = stored("95988f6");
+        Path files = stored("0.1");
         String token = Files.readString(files.resolve("config/token")).strip();
         try (AgentRun agent =
                 new AgentRun(build, files.resolve("config"), "127.94.62.3", token, List.of("-config-dir=merged"))) {
@@ -164,7 +164,7 @@ class StoredAgentsTest {
     @ParameterizedTest
     @CsvSource({"closed, 127.94.71.1", "killed, 127.94.71.2"})
     void consulsClientsFindTheirServicesAndKeys(String name, String host) throws Exception {
-        Path files = stored("b96d25d");
+        Path files = stored("0.2");
         String consul = "http://" + host + ":8500/v1/";
         try (AgentRun agent =
                 start(files, name, host, "-consul-addr=" + host + ":8500", "-state-file=" + name + ".db")) {
@@ -211,16 +211,16 @@ class StoredAgentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"closed, 127.94.81.1", "killed, 127.94.81.2"})
-    void aDataFolderHasItsServicesAndKeys(String name, String host) throws Exception {
+    @CsvSource({
+        "0.3, closed, 127.94.81.1",
+        "0.3, killed, 127.94.81.2",
+        "0.9.0, closed, 127.94.81.4",
+        "0.9.0, killed, 127.94.81.5"
+    })
+    void aDataFolderHasItsServicesAndKeys(String release, String name, String host) throws Exception {
         String consul = "http://" + host + ":8510/v1/";
         try (AgentRun agent = start(
-                stored("a9ad00d"),
-                name,
-                host,
-                "-consul-addr=" + host + ":8510",
-                "-data-dir=" + name,
-                "-join-wait=0s")) {
+                stored(release), name, host, "-consul-addr=" + host + ":8510", "-data-dir=" + name, "-join-wait=0s")) {
             Await.until(
                     "all services are back",
                     BOUND,
@@ -231,7 +231,7 @@ class StoredAgentsTest {
 
     @Test
     void anAgentWithConsulsConfigurationImportsABackup() throws Exception {
-        Path files = stored("a9ad00d");
+        Path files = stored("0.3");
         String consul = "http://127.94.81.3:8510/v1/";
         try (AgentRun agent = new AgentRun(build, files, "127.94.81.3", "", List.of("-config-dir=consul.d"))) {
             assertHas("{\"Datacenter\": \"east\", \"NodeName\": \"from-hcl\"}", agent.await(consul + "agent/self"));
@@ -249,7 +249,7 @@ class StoredAgentsTest {
     @ParameterizedTest
     @CsvSource({"closed, 127.94.82.1", "killed, 127.94.82.2"})
     void aDataFolderHasItsRotatedKeyAndFinalModel(String name, String host) throws Exception {
-        Path files = stored("9af08ca4");
+        Path files = stored("0.4.0");
         String formerKey = Base64.getEncoder().encodeToString("fixture key number one, 32 bytes".getBytes(UTF_8));
         List<String> flags = List.of(
                 "-node=" + name,
@@ -259,6 +259,7 @@ class StoredAgentsTest {
                 "-data-dir=" + name,
                 "-encrypt=" + formerKey,
                 "-http-access-file=access.txt",
+                "-rpc-auth=fixture-token-deploy",
                 "-join-wait=0s");
         try (AgentRun agent = new AgentRun(build, files, host, "fixture-token-deploy", flags)) {
             assertHas("{\"value\": 3}", agent.await("/v1/state/counters/jobs"));
@@ -271,10 +272,14 @@ class StoredAgentsTest {
 
     @Test
     void accessFileWithPrefixesAndBackupWithClearedCollectionsOpen() throws Exception {
-        Path files = stored("aa49342b");
+        Path files = stored("0.5.0");
         String host = "127.94.83.1";
-        List<String> flags =
-                List.of("-bind=" + host, "-rpc-addr=" + host, "-http-addr=" + host, "-http-access-file=access.txt");
+        List<String> flags = List.of(
+                "-bind=" + host,
+                "-rpc-addr=" + host,
+                "-http-addr=" + host,
+                "-http-access-file=access.txt",
+                "-rpc-auth=fixture-token-deploy");
         try (AgentRun agent = new AgentRun(build, files, host, "fixture-token-deploy", flags)) {
             assertHas(
                     "{\"written\": 107, \"expired\": 1}",
@@ -286,7 +291,7 @@ class StoredAgentsTest {
 
     @Test
     void backupWithConfirmedWritesAndRunsOfJobsOpens() throws Exception {
-        Path files = stored("9b5ff45b");
+        Path files = stored("0.6.0");
         try (AgentRun agent = start(files, "empty", "127.94.84.3", "-state-file=restored.db")) {
             assertHas(
                     "{\"written\": 507, \"expired\": 1}",
@@ -302,7 +307,7 @@ class StoredAgentsTest {
                 .name("jobs")
                 .bind("127.0.0.1", 0)
                 .voters("jobs")
-                .stateStore(stored("9b5ff45b").resolve(store));
+                .stateStore(stored("0.6.0").resolve(store));
         try (Cluster cluster = (group == null ? builder : builder.leaseGroup(group)).start()) {
             assertEquals(
                     Set.of("hourly", neverRun),
@@ -330,7 +335,7 @@ class StoredAgentsTest {
     /** The seed in {@code never.yaml} is the address of the other agent. */
     @Test
     void configurationWithBootstrapAndConfirmationsIsAccepted() throws Exception {
-        Path files = stored("9b5ff45b");
+        Path files = stored("0.6.0");
         try (AgentRun never = start(
                 files, "never", "127.94.84.5", "-config-file=never.yaml", "-retry-interval=1s", "-join-wait=0s")) {
             String refusal =
@@ -345,18 +350,18 @@ class StoredAgentsTest {
 
     /** The first backup has counters that expire, and the second has counters' shares and lapses. */
     @ParameterizedTest
-    @ValueSource(strings = {"f2a87876", "013e7006"})
-    void backupRestoresWhatTheStateFileHad(String release) throws Exception {
+    @CsvSource({"0.7.0, closed.txt", "0.8.0, closed.txt", "0.9.0, closed/hearsay.txt"})
+    void backupRestoresWhatTheStateFileHad(String release, String content) throws Exception {
         Path files = stored(release);
         try (AgentRun agent = start(files, "empty", "127.94.85.3", "-state-file=restored.db")) {
             agent.upload("/v1/state/backup", files.resolve("state.backup"));
         }
-        assertEquals(Files.readAllLines(files.resolve("closed.txt")), StoredState.read(files.resolve("restored.db")));
+        assertEquals(Files.readAllLines(files.resolve(content)), StoredState.read(files.resolve("restored.db")));
     }
 
     @Test
     void jobThatRanUnderAClaimWithinItsPeriodIsNotDue() throws Exception {
-        try (Cluster cluster = StoredState.open("jobs", stored("f2a87876").resolve("killed.db"))) {
+        try (Cluster cluster = StoredState.open("jobs", stored("0.7.0").resolve("killed.db"))) {
             var jobs = cluster.leases().withClaims();
             assertEquals(
                     Set.of("hourly", "invoice"),
@@ -367,7 +372,7 @@ class StoredAgentsTest {
     /** {@code majority.yaml} has three seeds. */
     @Test
     void configurationWithAMajorityIsAccepted() throws Exception {
-        Path files = stored("f2a87876");
+        Path files = stored("0.7.0");
         String config = "-config-file=majority.yaml";
         try (AgentRun first =
                 start(files, "first", "127.94.85.4", config, "-retry-interval=1s", "-state-file=killed.db")) {
@@ -384,9 +389,30 @@ class StoredAgentsTest {
 
     @Test
     void consulsBootstrapIsAccepted() throws Exception {
-        Path consul = stored("9b5ff45b").resolve("consul.hcl");
+        Path consul = stored("0.6.0").resolve("consul.hcl");
         Path own = Files.writeString(scratch.resolve("own.json"), "{\"bind\": \"127.94.84.7\"}");
         Build.Answer answer = build.run("validate", consul.toString(), own.toString());
+        assertEquals(0, answer.code(), answer.text());
+    }
+
+    /** The second file has placeholders for two digests. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
+    void denyFileAndTypedPeersAreAccepted(String release) throws Exception {
+        Path deny = scratch.resolve("deny.txt");
+        String entries = Files.readString(StoredFiles.copy(release, Files.createDirectory(scratch.resolve("old")))
+                .resolve("deny.txt"));
+        Files.writeString(deny, entries.replaceAll("@[A-Z]+@", "ab".repeat(32)));
+        Path issued = new TestCa(scratch).issue("a");
+        Path own = Files.writeString(scratch.resolve("own.yaml"), """
+                tls_cert: %1$s/tls.crt
+                tls_key: %1$s/tls.key
+                tls_ca: %1$s/ca.crt
+                tls_deny_file: %2$s
+                tls_peers: [a.test]
+                """.formatted(issued, deny));
+        Build.Answer answer =
+                build.run("validate", stored("0.5.0").resolve("agent.json").toString(), own.toString());
         assertEquals(0, answer.code(), answer.text());
     }
 

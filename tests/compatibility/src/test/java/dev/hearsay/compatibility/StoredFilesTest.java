@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
-import dev.hearsay.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What each release has written opens, and all of it is there. The files lie in {@code stored} of a release's baseline, and never change. */
+/** What each release has written opens, and all of it is there. */
 class StoredFilesTest {
     private static final String STORE_SUFFIX = "\\.(db|state)$";
 
@@ -43,10 +42,8 @@ class StoredFilesTest {
 
     @BeforeEach
     void copy() throws IOException {
-        for (Path release : Baseline.releases(Repository.here().root())) {
-            if (Files.isDirectory(release.resolve("stored"))) {
-                releases.add(Baseline.copyStored(release, scratch));
-            }
+        for (String release : StoredFiles.releases()) {
+            releases.add(StoredFiles.copy(release, scratch));
         }
         assertTrue(!releases.isEmpty(), "no release has stored anything: that proves nothing");
     }
@@ -71,7 +68,7 @@ class StoredFilesTest {
 
     @Test
     void scenariosAndResultsOfSimulations() throws Exception {
-        Path release = scratch.resolve("95988f6");
+        Path release = scratch.resolve("0.1");
         Function<String, String> in = file -> release.resolve(file).toString();
         assertAll(
                 () -> succeeds("PASS", "sim", "run", in.apply("small.yaml")),
@@ -100,12 +97,12 @@ class StoredFilesTest {
                 "no invariant broke",
                 "sim",
                 "run",
-                scratch.resolve("aa49342b/sim/" + name + ".yaml").toString());
+                scratch.resolve("0.5.0/sim/" + name + ".yaml").toString());
     }
 
     /** The earlier copy has greater stamps. A correction or a floor makes the later writes win. */
     @ParameterizedTest
-    @CsvSource({"a9ad00d, corrected, ahead", "a9ad00d, floor, before-floor", "9af08ca4, floors, future"})
+    @CsvSource({"0.3, corrected, ahead", "0.3, floor, before-floor", "0.4.0, floors, future"})
     void laterWritesBeatAnEarlierCopyOfTheStore(String release, String later, String earlier) throws Exception {
         Path folder = scratch.resolve(release + "/clocks");
         List<String> expected = Files.readAllLines(folder.resolve(later + ".txt"));

@@ -4,13 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,8 +24,9 @@ class StoredSharesTest {
 
     @Test
     void aStoredClearRemovesOnlyWhatItHasSeen() throws Exception {
-        try (Cluster adder = StoredState.open("adder", unpack("added.db"));
-                Cluster clearer = StoredState.open("clearer", unpack("cleared.db"))) {
+        Path files = StoredFiles.copy("0.8.0", scratch).resolve("shares");
+        try (Cluster adder = StoredState.open("adder", files.resolve("added.db"));
+                Cluster clearer = StoredState.open("clearer", files.resolve("cleared.db"))) {
             assertEquals(List.of("counter cleared = 103", "counter restored = 103", REGISTER), lines(adder));
             assertEquals(List.of("counter restored = 1100", REGISTER), lines(clearer));
 
@@ -43,12 +40,5 @@ class StoredSharesTest {
 
     private static List<String> lines(Cluster member) {
         return StoredState.lines(member.state().snapshot());
-    }
-
-    private Path unpack(String name) throws IOException {
-        try (InputStream in = new GZIPInputStream(getClass().getResourceAsStream("/shares/" + name + ".gz"))) {
-            Files.copy(in, scratch.resolve(name));
-        }
-        return scratch.resolve(name);
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class StoredState {
     private static final int LONG = 100;
     /** A power cut has torn the last commit of the first two stores, and the third has a flipped bit. */
-    private static final List<String> DAMAGED = List.of("aa49342b/torn.db", "f2a87876/torn.db", "f2a87876/damaged.db");
+    private static final List<String> DAMAGED = List.of("0.5.0/torn.db", "0.7.0/torn.db", "0.7.0/damaged.db");
 
     private StoredState() {}
 

@@ -1,6 +1,6 @@
 /**
- * What Hearsay offered in its releases, kept as data in {@code src/test/resources/compatibility}, and the tests that it still does:
- * classes, commands, HTTP, settings and figures. {@code docs/migrate/compatibility.md} is the page about it.
+ * Tests of the two promises in {@code docs/migrate/compatibility.md}. What the last release offered is kept as data in
+ * {@code src/test/resources/compatibility}, and samples of what each release stored are in {@code src/test/resources/stored}.
  */
 @org.jspecify.annotations.NullMarked
 package dev.hearsay.compatibility;

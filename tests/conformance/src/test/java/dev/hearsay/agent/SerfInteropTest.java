@@ -43,7 +43,7 @@ class SerfInteropTest {
                     .getCause();
             assertTrue(assertInstanceOf(UnsupportedMemberException.class, cause)
                     .getMessage()
-                    .contains("as Serf and earlier"));
+                    .contains("as Serf does"));
             assertFalse(theirs.log().contains("[ERR]"), theirs.log());
         }
     }

@@ -26,6 +26,7 @@ final class Sorted {
                         intents.left().stream().sorted().toList(),
                         intents.eventTime(),
                         intents.queryTime(),
-                        intents.events()));
+                        intents.events(),
+                        intents.lineage()));
     }
 }

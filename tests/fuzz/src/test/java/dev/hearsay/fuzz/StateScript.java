@@ -51,7 +51,7 @@ final class StateScript {
         return switch (input.choice(13)) {
             case 0, 1, 2 -> new StateFrame.News(pushed(), hashes(), hashes());
             case 3 -> new StateFrame.Want(hashes());
-            case 4 -> new StateFrame.Summary(input.choice(4), input.choice(2) == 0, hash(), number(), settled());
+            case 4 -> new StateFrame.Summary(input.choice(4), input.choice(2) == 0, hash(), number(), settled(), 0);
             case 5 -> new StateFrame.MoreCells(input.choice(4), number());
             case 6, 7 -> new StateFrame.Cells(input.choice(4), number(), settled(), cells());
             case 12 ->
@@ -161,7 +161,7 @@ final class StateScript {
 
     private StateFrame.Settled settled() {
         return new StateFrame.Settled(
-                input.choice(4) == 0 ? input.octet() : stamp(), stamp(), Math.max(0, NodeHarness.WALL + of(MOMENTS)));
+                input.choice(4) == 0 ? input.octet() : stamp(), Math.max(0, NodeHarness.WALL + of(MOMENTS)));
     }
 
     private long stamp() {

@@ -89,7 +89,7 @@ class AddressTest {
             Host late = network.host("late").plug("eth0", "lan");
             AgentOnHost first = a.agent("-join=10.1.0.3");
 
-            AgentOnHost agent = late.agent("-retry-join=10.1.0.1", "-retry-interval=1s");
+            AgentOnHost agent = late.agent("-retry-join=10.1.0.1", "-bootstrap=always", "-retry-interval=1s");
             assertEquals("127.0.0.1", agent.member("late").path("address").asText());
             late.run("ip", "address", "add", "10.1.0.2/24", "dev", "eth0");
 

@@ -114,16 +114,18 @@ class ChartTest {
                 "--set=tls.existingSecret=certs,tls.peers={*.a,b},tls.https=true,accessSecret=tokens,transport=mixed");
         assertTrue(
                 manifest.container().getArgs().containsAll(List.of("-tls-peers=*.a,b", "-https", "-transport=mixed")));
-        Map.of("-tls-key=", "certs", "-http-access-file=", "tokens").forEach((option, secret) -> {
-            var mount = manifest.container().getVolumeMounts().stream()
-                    .filter(each -> flag(manifest.container(), option).startsWith(each.getMountPath() + "/"))
-                    .findFirst()
-                    .orElseThrow();
-            assertNull(mount.getSubPath());
-            assertTrue(manifest.pod().getSpec().getVolumes().stream()
-                    .anyMatch(each -> each.getName().equals(mount.getName())
-                            && each.getSecret().getSecretName().equals(secret)));
-        });
+        assertEquals(flag(manifest.container(), "-token-file="), variable(manifest, "HEARSAY_TOKEN_FILE"));
+        Map.of("-tls-key=", "certs", "-http-access-file=", "tokens", "-token-file=", "tokens")
+                .forEach((option, secret) -> {
+                    var mount = manifest.container().getVolumeMounts().stream()
+                            .filter(each -> flag(manifest.container(), option).startsWith(each.getMountPath() + "/"))
+                            .findFirst()
+                            .orElseThrow();
+                    assertNull(mount.getSubPath());
+                    assertTrue(manifest.pod().getSpec().getVolumes().stream()
+                            .anyMatch(each -> each.getName().equals(mount.getName())
+                                    && each.getSecret().getSecretName().equals(secret)));
+                });
         assertThrows(IOException.class, () -> template("--set=tls.existingSecret=certs"));
         assertThrows(IOException.class, () -> template("--set=tls.https=true"));
     }
@@ -194,6 +196,10 @@ class ChartTest {
     private static void assertTimeToDrainAndLeave(Manifest manifest) throws Exception {
         List<String> drain = List.of(flag(manifest.container(), "-drain="));
         AgentSettings settings = new ConfigSource(List.of(), Map.of(Setting.DRAIN, drain)).read();
+        long timeout =
+                Long.parseLong(flag(manifest.container(), "-shutdown-timeout=").replace("s", ""));
+        assertTrue(2 * settings.time(Setting.DRAIN).toSeconds() <= timeout, "the timeout shortens the drain");
+        assertTrue(timeout < manifest.pod().getSpec().getTerminationGracePeriodSeconds(), timeout + " s");
         Duration leave =
                 settings.time(Setting.BROADCAST_TIMEOUT).multipliedBy(2).plusSeconds(1);
         long needed = settings.time(Setting.DRAIN).plus(leave).plusSeconds(10).toSeconds();

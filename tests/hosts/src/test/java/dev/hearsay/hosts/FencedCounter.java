@@ -30,8 +30,12 @@ final class FencedCounter {
         FencedCounter counter = new FencedCounter(new ProcessBuilder("psql", "-XqAt", args[3])
                 .redirectErrorStream(true)
                 .start());
-        Cluster cluster =
-                Hearsay.builder().bind(args[0]).seeds(args[1]).voters(args[2]).start();
+        Cluster cluster = Hearsay.builder()
+                .encrypt(Network.KEY)
+                .bind(args[0])
+                .seeds(args[1])
+                .voters(args[2])
+                .start();
         Leases leases = cluster.leases();
         leases.lead("counter", lease -> counter.raise(cluster.self().name(), lease));
         leases.ready().join();

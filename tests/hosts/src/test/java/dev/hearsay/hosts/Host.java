@@ -131,9 +131,10 @@ final class Host implements AutoCloseable {
         return command;
     }
 
-    /** Starts an agent with default settings and those flags, and waits until it answers. Its name is the host's. */
+    /** Starts an agent with default settings, the key and those flags, and waits until it answers. Its name is the host's. */
     AgentOnHost agent(String... flags) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("agent", "-stop-with-parent", "-log-level=debug"));
+        arguments.add("-encrypt=" + Network.KEY);
         arguments.addAll(List.of(flags));
         AgentOnHost agent = new AgentOnHost(this, start(AgentProcess.hearsay(arguments.toArray(new String[0]))));
         agent.awaitStart();

@@ -31,6 +31,9 @@ final class Network implements AutoCloseable {
      */
     static final Duration BOUND = Duration.ofMinutes(3);
 
+    /** The gossip key of all members in the tests' networks. */
+    static final String KEY = "AAECAwQFBgcICQoLDA0ODw==";
+
     private static final AtomicInteger MADE = new AtomicInteger();
 
     /** Begins the names of all its namespaces, which all of the machine share. */

@@ -24,10 +24,10 @@ final class PodApplication {
         logging.getLogger("ROOT").setLevel(Level.INFO);
 
         Cluster cluster = Hearsay.builder()
+                .encrypt(Network.KEY)
                 .environment(System.getenv())
-                .leaveOnClose(Duration.ofSeconds(10))
+                .shutdownTimeout(Duration.ofSeconds(10))
                 .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
         State.SharedSet<String> pods = cluster.state().set("pods", Codec.TEXT);
         cluster.listen(event -> System.out.println("member " + event.member()));
         cluster.state().watch(change -> System.out.println("shared " + new TreeSet<>(pods.all())));

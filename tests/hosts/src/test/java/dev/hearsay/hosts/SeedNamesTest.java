@@ -101,7 +101,7 @@ class SeedNamesTest {
                         .plug("eth0", half == 1 ? "one" : "two", "10.2." + half + "." + (i % 2 + 1) + "/24")
                         .gateway("10.2." + half + ".254")
                         .file("resolv.conf", PODS + "10.2." + half + ".254\n")
-                        .agent("-retry-join=orders-gossip", "-config-file=" + forgetful);
+                        .agent("-retry-join=orders-gossip", "-bootstrap=always", "-config-file=" + forgetful);
             }
             awaitMembers(agents, 4);
 
@@ -141,7 +141,12 @@ class SeedNamesTest {
     /** Unlike {@link Host#agent}, this does not wait for the agent to answer. */
     private static ProcessOnHost startWaiting(Host host, String address, String seed) throws IOException {
         return host.start(AgentProcess.hearsay(
-                "agent", "-stop-with-parent", "-bind=" + address, "-bootstrap=majority", "-retry-join=" + seed));
+                "agent",
+                "-stop-with-parent",
+                "-encrypt=" + Network.KEY,
+                "-bind=" + address,
+                "-bootstrap=majority",
+                "-retry-join=" + seed));
     }
 
     /** Waits until each knows exactly so many, the failed ones included. */

@@ -23,7 +23,8 @@ final class SerfOnHost {
             System.err.println("SKIPPED: a test beside a real Serf agent, because there is no 'serf' in the path");
             Assumptions.abort("no serf: " + e.getMessage());
         }
-        this.process = host.start(List.of("serf", "agent", "-node=" + host.name(), "-log-level=debug"));
+        this.process = host.start(
+                List.of("serf", "agent", "-node=" + host.name(), "-log-level=debug", "-encrypt=" + Network.KEY));
         process.awaitLog("Log data will now stream in");
     }
 

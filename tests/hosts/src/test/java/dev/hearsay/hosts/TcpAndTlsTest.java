@@ -212,6 +212,7 @@ class TcpAndTlsTest {
                 "-config-file=" + config,
                 "-http-access-file=" + access,
                 "-http-token=a" + SECRET,
+                "-rpc-auth=sesame",
                 "-tls-cert=" + tls + "/tls.crt",
                 "-tls-key=" + tls + "/tls.key",
                 "-tls-ca=" + tls + "/ca.crt",

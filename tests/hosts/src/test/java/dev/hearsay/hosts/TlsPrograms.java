@@ -50,8 +50,11 @@ final class TlsPrograms {
     }
 
     private static void hold(String address) throws IOException {
-        Cluster node =
-                Hearsay.builder().bind(address).transport(TransportMode.TCP).start();
+        Cluster node = Hearsay.builder()
+                .encrypt(Network.KEY)
+                .bind(address)
+                .transport(TransportMode.TCP)
+                .start();
         Await.until(
                 "it joins",
                 Network.BOUND,

@@ -26,23 +26,24 @@ final class Direction {
             entry("library/api", Set.of("library/wire")),
             entry("library/node", Set.of("library/api")),
             entry("library/net", Set.of("library/node")),
-            entry("library/gossipsub", Set.of("library/node")),
-            entry("library/learning", Set.of("library/api")),
+            entry("extras/gossipsub", Set.of("library/node")),
+            entry("extras/learning", Set.of("library/api")),
             entry("integrations/cache", Set.of("library/node")),
             entry("integrations/spring-boot-starter", Set.of("library/net")),
             entry("simulator/sim", Set.of("library/node")),
-            entry("simulator/gossipsub", Set.of("simulator/sim", "library/gossipsub")),
+            entry("extras/gossipsub-sim", Set.of("simulator/sim", "extras/gossipsub")),
             entry("simulator/epidemic", Set.of("library/core")),
-            entry("simulator/lab", Set.of("simulator/gossipsub", "simulator/epidemic")),
-            entry("simulator/experiment", Set.of("simulator/gossipsub", "simulator/epidemic", "integrations/cache")),
+            entry("simulator/lab", Set.of("extras/gossipsub-sim", "simulator/epidemic")),
+            entry("simulator/experiment", Set.of("extras/gossipsub-sim", "simulator/epidemic", "integrations/cache")),
             entry("simulator/spark", Set.of("simulator/experiment")),
             entry("agent/web", Set.of()),
-            entry("agent/server", Set.of("library/net", "library/learning", "agent/web")),
-            entry("agent/cli", Set.of("agent/server", "simulator/experiment")));
+            entry("agent/server", Set.of("library/net", "extras/learning", "agent/web")),
+            entry("agent/assistants", Set.of("agent/server")),
+            entry("agent/cli", Set.of("agent/assistants", "simulator/experiment")));
 
     /** Examples stand on what is published. */
     private static final Set<String> BELOW_EXAMPLES =
-            Set.of("integrations/spring-boot-starter", "simulator/gossipsub", "library/learning");
+            Set.of("integrations/spring-boot-starter", "extras/gossipsub-sim", "extras/learning");
 
     /**
      * The components of the core, each allowed to use those before it. They share the vocabulary in {@code dev.hearsay.core};

@@ -19,8 +19,8 @@ final class Links {
     private static final Pattern RELATIVE_LINK = Pattern.compile("\\]\\(([^):\\s]+)\\)");
 
     /** The look-behind leaves out URLs, which name pages of other projects. */
-    private static final Pattern PAGE =
-            Pattern.compile("(?<![\\w/])(docs|library|integrations|simulator|agent|tests)/[\\w/-]+\\.md(#[\\w-]+)?");
+    private static final Pattern PAGE = Pattern.compile(
+            "(?<![\\w/])(docs|library|integrations|simulator|extras|agent|tests)/[\\w/-]+\\.md(#[\\w-]+)?");
 
     private final Path root;
     private final Map<Path, Set<String>> anchors = new HashMap<>();

@@ -1,7 +1,6 @@
 package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
@@ -33,7 +32,7 @@ class ManualRulesTest {
         // LinksTest names missing pages on purpose, and the stored files of earlier releases never change.
         none(FILES.stream()
                 .filter(file -> !file.name().equals("LinksTest.java"))
-                .filter(file -> !file.path().matches(".*/compatibility/[^/]+/stored/.*"))
+                .filter(file -> !file.path().startsWith("tests/compatibility/src/test/resources/stored/"))
                 .flatMap(LINKS::deadMentions));
     }
 
@@ -53,22 +52,6 @@ class ManualRulesTest {
                 .filter(note -> note.path().contains("/design/"))
                 .filter(note -> !architecture.contains("](" + note.path() + ")"))
                 .map(note -> "ARCHITECTURE.md does not link " + note.path()));
-    }
-
-    @Test
-    void redirectsLeadFromRemovedPagesToExistingOnes() {
-        REPOSITORY
-                .read("docs/redirects.txt")
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .forEach(line -> {
-                    assertTrue(
-                            line.matches("[\\w/-]+\\.md -> \\S+\\.md(#\\S+)?"),
-                            "write 'old.md -> new.md' instead of: " + line);
-                    String[] move = line.split(" -> ");
-                    none(under("docs/" + move[0]).map(page -> page.path() + " is redirected, but still exists"));
-                    none(LINKS.deadLinks(new TextFile("docs/redirects.txt", "[](" + move[1] + ")")));
-                });
     }
 
     @Test

@@ -76,6 +76,8 @@ class NodeRulesTest {
     @Test
     void packagesFormNoCycle() {
         slices().matching(NODE + ".(*)..").should().beFreeOfCycles().check(classes);
+        // Also among the packages of one capability.
+        slices().matching(NODE + ".(**)").should().beFreeOfCycles().check(classes);
     }
 
     private static boolean mayUse(String from, JavaClass target) {

@@ -18,7 +18,7 @@ class PeerRulesTest {
     private static final Repository repository = Repository.here();
 
     @ParameterizedTest
-    @CsvSource({"library/gossipsub, dev/hearsay/gossipsub/node", "simulator/gossipsub, dev/hearsay/gossipsub/testing"})
+    @CsvSource({"extras/gossipsub, dev/hearsay/gossipsub/node", "extras/gossipsub-sim, dev/hearsay/gossipsub/testing"})
     void noClockThreadChanceOrHashOrderOfItsOwn(String module, String folder) {
         JavaClasses classes =
                 new ClassFileImporter().importPath(repository.root().resolve(module + "/target/classes/" + folder));

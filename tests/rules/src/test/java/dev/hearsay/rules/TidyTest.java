@@ -50,7 +50,7 @@ class TidyTest {
     @Test
     void noClassesOfTheWireOrOfGossipSubInDifferentPackagesNeedEachOther() {
         none(Direction.circles(classes("library/wire")));
-        none(Direction.circles(classes("library/gossipsub")));
+        none(Direction.circles(classes("extras/gossipsub")));
     }
 
     @Test
@@ -69,7 +69,7 @@ class TidyTest {
     void theGossipSubRouterAndItsSimulatorFollowTheCoresRules() {
         DescribedPredicate<JavaClass> machine =
                 JavaClass.Predicates.resideInAnyPackage("dev.hearsay.gossipsub.router", "dev.hearsay.gossipsub.sim");
-        for (String module : List.of("library/gossipsub", "simulator/gossipsub")) {
+        for (String module : List.of("extras/gossipsub", "extras/gossipsub-sim")) {
             none(BannedApis.check(classes(module).that(machine)));
             none(HashOrder.check(repository.java(module, "main").stream()
                     .filter(file -> file.path().matches(".*/gossipsub/(router|sim)/.*"))

@@ -6,7 +6,6 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.spring.HearsayAutoConfiguration;
-import dev.hearsay.spring.HearsayCustomizer;
 import java.time.Duration;
 import org.awaitility.core.ThrowingRunnable;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -27,7 +26,6 @@ final class Fixtures {
     static ApplicationContextRunner runner() {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(HearsayAutoConfiguration.class))
-                .withBean("noLeave", HearsayCustomizer.class, () -> builder -> builder.leaveOnClose(Duration.ZERO))
                 .withPropertyValues(
                         "hearsay.name=app", "hearsay.bind=127.0.0.1:0", "hearsay.seeds=", "hearsay.drain=0");
     }

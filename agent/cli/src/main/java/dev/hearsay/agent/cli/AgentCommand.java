@@ -2,6 +2,7 @@ package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.Agent;
 import dev.hearsay.agent.ReloadSignal;
+import dev.hearsay.agent.assistants.AssistantRoutes;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.command.CliCommand;
 import dev.hearsay.agent.config.AgentSettings;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Unmatched;
             "Examples:",
             "  hearsay agent",
             "  hearsay agent -node=web-1 -bind=10.0.0.5 -tag role=web -encrypt=KEY -data-dir=data \\",
-            "    -bootstrap=majority -retry-join=10.0.0.1 -retry-join=10.0.0.2 -retry-join=10.0.0.3",
+            "    -retry-join=10.0.0.1 -retry-join=10.0.0.2 -retry-join=10.0.0.3",
             "  hearsay agent -config-dir=/etc/hearsay -event-handler=member-failed=/usr/local/bin/page-me",
             "",
             "Two agents on one machine:",
@@ -76,7 +77,7 @@ final class AgentCommand extends CliCommand {
         Map<Setting, List<String>> flags = flags();
         List<String> files = flags.getOrDefault(Setting.CONFIG, List.of());
         flags.remove(Setting.CONFIG);
-        ConfigSource source = new ConfigSource(files, flags);
+        ConfigSource source = new ConfigSource(files, flags, System.getenv());
         ReloadSignal hangUp = ReloadSignal.listen();
         AgentSettings settings;
         try {
@@ -88,7 +89,8 @@ final class AgentCommand extends CliCommand {
         } catch (ConfigException e) {
             throw new UsageException(e);
         }
-        return Agent.run(settings, source, hangUp, out, err);
+        // A method reference would load the routes' classes at each start.
+        return Agent.run(settings, source, context -> AssistantRoutes.of(context), hangUp, out, err);
     }
 
     /** Returns the values of each flag, in the order in which they were given. */

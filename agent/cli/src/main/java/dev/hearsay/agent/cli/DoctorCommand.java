@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import picocli.CommandLine.Command;
 
 /** {@code hearsay doctor}. */
@@ -73,11 +72,10 @@ final class DoctorCommand extends FormattedCommand {
                 report.unanswered().stream()
                         .map(each -> each.member() + ": " + each.reason())
                         .toList());
-        // An agent of release 0.4 sends none.
-        print("Note: ", Objects.requireNonNullElse(report.notes(), List.of()));
+        print("Note: ", report.notes());
         List<String> versions = new ArrayList<>(groups(report.versions()));
         if (!report.unsupported().isEmpty()) {
-            versions.add("Serf, or Hearsay before 0.4 (not examined): " + names(report.unsupported()));
+            versions.add("Serf or memberlist (not examined): " + names(report.unsupported()));
         }
         section("Versions", versions);
         int problems =

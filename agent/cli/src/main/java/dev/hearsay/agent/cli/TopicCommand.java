@@ -14,7 +14,7 @@ import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMap;
 import dev.hearsay.api.topic.Topic;
-import dev.hearsay.node.text.UnicodeText;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Reader;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -158,11 +159,16 @@ final class TopicCommand extends ValueCommand {
         long count = 0;
         long number = 1;
         try {
-            Reader in = UnicodeText.reader(System.in);
+            Reader in = new BufferedReader(new UnicodeReader(System.in));
             for (byte[] line = readLine(in); line != null; number++, line = readLine(in)) {
                 if (line.length > Topic.MAX_BYTES) {
                     throw new IOException(
                             "line " + number + " of standard input has more than " + Topic.MAX_BYTES + " bytes");
+                }
+                if (new String(line, UTF_8).indexOf('\0') >= 0) {
+                    throw new IOException(
+                            "line " + number + " of standard input has a NUL character, as in UTF-16 without a"
+                                    + " byte-order mark. Send UTF-8, or use -file=- for bytes");
                 }
                 if (line.length > 0) {
                     messages.publish(arg(0), line);

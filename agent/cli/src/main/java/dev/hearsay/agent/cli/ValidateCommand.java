@@ -53,13 +53,12 @@ final class ValidateCommand extends CliCommand {
         if (paths.isEmpty()) {
             throw new UsageException("a file or a folder must be given");
         }
-        ConfigSource source = new ConfigSource(paths, Map.of());
+        ConfigSource source = new ConfigSource(paths, Map.of(), System.getenv());
         try {
             AgentSettings settings = source.read();
             settings.warnings().forEach(err::println);
             if (!new SecuritySettings(settings).invalidTlsEntries().isEmpty()) {
-                throw new ConfigException(
-                        "the TLS peers or the deny file have invalid entries: correct those named above");
+                throw new ConfigException("the TLS peers have invalid entries: correct those named above");
             }
             if (printConfig) {
                 out.println(table(source));

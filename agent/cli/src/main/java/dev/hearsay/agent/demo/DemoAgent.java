@@ -115,8 +115,10 @@ final class DemoAgent {
         }
         // Standard input stays a pipe that only the demo holds: when the demo dies, however it dies, the agent sees its
         // end.
-        process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder agent = new ProcessBuilder(command);
+        // The user's key belongs to another cluster.
+        agent.environment().remove("HEARSAY_ENCRYPT");
+        process = agent.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
     }

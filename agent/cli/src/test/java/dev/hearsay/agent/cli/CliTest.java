@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.FakeCluster;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.cli.args.FlagValues;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.config.Setting;
@@ -49,7 +50,7 @@ class CliTest {
     @BeforeEach
     void start() throws IOException {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        server = RpcServer.start(free, cluster, new LogRing(), "", () -> {});
+        server = RpcServer.start(free, cluster, new LogRing(), Tokens.NONE, () -> {});
         at = "-rpc-addr=" + HostPort.of(server.address());
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.FakeCluster;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.ClusterMember.Status;
@@ -40,7 +41,7 @@ class ClusterCommandsTest {
     @BeforeEach
     void start() throws IOException {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        server = RpcServer.start(free, cluster, new LogRing(), "", () -> {});
+        server = RpcServer.start(free, cluster, new LogRing(), Tokens.NONE, () -> {});
     }
 
     @AfterEach
@@ -172,8 +173,8 @@ class ClusterCommandsTest {
                 ==> Asking all members for installed keys...
                 ==> Keys gathered, listing cluster keys...
 
-                key     [2/3]
-                longer  [3/3]
+                fingerprint:2c70e12b7a0646f9  [2/3]
+                fingerprint:73834addcec75faf  [3/3]
                 """, out.toString(UTF));
     }
 

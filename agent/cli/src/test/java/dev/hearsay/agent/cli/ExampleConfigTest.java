@@ -29,6 +29,7 @@ class ExampleConfigTest {
             Setting.IFACE,
             Setting.MDNS_IFACE,
             Setting.KEYRING_FILE,
+            Setting.TOKEN_FILE,
             Setting.HTTP_TOKEN_FILE,
             Setting.HTTP_ACCESS_FILE,
             Setting.HTTPS_CERT,
@@ -42,12 +43,15 @@ class ExampleConfigTest {
             Setting.TLS_DENY_FILE,
             Setting.TLS_PASSWORD_FILE);
 
+    /** These have no example, because somebody would use it. Their empty lines stop the start. */
+    private static final Set<Setting> SECRETS = Set.of(Setting.ENCRYPT, Setting.RPC_AUTH, Setting.HTTP_TOKEN);
+
     @TempDir
     private Path dir;
 
     static List<Setting> settings() {
         return ExampleConfig.settings()
-                .filter(setting -> !OF_THE_MACHINE.contains(setting))
+                .filter(setting -> !OF_THE_MACHINE.contains(setting) && !SECRETS.contains(setting))
                 .toList();
     }
 
@@ -76,13 +80,14 @@ class ExampleConfigTest {
         used = setting.key().startsWith("mdns.") ? used.replaceFirst("(?m)^#mdns:", "mdns:") : used;
         assertFalse(used.equals(text), "there is a line to use");
         Path card = Files.writeString(dir.resolve("card.json"), "{\"name\": \"a\", \"url\": \"http://a.example\"}");
-        read(used.replace("/etc/hearsay/agent-card.json", card.toString()));
+        String key = setting == Setting.ENCRYPT ? "" : "encrypt_key: AAAAAAAAAAAAAAAAAAAAAA==\n";
+        read(used.replace("/etc/hearsay/agent-card.json", card.toString()) + key);
     }
 
     @Test
     void whatIsInForceStandsWithoutASign() throws Exception {
         String text = new ExampleConfig(Map.of("bind", "127.0.0.1", "state_file", "/var/lib/x")).text();
-        assertTrue(text.contains("Default: 0.0.0.0:7946.\nbind: 127.0.0.1\n"), text);
+        assertTrue(text.contains("Default: :7946.\nbind: 127.0.0.1\n"), text);
         Path file = Files.writeString(dir.resolve("agent.yaml"), text);
         AgentSettings settings = new ConfigSource(List.of(file.toString()), Map.of()).read();
         assertEquals("127.0.0.1", settings.address(Setting.BIND).host());

@@ -78,6 +78,13 @@ class MessageCommandsTest {
     }
 
     @Test
+    void linesInUtf16WithoutAByteOrderMarkAreRefused() {
+        assertSays(
+                "line 1 of standard input has a NUL character",
+                piped("tea\r\n".getBytes(StandardCharsets.UTF_16LE), "topic", "publish", "lines", "-lines"));
+    }
+
+    @Test
     void everyMemberEchoesUpToTheLimit() {
         assertEquals("hello\n", a.type("request", "b", "hearsay.echo", "hello"));
         assertEquals(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.InsideAgent;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.cli.output.StandardOutput;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogLine;
@@ -63,7 +64,7 @@ class OutputTest {
             ring.add(new LogLine(LogLevel.INFO, "2026/01/31 03:52:52 [INFO] agent: line " + i));
         }
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (RpcServer server = RpcServer.start(free, FakeCluster.captured(), ring, "", () -> {})) {
+        try (RpcServer server = RpcServer.start(free, FakeCluster.captured(), ring, Tokens.NONE, () -> {})) {
             Head head = new Head();
             assertEquals(1, run(head, "monitor", "-rpc-addr=" + HostPort.of(server.address())));
             assertEquals("2026/01/31 03:52:52 [INFO] agent: line 0\n", head.seen.toString(StandardCharsets.UTF_8));

@@ -38,7 +38,7 @@ class PartitionsCommandTest {
                 .name("b")
                 .bind("127.0.0.1", 0)
                 .tag("cores", "3")
-                .leaveOnClose(Duration.ZERO)
+                .drain(Duration.ZERO)
                 .start()) {
             agent.type("join", "127.0.0.1:" + application.self().address().getPort());
             Await.until("b knows a", () -> application.members().size() == 2);

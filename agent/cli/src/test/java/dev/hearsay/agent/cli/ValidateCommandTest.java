@@ -67,6 +67,7 @@ class ValidateCommandTest {
                 tls_peers: [a.test]
                 tls_deny_file: %2$s
                 http_access_file: %3$s
+                rpc_auth: sesame
                 tls: {defaults: {verify_incoming: true}}
                 """.formatted(
                                 issued, write("deny", "b.test"), write("access", "web read prefix=a,b/ " + KEY)))
@@ -79,6 +80,21 @@ class ValidateCommandTest {
         TestCa.trusting(issued, new TestCa(folder));
         assertEquals(1, run("validate", config));
         assertTrue(err.toString(StandardCharsets.UTF_8).contains("is not trusted by"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 20", "'datacenter: eu-west-1', 33", "'voters: [a]', 34"})
+    void tagsFileThatIsTooLongIsNamedAndKept(String setting, int excess) throws IOException {
+        String longestOf090 = "{\"note\":\"" + "x".repeat(497) + "\"}";
+        Path tags = write("tags", longestOf090);
+        Path config = write("a.yaml", "tags_file: " + tags + "\n" + setting);
+        for (List<String> command : List.of(
+                List.of("validate", config.toString()), List.of("agent", "-print-config", "-config-file=" + config))) {
+            assertEquals(1, run(command.toArray(String[]::new)));
+            String said = err.toString(StandardCharsets.UTF_8);
+            assertTrue(said.contains(tags + ": the tags take 507 bytes") && said.contains("by " + excess + "."), said);
+        }
+        assertEquals(longestOf090, Files.readString(tags));
     }
 
     @Test
@@ -162,6 +178,7 @@ class ValidateCommandTest {
                 retry_interval: 10ms
                 enable_compression: on
                 profile: wan
+                http_token: hunter2-hunter2-hunter2
                 """.formatted(KEY));
         assertEquals(
                 0,

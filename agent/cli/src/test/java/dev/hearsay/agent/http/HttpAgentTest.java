@@ -89,7 +89,7 @@ class HttpAgentTest {
         String said = fails("-http-addr=0.0.0.0:7474");
         assertTrue(
                 said.contains("invalid value '0.0.0.0:7474' for -http-addr: an address that others can reach needs a "
-                        + "token: set -http-token-file or -http-token"),
+                        + "token: set -token-file"),
                 said);
         Path file = Files.writeString(folder.resolve("token"), "too short\n");
         said = fails("-http-token-file=" + file);
@@ -112,7 +112,8 @@ class HttpAgentTest {
     @Test
     void theTokenOfAFileCountsAndASignalReadsItAgain() throws Exception {
         Path file = Files.writeString(folder.resolve("token"), "first-token-of-this-test\n");
-        try (AgentProcess agent = start("a", 4, "-http-token-file=" + file)) {
+        try (AgentProcess agent = AgentProcess.startHearsayGuarded(
+                "a", NET + 4, "sesame", "-http-addr=" + NET + 4, "-http-token-file=" + file)) {
             assertEquals(401, get(4, "/v1/health").statusCode());
             assertEquals(200, get(4, "/v1/health", "first-token-of-this-test").statusCode());
             Files.writeString(file, "second-token-of-this-test");

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.InsideAgent;
+import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.api.Codec;
@@ -248,7 +250,12 @@ class StateRpcTest {
     @Test
     void withATokenItIsNeededHereToo() throws Exception {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (RpcServer guarded = RpcServer.start(free, agent.cluster(), new LogRing(), "sekret", () -> {});
+        try (RpcServer guarded = RpcServer.start(
+                        free,
+                        agent.cluster(),
+                        new LogRing(),
+                        new Tokens(() -> "", () -> "sekret", HttpSecurity.NONE),
+                        () -> {});
                 RpcClient client = RpcClient.connect(guarded.address(), "")) {
             RpcException refused =
                     assertThrows(RpcException.class, () -> client.state().count("c", 1));

@@ -6,9 +6,9 @@ import dev.hearsay.agent.state.TokenFile;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.text.UnicodeText;
 import dev.hearsay.wire.Sha256;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -59,8 +59,8 @@ public final class AccessFile {
             }
         } catch (NoSuchFileException e) {
             file.mistakes.add(path + ": there is no such file");
-        } catch (CharacterCodingException e) {
-            file.mistakes.add(path + ": it is neither UTF-8 nor UTF-16: save it as UTF-8");
+        } catch (CharConversionException e) {
+            file.mistakes.add(path + ": " + e.getMessage());
         } catch (IOException e) {
             file.mistakes.add(path + ": it cannot be read: " + e.getMessage());
         }

@@ -44,14 +44,15 @@ public final class AuditLog {
 
     /** Logs which service a token registers, because the request's path does not say. */
     public static void recordRegistration(Token token, String service) {
-        LOG.info(
-                "Registering the service '{}'{}",
-                PlainText.line(service),
-                token.name().isEmpty() ? "" : " with the token '" + token.name() + "'");
+        LOG.info("Registering the service '{}'{}", PlainText.line(service), named(token));
+    }
+
+    private static String named(Token token) {
+        return token.name().isEmpty() ? "" : " with the token '" + token.name() + "'";
     }
 
     /** Logs a command over RPC. The subject names what it changes, and must hold no value. */
-    public static void recordRpc(String client, String subject, boolean done) {
-        LOG.info("RPC {} from {}: {}", PlainText.line(subject), client, done ? "done" : "failed");
+    public static void recordRpc(Token token, String client, String subject, boolean done) {
+        LOG.info("RPC {} from {}{}: {}", PlainText.line(subject), client, named(token), done ? "done" : "failed");
     }
 }

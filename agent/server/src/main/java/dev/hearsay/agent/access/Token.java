@@ -14,7 +14,10 @@ public record Token(
         Scope scope,
         @Nullable List<String> services,
         @Nullable List<String> keys) {
-    /** The setting {@code http_token}. */
+    /** The setting {@code rpc_auth}. */
+    public static final Token RPC_AUTH = new Token("rpc_auth", Scope.ADMIN, null, null);
+
+    /** The setting {@code http_token}, or the content of a token file. */
     public static final Token MAIN = new Token("http_token", Scope.ADMIN, null, null);
 
     /** Any client of an address that needs no token. */

@@ -45,7 +45,7 @@ public final class AgentSettings {
     /**
      * Returns these settings with the reloadable values of the others. HTTP keeps its address during a reload. So if the others
      * turn HTTP off or move it to loopback and have no token, the old token stays. It also stays if they replace
-     * it with an access file, which needs a restart.
+     * it with an access file, which needs a restart. Likewise, {@code rpc_auth} stays unless another token for RPC replaces it.
      */
     public AgentSettings reloaded(AgentSettings others) {
         Map<Setting, Object> changed = new EnumMap<>(values);
@@ -57,7 +57,9 @@ public final class AgentSettings {
                                 || others.has(Setting.HTTP_ACCESS_FILE)
                                 || !address(listener).resolved().getAddress().isLoopbackAddress());
         for (Setting setting : Setting.values()) {
-            if (setting.row().reloaded && !(keepsToken && setting == Setting.HTTP_TOKEN)) {
+            boolean kept =
+                    setting == Setting.RPC_AUTH ? !others.guardsRpc() : setting == Setting.HTTP_TOKEN && keepsToken;
+            if (setting.row().reloaded && !kept) {
                 changed.remove(setting);
                 if (others.has(setting)) {
                     changed.put(setting, others.value(setting, Object.class));
@@ -70,7 +72,8 @@ public final class AgentSettings {
     /** Returns the keys of the settings that differ in the others, and that only a restart changes. */
     public List<String> needingRestart(AgentSettings others) {
         return Stream.of(Setting.values())
-                .filter(setting -> !setting.row().reloaded && !setting.key().isEmpty())
+                .filter(setting -> (!setting.row().reloaded || setting == Setting.RPC_AUTH)
+                        && !setting.key().isEmpty())
                 // Keys change at run time, so the caller compares them with the node's.
                 .filter(setting -> setting != Setting.ENCRYPT)
                 .filter(setting -> setting.kind() != Kind.DEFINITIONS
@@ -79,13 +82,17 @@ public final class AgentSettings {
                 .toList();
     }
 
-    /** Returns whether other machines can send commands without a secret. */
-    public boolean isRpcOpen() {
-        return !has(Setting.RPC_AUTH)
-                && !address(Setting.RPC_ADDR).resolved().getAddress().isLoopbackAddress();
+    /** Returns whether a setting names a token for RPC. */
+    boolean guardsRpc() {
+        return has(Setting.RPC_AUTH) || has(Setting.TOKEN_FILE);
     }
 
-    /** Returns the addresses in use that {@link Setting#HTTP_TOKEN} protects. */
+    /** Returns whether the key is given as {@code none}. */
+    public boolean declinesKey() {
+        return !isDefault(Setting.ENCRYPT) && !has(Setting.ENCRYPT);
+    }
+
+    /** Returns the addresses of HTTP that are in use and that tokens protect. */
     List<Setting> httpListeners() {
         return Stream.of(Setting.HTTP_ADDR, Setting.CONSUL_ADDR)
                 .filter(this::has)
@@ -155,6 +162,11 @@ public final class AgentSettings {
     @SuppressWarnings("unchecked") // Its row in the table makes them.
     public <T> List<T> list(Setting setting) {
         return has(setting) ? value(setting, List.class) : List.of();
+    }
+
+    /** Returns the datacenter that keeps other clusters out, or an empty text. */
+    public String announcedDatacenter() {
+        return isDefault(Setting.DATACENTER) || on(Setting.ALLOW_MIXED_DATACENTERS) ? "" : text(Setting.DATACENTER);
     }
 
     @SuppressWarnings("unchecked")

@@ -11,8 +11,8 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.text.NearestWord;
 import dev.hearsay.node.text.UnicodeText;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -81,8 +81,8 @@ final class ConfigFile {
             return List.of();
         } catch (NoSuchFileException e) {
             cause = "there is no such file";
-        } catch (CharacterCodingException e) {
-            cause = "it is neither UTF-8 nor UTF-16: save it as UTF-8";
+        } catch (CharConversionException e) {
+            cause = e.getMessage();
         } catch (IOException e) {
             cause = "it cannot be read: " + e.getMessage();
         }
@@ -257,6 +257,9 @@ final class ConfigFile {
 
     private void readValue(Setting setting, JsonToken token, int line) throws IOException, ConfigException {
         if (token == JsonToken.VALUE_NULL) {
+            if (setting.row().protects) {
+                added.add(new RawValue(setting, key, place(line), List.of(""), Map.of(), null));
+            }
             return;
         }
         boolean fits = switch (setting.kind()) {
@@ -346,7 +349,7 @@ final class ConfigFile {
     private static boolean saysNothing(RawValue value) {
         boolean zeroCounts = value.setting().row().zeroCounts;
         return switch (value.setting().kind()) {
-            case TEXT -> value.text().isEmpty();
+            case TEXT -> value.text().isEmpty() && !value.setting().row().protects;
             case TIME -> value.text().isEmpty() || (!zeroCounts && Durations.isZero(value.text()));
             case NUMBER -> !zeroCounts && value.text().equals("0");
             case SWITCH, DEFINITIONS -> false;

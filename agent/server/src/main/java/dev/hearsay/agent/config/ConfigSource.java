@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * The files and flags that an agent's settings come from. A reload reads them again.
  *
- * <p>Later sources win: the defaults, the environment if a flag asks for it, the files in the order given, the flags. A directory
+ * <p>Later sources win: the defaults, the environment, the files in the order given, the flags. A directory
  * stands for its files that have a {@link Format}, sorted by name. Its other files cause a warning.
  */
 public final class ConfigSource {
@@ -28,16 +28,17 @@ public final class ConfigSource {
     private final Map<String, String> environment;
 
     /**
-     * Takes the paths and flags of a command line.
+     * Takes paths and flags, and reads no environment variable.
      *
      * @param paths files and directories
      * @param flags each flag's values in order; "true" or "false" for a switch
      */
     public ConfigSource(List<String> paths, Map<Setting, List<String>> flags) {
-        this(paths, flags, System.getenv());
+        this(paths, flags, Map.of());
     }
 
-    ConfigSource(List<String> paths, Map<Setting, List<String>> flags, Map<String, String> environment) {
+    /** Also takes the key from these variables, and their other settings if {@link Setting#ENVIRONMENT} asks for them. */
+    public ConfigSource(List<String> paths, Map<Setting, List<String>> flags, Map<String, String> environment) {
         this.environment = environment;
         this.paths = List.copyOf(paths);
         this.flags = flags.isEmpty() ? Map.of() : new EnumMap<>(flags);
@@ -76,13 +77,7 @@ public final class ConfigSource {
     private SettingsBuilder collect() throws ConfigException {
         Mistakes mistakes = new Mistakes();
         SettingsBuilder settings = new SettingsBuilder(mistakes);
-        for (RawValue variable : variables()) {
-            if (variable.text().isEmpty()) {
-                mistakes.add(variable.invalid("it is empty: give it a value, or remove it"));
-            } else {
-                settings.take(variable);
-            }
-        }
+        variables().forEach(settings::take);
         ConsulAddresses addresses = new ConsulAddresses(mistakes);
         List<Path> skipped = new ArrayList<>();
         for (String path : paths) {
@@ -109,11 +104,11 @@ public final class ConfigSource {
 
     private List<RawValue> variables() {
         List<String> wanted = flags.get(Setting.ENVIRONMENT);
-        if (wanted == null || !RawValue.flag(Setting.ENVIRONMENT, wanted).on()) {
-            return List.of();
-        }
+        boolean all =
+                wanted != null && RawValue.flag(Setting.ENVIRONMENT, wanted).on();
         return EnvironmentVariable.in(environment).stream()
                 .map(RawValue::variable)
+                .filter(variable -> all || variable.setting() == Setting.ENCRYPT)
                 .toList();
     }
 

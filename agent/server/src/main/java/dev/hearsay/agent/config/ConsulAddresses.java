@@ -93,12 +93,11 @@ final class ConsulAddresses {
         } else if (client && port != null && port.text().startsWith("-")) {
             settings.take(port.as(setting, "off"));
         } else {
-            String name =
-                    host == null ? (client ? "127.0.0.1" : "0.0.0.0") : host.parse(host.text(), ConsulAddresses::host);
+            String name = host == null ? (client ? "127.0.0.1" : "") : host.parse(host.text(), ConsulAddresses::host);
             if (setting == Setting.CONSUL_ADDR && List.of("0.0.0.0", "::").contains(name) && !hasToken(settings)) {
                 mistakes.warn(
                         origin.origin()
-                                + ": Consul's API listens on 127.0.0.1 only, because other addresses need a token. Set http_token_file");
+                                + ": Consul's API listens on 127.0.0.1 only, because other addresses need a token. Set token_file");
                 name = "127.0.0.1";
             }
             settings.take(origin.as(setting, port == null ? name : new HostPort(name, port(port)).toString()));
@@ -108,6 +107,7 @@ final class ConsulAddresses {
     private static boolean hasToken(SettingsBuilder settings) {
         return settings.last(Setting.HTTP_TOKEN) != null
                 || settings.last(Setting.HTTP_TOKEN_FILE) != null
+                || settings.last(Setting.TOKEN_FILE) != null
                 || settings.last(Setting.HTTP_ACCESS_FILE) != null;
     }
 

@@ -77,10 +77,7 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
                 check_output_max_size check_update_interval default_query_time max_query_time advertise_reconnect_timeout
                 advertise_addr_ipv4 advertise_addr_ipv6 tagged_addresses locality license_path reporting""");
 
-        add(
-                Use.REFUSED,
-                "Hearsay has no ACLs: protect the API with http_token_file, and the cluster with encrypt",
-                """
+        add(Use.REFUSED, "Hearsay has no ACLs: protect the API with token_file, and the cluster with encrypt", """
                 acl acl_datacenter acl_default_policy acl_down_policy acl_token acl_agent_token acl_master_token acl_ttl""");
         add(
                 Use.REFUSED,

@@ -4,17 +4,22 @@ import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A setting with the value that an agent uses, and its origin.
  *
  * @param name its key, followed by the tag's name for a tag; its flag if it has no key
- * @param value as a user would write it; hidden for a secret
+ * @param value as a user would write it; hidden for a secret, and for the arguments of a command
  * @param from the file and line, the flag, or {@code default}
  */
 public record EffectiveSetting(String name, String value, String from) {
     private static final String HIDDEN = "(hidden)";
+
+    /** A first word that is only a path. An assignment such as {@code TOKEN=x}, or anything in quotes, is not shown. */
+    private static final Pattern PROGRAM = Pattern.compile("[\\p{L}\\d_./~+-]++(?=\\s|$)");
 
     /**
      * Lists the settings that have a value, in the order of {@link Setting}, with one row for each element of a list.
@@ -34,11 +39,27 @@ public record EffectiveSetting(String name, String value, String from) {
                     settings.tags().forEach((name, value) -> add("tags." + name, value, tagFrom(name)));
                 } else if (setting.kind() == Kind.LIST || setting.kind() == Kind.DEFINITIONS) {
                     sources.written(setting)
-                            .forEach(given -> given.texts().forEach(text -> add(name(setting), text, given)));
+                            .forEach(given ->
+                                    given.texts().forEach(text -> add(name(setting), shown(setting, text), given)));
                 } else if (setting != Setting.ROLE) {
                     addOne(setting);
                 }
             }
+        }
+
+        private static String shown(Setting setting, String text) {
+            boolean command =
+                    setting == Setting.EVENT_HANDLER || (setting == Setting.RETRY_JOIN && SeedCommand.matches(text));
+            if (!command) {
+                return text;
+            }
+            int start = text.indexOf('=') + 1;
+            String line = text.substring(start).strip();
+            Matcher program = PROGRAM.matcher(line);
+            String rest = !program.lookingAt()
+                    ? HIDDEN
+                    : program.end() == line.length() ? line : program.group() + " " + HIDDEN;
+            return text.substring(0, start) + rest;
         }
 
         private void addOne(Setting setting) {

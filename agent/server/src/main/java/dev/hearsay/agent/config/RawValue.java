@@ -67,6 +67,10 @@ record RawValue(
         return where.isEmpty();
     }
 
+    boolean byVariable() {
+        return byFlag() && !name.startsWith("-");
+    }
+
     /** Names it for a message about two settings: {@code -encrypt}, or {@code encrypt_key (agent.json, line 3)}. */
     String origin() {
         return byFlag() ? name : name + " (" + where + ")";
@@ -112,9 +116,8 @@ record RawValue(
 
     /** Returns the addresses, and then the {@linkplain SeedCommand commands}. Only a flag or a file may have those. */
     List<String> addressesAndCommands(int defaultPort) throws ConfigException {
-        boolean variable = byFlag() && !name.startsWith("-");
         List<String> commands = texts.stream()
-                .filter(text -> !variable && SeedCommand.matches(text))
+                .filter(text -> !byVariable() && SeedCommand.matches(text))
                 .toList();
         try {
             commands.forEach(SeedCommand::words);

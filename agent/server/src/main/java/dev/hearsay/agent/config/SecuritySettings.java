@@ -8,6 +8,7 @@ import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.net.host.HostName;
 import dev.hearsay.net.tls.Credentials;
 import dev.hearsay.net.tls.Sources;
+import dev.hearsay.node.file.FileErrors;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes TLS, HTTPS and named tokens of an agent's settings. An incomplete set is an error, and never means plain text. */
 public record SecuritySettings(AgentSettings settings) {
     /**
-     * Reads the TLS files, and describes each invalid entry of the TLS peers and the deny file. An agent starts despite them.
+     * Reads the TLS files, and describes each invalid entry of the TLS peers. An agent starts despite them.
      *
      * @throws ConfigException if an agent could not start with these files
      */
@@ -133,7 +134,7 @@ public record SecuritySettings(AgentSettings settings) {
                     .orElse("");
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "cannot use " + file + ": it is missing, unreadable, or neither UTF-8 nor UTF-16", e);
+                    "cannot use " + file + ": " + FileErrors.reason(e, "there is no such file"), e);
         }
     }
 

@@ -20,6 +20,7 @@ import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.net.Confinement;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
@@ -47,8 +48,12 @@ public enum Setting {
     NODE(text("node_name", "")
             .flag("-node", "NAME", "Name of this member, unique in the cluster. Default: the name of this host.")
             .example("web-1")),
-    BIND(address("bind", "0.0.0.0:7946", 7946)
-            .flag("-bind", "HOST[:PORT]", "Where to listen, UDP and TCP. IPv6: [::1]:7946.")),
+    BIND(
+            address("bind", ":7946", 7946)
+                    .flag(
+                            "-bind",
+                            "HOST[:PORT]",
+                            "Where to listen, UDP and TCP. IPv6: [::1]:7946. Without a host: all interfaces with -encrypt or TLS, else loopback.")),
     IFACE(text("interface", "")
             .flag(
                     "-iface",
@@ -61,11 +66,12 @@ public enum Setting {
                     "HOST[:PORT]",
                     "Where others reach this member, if not where it listens: an address, or a name looked up once.")
             .example("192.0.2.10:7946")),
-    ENVIRONMENT(onOff("", false)
-            .flag(
-                    "-environment",
-                    "Reads HEARSAY_NAME, HEARSAY_ADVERTISE, HEARSAY_SEEDS, HEARSAY_BOOTSTRAP, HEARSAY_VOTERS, "
-                            + "HEARSAY_LABEL, HEARSAY_ENCRYPT and HEARSAY_TAGS_KEY. Files and flags override them.")),
+    ENVIRONMENT(
+            onOff("", false)
+                    .flag(
+                            "-environment",
+                            "Reads HEARSAY_NAME, HEARSAY_ADVERTISE, HEARSAY_SEEDS, HEARSAY_BOOTSTRAP, HEARSAY_VOTERS, "
+                                    + "HEARSAY_LABEL and HEARSAY_TAGS_KEY. Files and flags override them. HEARSAY_ENCRYPT is always read.")),
     CONFIG(list("", RawValue::texts)
             .alias("-config-dir")
             .flag(
@@ -93,19 +99,18 @@ public enum Setting {
             .flag("-retry-interval", "TIME", "How long to wait between attempts of -retry-join; at least 1s.")),
     RETRY_MAX(number("retry_max_attempts", "0", 0, 1_000_000)
             .flag("-retry-max", "N", "Exits with 1 after this many attempts of -retry-join. 0: no limit.")),
-    JOIN_WAIT(
-            time("join_wait", "15s")
-                    .zeroCounts()
-                    .rule(time -> time.compareTo(Duration.ofDays(1)) <= 0, "must be at most 24h")
-                    .flag(
-                            "-join-wait",
-                            "TIME",
-                            "How long look-ups fail and the agent is not ready while it finds no running cluster. 0: no wait.")),
+    JOIN_WAIT(time("join_wait", "15s")
+            .zeroCounts()
+            .rule(time -> time.compareTo(Duration.ofDays(1)) <= 0, "must be at most 24h")
+            .flag(
+                    "-join-wait",
+                    "TIME",
+                    "The least time for which the agent looks for a running cluster before it bootstraps a new one.")),
     BOOTSTRAP(
             choice("bootstrap", "auto", "auto|majority|never|always")
                     .flag(
                             "-bootstrap",
-                            "Whether to bootstrap a new cluster if no ready member is found. majority: once most seeds answer.")),
+                            "Whether to bootstrap a new cluster if no ready member is found. auto: once most seeds answer, or if all are on loopback.")),
     VOTERS(list("voters", RawValue::voters)
             .flag("-voters", "NAME,...", "The members that vote on leases, usually three. The same on all members.")
             .example("[web-1, web-2, web-3]")),
@@ -143,11 +148,24 @@ public enum Setting {
             .example("/var/lib/hearsay/tags.json")),
     PROFILE(choice("profile", "lan", "lan|wan|local").flag("-profile", "Timings for the network between the members.")),
     RPC_ADDR(address("rpc_addr", "127.0.0.1:7373", 7373)
-            .flag("-rpc-addr", "HOST:PORT", "Where to listen for commands.")),
+            .flag("-rpc-addr", "HOST:PORT", "Where to listen for commands. Beyond loopback it needs a token.")),
+    TOKEN_FILE(file("token_file")
+            .protects()
+            .reloaded()
+            .flag(
+                    "-token-file",
+                    "FILE",
+                    "A file with an admin token of 16 to 1,024 characters, for RPC and HTTP. Default: no token.")
+            .key(
+                    "A file with an admin token of 16 to 1,024 characters, for RPC and HTTP. Without any token, every local user controls the agent.")
+            .example("/etc/hearsay/token")),
     RPC_AUTH(text("rpc_auth", "")
             .secret()
-            .flag("-rpc-auth", "TOKEN", "The token that commands must present. Default: none.")
-            .key("A secret that commands must present. Without one, any local user can send them.")),
+            .reloaded()
+            .flag(
+                    "-rpc-auth",
+                    "TOKEN",
+                    "An admin token for commands, as in Serf. HTTP then needs a token too, or must be off.")),
     HTTP_ADDR(address("http_addr", "127.0.0.1:7474", 7474)
             .orOff()
             .flag(
@@ -158,31 +176,33 @@ public enum Setting {
             .as(TokenFile::checked)
             .secret()
             .reloaded()
-            .flag("-http-token", "TOKEN", "The token that HTTP requests must present. Default: none.")
-            .key("A secret of 16 to 1,024 characters that HTTP requests must present.")),
+            .flag("-http-token", "TOKEN", "An admin token of 16 to 1,024 characters for HTTP. Needs -rpc-auth.")),
     HTTP_TOKEN_FILE(file("http_token_file")
+            .protects()
             .reloaded()
             .flag(
                     "-http-token-file",
                     "FILE",
-                    "A file with that token, which keeps it out of the process list. HUP reads it again.")
-            .key("A file that holds this secret, instead of http_token. HUP reads it again.")
+                    "A file with that token, which keeps it out of the process list. Needs -rpc-auth.")
             .example("/etc/hearsay/http-token")),
     HTTP_ACCESS_FILE(file("http_access_file")
+            .protects()
             .flag(
                     "-http-access-file",
                     "FILE",
-                    "Named tokens for HTTP, one a line: NAME read|service|admin TOKEN. Read every 5s.")
+                    "Named tokens, one a line: NAME read|service|admin TOKEN. Read every 5s. Needs -token-file or -rpc-auth.")
             .example("/etc/hearsay/access")),
     HTTPS(onOff("https", false)
             .flag("-https", "Answers only HTTPS at -http-addr and -consul-addr, with -https-cert or else -tls-cert.")),
     HTTPS_CERT(file("https_cert")
+            .protects()
             .flag("-https-cert", "FILE", "The certificate for HTTPS, in the forms of -tls-cert. Implies -https.")
             .example("/etc/hearsay/https/tls.crt")),
     HTTPS_KEY(file("https_key")
             .flag("-https-key", "FILE", "The key of -https-cert, in PEM.")
             .example("/etc/hearsay/https/tls.key")),
     HTTPS_CLIENT_CA(file("https_client_ca")
+            .protects()
             .flag(
                     "-https-client-ca",
                     "FILE",
@@ -387,12 +407,18 @@ public enum Setting {
                     "-state-grace",
                     "TIME",
                     "How long a deletion of shared state is remembered beyond reconnect_timeout.")),
-    ENCRYPT(text("encrypt_key", "")
-            .as(text -> Keyring.of(GossipKey.parse(text)))
-            .secret()
-            .flag("-encrypt", "KEY", "Encrypts with this key: 16, 24 or 32 bytes in Base64, as keygen prints.")
-            .key("Encrypts with this key, the same for all members, as 'hearsay keygen' prints it.")),
+    ENCRYPT(
+            text("encrypt_key", "")
+                    .as(text -> Confinement.isNoKey(text) ? null : Keyring.of(GossipKey.parse(text)))
+                    .secret()
+                    .flag(
+                            "-encrypt",
+                            "KEY",
+                            "Encrypts with this key: 16, 24 or 32 bytes in Base64, as keygen prints. none: no key, and open to anyone who reaches the port.")
+                    .key(
+                            "Encrypts with this key, the same for all members, as 'hearsay keygen' prints it. Without a key or TLS, the agent stays on loopback. none opens it to anyone who reaches the port.")),
     KEYRING_FILE(file("keyring_file")
+            .protects()
             .flag(
                     "-keyring-file",
                     "FILE",
@@ -419,6 +445,7 @@ public enum Setting {
                     "tcp needs no UDP; mixed moves a running cluster there. Default: udp, or tcp with -tls-cert.")
             .example("tcp")),
     TLS_CERT(file("tls_cert")
+            .protects()
             .flag(
                     "-tls-cert",
                     "FILE",
@@ -437,9 +464,11 @@ public enum Setting {
                     "The DNS, URI or IP names of the certificates that may join. Required with TLS.")
             .example("['*.orders.shop.svc']")),
     TLS_NAME(text("tls_name", "")
+            .protects()
             .flag("-tls-name", "TEMPLATE", "Binds each member's name to its certificate, as {member}.orders.shop.svc.")
             .example("'{member}.orders.shop.svc'")),
     TLS_DENY_FILE(file("tls_deny_file")
+            .protects()
             .flag("-tls-deny-file", "FILE", "Shuts out the certificates with these names, one a line. Read every 5s.")
             .example("/etc/hearsay/tls/denied")),
     TLS_PASSWORD_FILE(file("tls_password_file")

@@ -31,6 +31,8 @@ final class SettingRow {
     boolean takesNumber;
     /** Whether an error must not repeat the value. */
     boolean secret;
+    /** Whether the agent is less safe without it. An empty value, as from an unset variable, is then a mistake. */
+    boolean protects;
     /** Whether a reload applies it to a running agent. */
     boolean reloaded;
 
@@ -114,7 +116,7 @@ final class SettingRow {
     }
 
     /** Parses the text further. The message of an {@link IllegalArgumentException} is the rule that it breaks. */
-    SettingRow as(Function<String, ?> parser) {
+    SettingRow as(Function<String, ? extends @Nullable Object> parser) {
         reader = value -> value.parse(value.text(), parser);
         return this;
     }
@@ -180,6 +182,11 @@ final class SettingRow {
 
     SettingRow secret() {
         secret = true;
+        return protects();
+    }
+
+    SettingRow protects() {
+        protects = true;
         return this;
     }
 

@@ -3,9 +3,8 @@ package dev.hearsay.agent.config;
 import dev.hearsay.agent.A2aCards;
 import dev.hearsay.agent.service.ConfiguredServices;
 import dev.hearsay.agent.service.ScriptChecks;
-import dev.hearsay.agent.state.KeyringFile;
 import dev.hearsay.agent.state.TagsFile;
-import dev.hearsay.agent.state.TokenFile;
+import dev.hearsay.net.Confinement;
 import dev.hearsay.net.host.AddressChoice;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.LocalAddress;
@@ -62,6 +61,9 @@ final class SettingsBuilder {
     void take(RawValue value) {
         Setting setting = value.setting();
         try {
+            if (setting.row().protects && value.text().isBlank()) {
+                throw value.invalid("it is empty: give it a value, or remove it");
+            }
             put(setting, raised(setting, setting.row().read(value)));
             written.computeIfAbsent(setting, each -> new ArrayList<>()).add(value);
         } catch (ConfigException e) {
@@ -79,7 +81,7 @@ final class SettingsBuilder {
         put(setting, setting.row().read(RawValue.initial(setting).as(setting, text)));
     }
 
-    private void put(Setting setting, @Nullable Object value) {
+    void put(Setting setting, @Nullable Object value) {
         if (value == null || value.equals("")) {
             values.remove(setting);
         } else if (value instanceof List<?> more) {
@@ -114,9 +116,8 @@ final class SettingsBuilder {
         mistakes.check(this::compression, Setting.ENABLE_COMPRESSION, Setting.DISABLE_COMPRESSION);
         mistakes.check(this::bind, Setting.BIND, Setting.IFACE);
         mistakes.check(this::tags, Setting.TAGS, Setting.ROLE, Setting.TAGS_FILE);
-        mistakes.check(this::keys, Setting.ENCRYPT, Setting.KEYRING_FILE);
-        mistakes.check(this::rpc, Setting.RPC_ADDR);
-        mistakes.check(this::http, Setting.HTTP_ADDR, Setting.CONSUL_ADDR, Setting.HTTP_TOKEN, Setting.HTTP_TOKEN_FILE);
+        new KeySettings(this, settings).check(mistakes);
+        new TokenSettings(this, settings).check(mistakes);
         if (settings.has(Setting.DNS_ADDR)) {
             mistakes.check(() -> resolve(Setting.DNS_ADDR), Setting.DNS_ADDR);
         }
@@ -125,6 +126,8 @@ final class SettingsBuilder {
         mistakes.check(this::a2aCard, Setting.A2A_CARD);
         new SecuritySettings(settings).check(mistakes);
         dataDir();
+        mistakes.check(
+                this::confine, Setting.ENCRYPT, Setting.KEYRING_FILE, Setting.TLS_CERT, Setting.BIND, Setting.IFACE);
         mistakes.check(this::servicesFile, Setting.SERVICES_FILE);
         mistakes.refuse();
         Sizes.check(settings);
@@ -150,14 +153,6 @@ final class SettingsBuilder {
 
     private boolean hasFixedKey() {
         return settings.has(Setting.ENCRYPT) && !settings.has(Setting.KEYRING_FILE);
-    }
-
-    private void rpc() throws ConfigException {
-        resolve(Setting.RPC_ADDR);
-        if (settings.isRpcOpen()) {
-            warnings.add("Warning: anyone who reaches RPC at " + settings.address(Setting.RPC_ADDR)
-                    + " can control this agent and read its keys: set rpc_auth, or use a loopback address");
-        }
     }
 
     /**
@@ -204,7 +199,7 @@ final class SettingsBuilder {
             if (hasFixedKey()) {
                 values.putIfAbsent(
                         Setting.ROTATED_KEYS_FILE,
-                        settings.file(Setting.DATA_DIR).resolve("hearsay.keys"));
+                        settings.file(Setting.DATA_DIR).resolve(KeySettings.SAVED));
             }
             if (settings.on(Setting.STATE)) {
                 values.putIfAbsent(
@@ -252,18 +247,45 @@ final class SettingsBuilder {
     }
 
     private void bind() throws ConfigException {
-        HostPort bind = settings.address(Setting.BIND);
-        boolean wildcard = bind.host().isEmpty() || bind.host().equals("0.0.0.0");
-        String host = wildcard ? "0.0.0.0" : bind.host();
         if (settings.has(Setting.IFACE)) {
+            HostPort bind = settings.address(Setting.BIND);
+            String host = bind.host();
+            boolean wildcard = host.isEmpty() || host.equals("0.0.0.0");
             String iface = settings.text(Setting.IFACE);
             List<String> hosts = announceable(iface);
             if (!wildcard && !hosts.contains(host)) {
                 throw invalid(Setting.IFACE, iface, "it has no address " + host + " as -bind says, but " + hosts);
             }
-            host = wildcard ? hosts.get(0) : host;
+            values.put(Setting.BIND, new HostPort(wildcard ? hosts.get(0) : host, bind.port()));
         }
-        values.put(Setting.BIND, new HostPort(host, bind.port()));
+    }
+
+    /** Asks what the node will ask at its start, so that a check of the files finds a refusal, too. Completes the bind address. */
+    private void confine() throws ConfigException {
+        boolean hasKey = settings.has(Setting.ENCRYPT) || settings.has(Setting.KEYRING_FILE);
+        try {
+            Confinement confinement = Confinement.of(hasKey || settings.has(Setting.TLS_CERT), settings.declinesKey());
+            HostPort bind = settings.address(Setting.BIND);
+            String host = confinement.bindHost(namedHost(Setting.BIND), namedHost(Setting.ADVERTISE));
+            values.put(Setting.BIND, new HostPort(host, bind.port()));
+            for (Setting setting : List.of(Setting.JOIN, Setting.RETRY_JOIN)) {
+                List<String> seeds = settings.list(setting);
+                if (seeds.stream().anyMatch(SeedCommand::matches)) {
+                    confinement.refuse("the command in " + origin(setting));
+                }
+                confinement.checkSeeds(seeds, List.of());
+            }
+            if (settings.has(Setting.DISCOVER)) {
+                confinement.refuse(origin(Setting.DISCOVER));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private @Nullable String namedHost(Setting setting) {
+        String host = settings.has(setting) ? settings.address(setting).host() : "";
+        return host.isEmpty() ? null : host;
     }
 
     /** Returns the interface's addresses that can be advertised, the best first; at least one. */
@@ -313,41 +335,6 @@ final class SettingsBuilder {
         values.put(Setting.TAGS, tags);
     }
 
-    private void keys() throws ConfigException {
-        if (settings.has(Setting.KEYRING_FILE)) {
-            if (settings.has(Setting.ENCRYPT)) {
-                throw new ConfigException("Encryption key not allowed while using a keyring: "
-                        + origin(Setting.ENCRYPT) + " and " + origin(Setting.KEYRING_FILE)
-                        + " exclude each other; put the key into the file");
-            }
-            values.put(Setting.ENCRYPT, read(Setting.KEYRING_FILE, file -> new KeyringFile(file).read()));
-        }
-    }
-
-    private void http() throws ConfigException {
-        if (settings.httpListeners().isEmpty()) {
-            values.remove(Setting.HTTP_TOKEN);
-            return;
-        }
-        if (settings.has(Setting.HTTP_TOKEN_FILE)) {
-            if (settings.has(Setting.HTTP_TOKEN)) {
-                throw new ConfigException(
-                        origin(Setting.HTTP_TOKEN) + " and " + origin(Setting.HTTP_TOKEN_FILE) + " exclude each other");
-            }
-            values.put(Setting.HTTP_TOKEN, read(Setting.HTTP_TOKEN_FILE, TokenFile::read));
-        }
-        for (Setting listener : settings.httpListeners()) {
-            if (!resolve(listener).getAddress().isLoopbackAddress()
-                    && !settings.has(Setting.HTTP_TOKEN)
-                    && !settings.has(Setting.HTTP_ACCESS_FILE)) {
-                throw invalid(
-                        listener,
-                        settings.address(listener).toString(),
-                        "an address that others can reach needs a token: set -http-token-file or -http-token");
-            }
-        }
-    }
-
     private void mdns() throws ConfigException {
         if (!settings.has(Setting.DISCOVER)) {
             if (settings.has(Setting.MDNS_IFACE)) {
@@ -366,7 +353,7 @@ final class SettingsBuilder {
         }
     }
 
-    private InetSocketAddress resolve(Setting setting) throws ConfigException {
+    InetSocketAddress resolve(Setting setting) throws ConfigException {
         HostPort address = settings.address(setting);
         try {
             return address.resolved();
@@ -376,7 +363,7 @@ final class SettingsBuilder {
     }
 
     /** Reads the file that the setting names. */
-    private <T> T read(Setting setting, FileReader<T> reader) throws ConfigException {
+    <T> T read(Setting setting, FileReader<T> reader) throws ConfigException {
         Path file = settings.file(setting);
         try {
             return reader.read(file);
@@ -386,7 +373,7 @@ final class SettingsBuilder {
     }
 
     @FunctionalInterface
-    private interface FileReader<T> {
+    interface FileReader<T> {
         T read(Path file) throws IOException;
     }
 
@@ -411,12 +398,12 @@ final class SettingsBuilder {
         return all.isEmpty() ? null : all.get(all.size() - 1);
     }
 
-    private String origin(Setting setting) {
+    String origin(Setting setting) {
         RawValue value = last(setting);
         return value == null ? setting.key() : value.origin();
     }
 
-    private ConfigException invalid(Setting setting, String value, String rule) {
+    ConfigException invalid(Setting setting, String value, String rule) {
         RawValue origin = last(setting);
         return (origin == null ? RawValue.initial(setting) : origin).invalid(value, rule);
     }

@@ -2,11 +2,10 @@ package dev.hearsay.agent.config;
 
 import dev.hearsay.TransportMode;
 import dev.hearsay.agent.service.ConfiguredServices;
-import dev.hearsay.core.Bytes;
+import dev.hearsay.node.feature.Metadata;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.service.ServiceFact;
-import dev.hearsay.wire.Tags;
 
 /** Finds the tags and services that a member would refuse for their size, without starting one. */
 public final class Sizes {
@@ -36,11 +35,18 @@ public final class Sizes {
         }
     }
 
-    /** The member's name and datacenter add records only where there is room. */
     private static void checkTags(AgentSettings settings) {
-        Bytes tags = Tags.encode(settings.tags(), NodeSetup.capabilities(settings.config(), settings.state(), null));
-        Voters voters = Voters.parse(settings.list(Setting.VOTERS)).withGroup(settings.text(Setting.LEASE_GROUP));
-        boolean tcp = new SecuritySettings(settings).transport() != TransportMode.UDP;
-        var unused = NodeSetup.meta("", tags, voters, tcp, "");
+        Metadata metadata = new Metadata(
+                NodeSetup.capabilities(settings.config(), settings.state(), null),
+                Voters.parse(settings.list(Setting.VOTERS)).withGroup(settings.text(Setting.LEASE_GROUP)),
+                new SecuritySettings(settings).transport() != TransportMode.UDP,
+                settings.announcedDatacenter());
+        try {
+            metadata.check(settings.tags());
+        } catch (IllegalArgumentException e) {
+            throw settings.has(Setting.TAGS_FILE)
+                    ? new IllegalArgumentException(settings.file(Setting.TAGS_FILE) + ": " + e.getMessage(), e)
+                    : e;
+        }
     }
 }

@@ -1,6 +1,6 @@
 package dev.hearsay.agent.consul;
 
-import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.service.AgentServices;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * What Consul's interface needs of the agent around the node.
  *
  * @param services takes the changes of services and checks
- * @param token what clients must present at that moment; empty for nothing
+ * @param tokens what clients must present
  * @param ready whether the node has the cluster's data. Until then, whatever depends on that data gets 503
  * @param allowConsistent whether to answer {@code ?consistent} from memory instead of refusing it
  * @param confirm what writes of keys wait for
@@ -20,8 +20,7 @@ import java.util.function.Supplier;
 public record ConsulHost(
         String datacenter,
         AgentServices services,
-        Supplier<String> token,
-        HttpSecurity security,
+        Tokens tokens,
         BooleanSupplier ready,
         boolean allowConsistent,
         Confirm confirm,

@@ -68,7 +68,7 @@ public final class ConsulServer implements AutoCloseable {
                 cluster.services().watchAll(names -> queries.changed(Topic.CATALOG)),
                 events.watch(() -> queries.changed(Topic.EVENTS)),
                 kv.watch(() -> queries.changed(Topic.KV)));
-        listener.accept(new Connections(new AccessRules(at, host.token(), host.security()), routes));
+        listener.accept(new Connections(new AccessRules(at, host.tokens()), routes));
         return new ConsulServer(listener, routes, subscriptions);
     }
 

@@ -1,7 +1,7 @@
 package dev.hearsay.agent.dns;
 
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.node.presence.Doubt;
+import dev.hearsay.node.presence.PossibleSplit;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,11 +17,11 @@ final class MemberIndex {
     private final Map<String, ClusterMember> byName = new HashMap<>();
     private final Set<String> parents = new LinkedHashSet<>();
     private List<ClusterMember> indexed = List.of();
-    private Doubt indexedDoubt = Doubt.NONE;
+    private PossibleSplit indexedDoubt = PossibleSplit.NONE;
 
     /** Indexes the listed members and the unlisted ones in doubt, unless both arguments are those of the last call. */
     @SuppressWarnings("ReferenceEquality") // Comparing the members would cost as much as indexing them.
-    void update(List<ClusterMember> listed, Doubt doubt) {
+    void update(List<ClusterMember> listed, PossibleSplit doubt) {
         if (listed == indexed && doubt == indexedDoubt) {
             return;
         }

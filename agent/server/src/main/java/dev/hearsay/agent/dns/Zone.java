@@ -8,9 +8,9 @@ import dev.hearsay.agent.dns.ResourceRecord.Srv;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.feature.NoDataYet;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.Endpoints;
-import dev.hearsay.node.service.CatalogUnknown;
 import dev.hearsay.node.service.NodeServices;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.handler.codec.dns.DnsResponseCode;
@@ -62,10 +62,10 @@ final class Zone {
     }
 
     Answer answer(String name, DnsRecordType type) {
-        members.update(cluster.members(), cluster.feature(NodePresence.class).doubt());
+        members.update(cluster.members(), cluster.feature(NodePresence.class).possibleSplit());
         try {
             return answer(new Question(name, type, 0));
-        } catch (CatalogUnknown e) {
+        } catch (NoDataYet e) {
             return Answer.error(DnsResponseCode.SERVFAIL);
         }
     }
@@ -105,9 +105,6 @@ final class Zone {
 
     private Answer host(Question question, Subject subject) {
         InetAddress ip = addressOf(subject);
-        if (ip == null && subject.kind() == Naming.Kind.NODE) {
-            cluster.feature(NodeServices.class).requireCatalog();
-        }
         return ip == null
                 ? nothing(subject.kind() == Naming.Kind.NODE && members.hasNamesBelow(subject.name()))
                 : select(question, List.of(new Address(question.name(), ip)));

@@ -18,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ public final class EventHandlers implements AutoCloseable {
 
     private final Cluster cluster;
     private final ConditionList conditions;
+    private final Supplier<String> token;
     private final Coalescer coalescer = new Coalescer();
     private final HandlerFigures figures = new HandlerFigures();
     /** Each handler has at most one task in the pool's queue. */
@@ -54,7 +56,8 @@ public final class EventHandlers implements AutoCloseable {
     private boolean timed;
     private Cluster.@Nullable Subscription subscription;
 
-    private EventHandlers(Cluster cluster, ConditionList conditions) {
+    private EventHandlers(Cluster cluster, ConditionList conditions, Supplier<String> token) {
+        this.token = token;
         this.conditions = conditions;
         this.cluster = cluster;
         pool.allowCoreThreadTimeOut(true);
@@ -64,10 +67,15 @@ public final class EventHandlers implements AutoCloseable {
      * Begins to listen. The first event is the join of this node and of the members that it knows already.
      *
      * @param timeout after which a script is killed
+     * @param token gives the token with which scripts command this agent; empty for none
      */
     public static EventHandlers start(
-            Cluster cluster, ConditionList conditions, List<HandlerSpec> specs, Duration timeout) {
-        EventHandlers handlers = new EventHandlers(cluster, conditions);
+            Cluster cluster,
+            ConditionList conditions,
+            List<HandlerSpec> specs,
+            Duration timeout,
+            Supplier<String> token) {
+        EventHandlers handlers = new EventHandlers(cluster, conditions, token);
         handlers.update(specs, timeout);
         handlers.subscription = ReplayedJoins.listen(cluster, new Cluster.Listener() {
             @Override
@@ -140,7 +148,7 @@ public final class EventHandlers implements AutoCloseable {
 
     private HandlerQueue.Self self() {
         ClusterMember self = cluster.self();
-        return new HandlerQueue.Self(self.name(), self.tags());
+        return new HandlerQueue.Self(self.name(), self.tags(), token.get());
     }
 
     private synchronized void onMember(MemberEvent event) {

@@ -46,8 +46,8 @@ final class HandlerQueue {
 
     private record Run(HandlerEvent event, Runnable onEnd) {}
 
-    /** The node that scripts run for, with its current tags. */
-    record Self(String name, Map<String, String> tags) {}
+    /** The node that scripts run for, with its current tags, and its token or an empty text. */
+    record Self(String name, Map<String, String> tags, String token) {}
 
     HandlerQueue(
             String script,
@@ -193,6 +193,9 @@ final class HandlerQueue {
         environment.put("SERF_SELF_NAME", self.name());
         environment.put("SERF_SELF_ROLE", self.tags().getOrDefault("role", ""));
         self.tags().forEach((key, value) -> environment.put("SERF_TAG_" + variable(key), value));
+        if (!self.token().isEmpty()) {
+            environment.put("SERF_RPC_AUTH", self.token());
+        }
         environment.putAll(event.environment());
         return environment;
     }

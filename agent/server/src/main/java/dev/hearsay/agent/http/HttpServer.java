@@ -123,11 +123,7 @@ public final class HttpServer implements AutoCloseable {
     private synchronized void dispatch() {
         if (!closed) {
             dispatcher = Dispatcher.start(
-                    socket,
-                    limits,
-                    metrics().http(),
-                    new AccessRules(address, agent::token, agent.security()),
-                    table());
+                    socket, limits, metrics().http(), new AccessRules(address, agent.tokens()), table());
         }
     }
 

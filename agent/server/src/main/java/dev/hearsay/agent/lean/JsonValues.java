@@ -100,7 +100,8 @@ public final class JsonValues {
         return bytes.toByteArray();
     }
 
-    private static void write(Object value, JsonGenerator json) throws IOException {
+    /** Writes what is no map, collection, number or boolean as its text. */
+    static void write(@Nullable Object value, JsonGenerator json) throws IOException {
         if (value instanceof Map<?, ?> map) {
             json.writeStartObject();
             for (Map.Entry<?, ?> entry : map.entrySet()) {
@@ -114,8 +115,10 @@ public final class JsonValues {
                 write(item, json);
             }
             json.writeEndArray();
+        } else if (value == null || value == NULL) {
+            json.writeNull();
         } else {
-            json.writeObject(value == NULL ? null : value);
+            json.writeObject(value instanceof Number || value instanceof Boolean ? value : value.toString());
         }
     }
 

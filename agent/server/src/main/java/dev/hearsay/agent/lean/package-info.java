@@ -1,7 +1,6 @@
 /**
- * Stand-ins for three libraries that load too slowly for a short command: picocli, Jackson and msgpack-core's packer.
- * {@code members} took 75 ms of CPU with them, and 199 ms through picocli. Each does only the common case, and everything
- * else uses the library.
+ * What lets a short command start without picocli and Jackson's {@code ObjectMapper}, which load slowly: {@code members}
+ * took 75 ms of CPU this way, and 199 ms through picocli. It covers only the common case, and everything else uses those two.
  */
 @NullMarked
 package dev.hearsay.agent.lean;

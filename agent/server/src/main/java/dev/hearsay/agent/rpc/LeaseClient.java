@@ -22,9 +22,8 @@ public final class LeaseClient {
      * The answer to a poll.
      *
      * @param remaining how long the name stays held, counted from before the poll was sent
-     * @param term zero from an agent of release 0.3, which knows neither terms nor cooldowns
      */
-    public record Poll(State state, long token, Duration remaining, Duration term) {}
+    public record Poll(State state, long token, Duration remaining) {}
 
     public LeaseClient(RpcClient agent) {
         this.agent = agent;
@@ -49,8 +48,7 @@ public final class LeaseClient {
         return new Poll(
                 State.valueOf(body.text("State").toUpperCase(Locale.ROOT)),
                 body.number("Token"),
-                Duration.ofNanos(body.number("Remaining")),
-                Duration.ofNanos(body.number("Term")));
+                Duration.ofNanos(body.number("Remaining")));
     }
 
     /** Has the agent release the name, without waiting for an answer. Another thread may be in {@link #poll}. */

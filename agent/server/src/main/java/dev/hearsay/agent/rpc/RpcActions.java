@@ -87,7 +87,8 @@ final class RpcActions {
             case MODELS_LIST -> done(new RpcModels(cluster).list(body));
             case SERVICES_LIST -> done(new RpcServices(cluster.services()).list(body.text("Name")));
             case SERVICES_WRITE -> done(new RpcServices(cluster.services()).write(body));
-            case INSTALL_KEY, USE_KEY, REMOVE_KEY, LIST_KEYS -> new RpcKeys(cluster.keys()).perform(command, body);
+            case INSTALL_KEY, USE_KEY, REMOVE_KEY, LIST_KEYS ->
+                new RpcKeys(cluster.keys(), !context.tokens().isEmpty()).perform(command, body);
             default -> throw new IllegalArgumentException("not a command of this class: " + command);
         };
     }

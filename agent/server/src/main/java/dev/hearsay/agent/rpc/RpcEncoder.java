@@ -1,6 +1,5 @@
 package dev.hearsay.agent.rpc;
 
-import dev.hearsay.agent.lean.MsgpackOutput;
 import dev.hearsay.core.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,6 +7,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.msgpack.core.MessagePack;
+import org.msgpack.core.MessagePacker;
 
 /**
  * Writes msgpack as Serf's RPC does: the new dialect, byte strings as {@code bin}, the keys of a message in ascending
@@ -19,12 +20,12 @@ final class RpcEncoder {
 
     /** A value that writes itself. A map in between would cost most of the time of a long list. */
     interface Packable {
-        void pack(MsgpackOutput out);
+        void pack(MessagePacker out) throws IOException;
     }
 
     /** Writes a header and its body, if it has one. */
     static void write(OutputStream out, Map<String, ?> header, @Nullable Map<String, ?> body) throws IOException {
-        MsgpackOutput packer = new MsgpackOutput(out);
+        MessagePacker packer = MessagePack.newDefaultPacker(out);
         pack(packer, header);
         if (body != null) {
             pack(packer, body);
@@ -50,13 +51,13 @@ final class RpcEncoder {
         return bytes.length() == 0 ? null : bytes.toArray();
     }
 
-    private static void pack(MsgpackOutput packer, @Nullable Object value) throws IOException {
+    private static void pack(MessagePacker packer, @Nullable Object value) throws IOException {
         if (value == null) {
             packer.packNil();
         } else if (value instanceof String text) {
             packer.packString(text);
         } else if (value instanceof byte[] bytes) {
-            packer.packBinary(bytes);
+            packer.packBinaryHeader(bytes.length).writePayload(bytes);
         } else if (value instanceof Boolean flag) {
             packer.packBoolean(flag);
         } else if (value instanceof Double number) {
@@ -74,7 +75,6 @@ final class RpcEncoder {
             packer.packArrayHeader(items.size());
             for (Object item : items) {
                 pack(packer, item);
-                packer.flushIfFull();
             }
         } else if (value instanceof Map<?, ?> map) {
             packer.packMapHeader(map.size());

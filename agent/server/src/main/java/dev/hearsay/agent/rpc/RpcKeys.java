@@ -5,8 +5,10 @@ import static dev.hearsay.agent.rpc.RpcEncoder.map;
 import dev.hearsay.api.KeyResult;
 import dev.hearsay.api.Keys;
 import dev.hearsay.wire.GossipKey;
+import dev.hearsay.wire.KeyFingerprint;
 import java.util.Base64;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the commands that change the keys of the cluster. Any thread; a call blocks until all have answered. */
@@ -14,8 +16,11 @@ final class RpcKeys {
     private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
     private final Keys keys;
+    private final boolean authenticated;
 
-    RpcKeys(Keys keys) {
+    /** A client that has not authenticated may be any local user, and sees only the fingerprints of keys. */
+    RpcKeys(Keys keys, boolean authenticated) {
+        this.authenticated = authenticated;
         this.keys = keys;
     }
 
@@ -27,7 +32,8 @@ final class RpcKeys {
     RpcActions.Result perform(RpcCommand command, RpcMap body) throws RpcException {
         if (command == RpcCommand.LIST_KEYS) {
             KeyResult result = RpcActions.await(keys.list());
-            Map<String, @Nullable Object> shown = map("Keys", result.keys());
+            Map<String, @Nullable Object> shown =
+                    map("Keys", authenticated ? result.keys() : fingerprints(result.keys()));
             shown.putAll(counts(result));
             return new RpcActions.Result(result.error(), shown);
         }
@@ -40,6 +46,12 @@ final class RpcKeys {
                     default -> throw new IllegalArgumentException("not a command about keys: " + command);
                 });
         return new RpcActions.Result(result.error(), counts(result));
+    }
+
+    private static Map<String, Integer> fingerprints(Map<String, Integer> counts) {
+        Map<String, Integer> hidden = new TreeMap<>();
+        counts.forEach((key, count) -> hidden.put("fingerprint:" + KeyFingerprint.of(key), count));
+        return hidden;
     }
 
     private static Map<String, @Nullable Object> counts(KeyResult result) {

@@ -1,10 +1,10 @@
 package dev.hearsay.agent.rpc;
 
-import dev.hearsay.agent.lean.MsgpackOutput;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.membership.IpText;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.msgpack.core.MessagePacker;
 
 /**
  * A member as the RPC protocol shows it.
@@ -107,49 +108,58 @@ public record RpcMember(
      * Writes the member as Serf does, with keys in its order. {@code Capabilities}, {@code Phi}, {@code Restarting} and
      * {@code Suspect} are ours. They appear only where they apply, and Go's decoder skips keys that it does not know.
      */
-    void write(MsgpackOutput out) {
+    void write(MessagePacker out) throws IOException {
         int ours =
                 (capabilities.isEmpty() ? 0 : 1) + (phi.isPresent() ? 1 : 0) + (restarting ? 1 : 0) + (suspect ? 1 : 0);
         out.packMapHeader(SERF_FIELDS + ours);
-        out.key("Addr").packBinary(ip.getAddress());
-        out.key("DelegateCur").packLong(delegate);
-        out.key("DelegateMax").packLong(delegateMax);
-        out.key("DelegateMin").packLong(delegateMin);
-        out.key("Name").packString(name);
-        out.key("Port").packLong(port);
-        out.key("ProtocolCur").packLong(protocol);
-        out.key("ProtocolMax").packLong(protocolMax);
-        out.key("ProtocolMin").packLong(protocolMin);
-        out.key("Status").packString(status);
+        writeAddress(out);
+        out.packString("DelegateCur").packLong(delegate);
+        out.packString("DelegateMax").packLong(delegateMax);
+        out.packString("DelegateMin").packLong(delegateMin);
+        out.packString("Name").packString(name);
+        out.packString("Port").packLong(port);
+        out.packString("ProtocolCur").packLong(protocol);
+        out.packString("ProtocolMax").packLong(protocolMax);
+        out.packString("ProtocolMin").packLong(protocolMin);
+        out.packString("Status").packString(status);
         if (!capabilities.isEmpty()) {
-            out.key("Capabilities").packArrayHeader(capabilities.size());
-            capabilities.forEach(out::packString);
+            out.packString("Capabilities").packArrayHeader(capabilities.size());
+            for (String capability : capabilities) {
+                out.packString(capability);
+            }
         }
         if (phi.isPresent()) {
-            out.key("Phi").packDouble(phi.getAsDouble());
+            out.packString("Phi").packDouble(phi.getAsDouble());
         }
         if (restarting) {
-            out.key("Restarting").packBoolean(true);
+            out.packString("Restarting").packBoolean(true);
         }
         if (suspect) {
-            out.key("Suspect").packBoolean(true);
+            out.packString("Suspect").packBoolean(true);
         }
         writeTags(out);
     }
 
     /** Writes only what a plain list shows. */
-    void writeBrief(MsgpackOutput out) {
+    void writeBrief(MessagePacker out) throws IOException {
         out.packMapHeader(BRIEF_FIELDS);
-        out.key("Addr").packBinary(ip.getAddress());
-        out.key("Name").packString(name);
-        out.key("Port").packLong(port);
-        out.key("Status").packString(status);
+        writeAddress(out);
+        out.packString("Name").packString(name);
+        out.packString("Port").packLong(port);
+        out.packString("Status").packString(status);
         writeTags(out);
     }
 
-    private void writeTags(MsgpackOutput out) {
-        out.key("Tags").packMapHeader(tags.size());
-        tags.forEach((key, value) -> out.key(key).packString(value));
+    private void writeAddress(MessagePacker out) throws IOException {
+        byte[] address = ip.getAddress();
+        out.packString("Addr").packBinaryHeader(address.length).writePayload(address);
+    }
+
+    private void writeTags(MessagePacker out) throws IOException {
+        out.packString("Tags").packMapHeader(tags.size());
+        for (Map.Entry<String, String> tag : tags.entrySet()) {
+            out.packString(tag.getKey()).packString(tag.getValue());
+        }
     }
 
     /** Returns {@code ip:port} as Serf prints it, with an IPv6 address in brackets. */

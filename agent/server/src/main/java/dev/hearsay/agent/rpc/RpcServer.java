@@ -3,6 +3,7 @@ package dev.hearsay.agent.rpc;
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.NamedCounters;
 import dev.hearsay.agent.VitalThreads;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.text.HostPort;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class RpcServer implements AutoCloseable {
     /** Most clients at a time. */
     public static final int MAX_CLIENTS = 128;
+
+    /** How long a stream or a lock outlasts its token. */
+    private static final int RECHECK_MILLIS = 1000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RpcServer.class);
 
@@ -42,12 +47,20 @@ public final class RpcServer implements AutoCloseable {
      *
      * @param cluster the node they ask and command
      * @param log the lines that {@code monitor} shows
-     * @param authKey the token that clients must present; empty for none
+     * @param tokens what clients must present
+     * @param loopback whether only this machine reaches the server
      * @param host the agent
      * @param figures what is counted
      * @param state the commands about shared state
      */
-    record Context(Cluster cluster, LogRing log, String authKey, Host host, Figures figures, RpcState state) {}
+    record Context(
+            Cluster cluster,
+            LogRing log,
+            Tokens tokens,
+            boolean loopback,
+            Host host,
+            Figures figures,
+            RpcState state) {}
 
     /** What the server needs from the agent. Thread-safe. */
     @FunctionalInterface
@@ -100,11 +113,11 @@ public final class RpcServer implements AutoCloseable {
      * Starts to listen.
      *
      * @param at where; port 0 takes a free one, see {@link #address}
-     * @param authKey the token that clients must present; empty for none
+     * @param tokens what clients must present. Without any, only a loopback address admits anybody
      * @param host the agent
      * @throws IOException if the address cannot be bound
      */
-    public static RpcServer start(InetSocketAddress at, Cluster cluster, LogRing log, String authKey, Host host)
+    public static RpcServer start(InetSocketAddress at, Cluster cluster, LogRing log, Tokens tokens, Host host)
             throws IOException {
         ServerSocket listener = new ServerSocket();
         try {
@@ -116,7 +129,8 @@ public final class RpcServer implements AutoCloseable {
         }
         Figures figures = new Figures();
         RpcState state = new RpcState(cluster, figures);
-        RpcServer server = new RpcServer(listener, new Context(cluster, log, authKey, host, figures, state));
+        RpcServer server = new RpcServer(
+                listener, new Context(cluster, log, tokens, at.getAddress().isLoopbackAddress(), host, figures, state));
         VitalThreads.start("rpc-accept", server::accept);
         return server;
     }
@@ -145,7 +159,11 @@ public final class RpcServer implements AutoCloseable {
     private void accept() {
         while (!listener.isClosed()) {
             try {
+                sessions.forEach(RpcSession::closeIfRevoked);
+                listener.setSoTimeout(sessions.isEmpty() ? 0 : RECHECK_MILLIS);
                 serve(listener.accept());
+            } catch (SocketTimeoutException e) {
+                // It is time to check the clients' tokens again.
             } catch (IOException e) {
                 if (!listener.isClosed()) {
                     LOG.error("Failed to accept client: {}", e.getMessage());

@@ -3,14 +3,14 @@ package dev.hearsay.agent.rpc;
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.agent.access.AuditLog;
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.core.state.StateConfig;
-import dev.hearsay.node.service.CatalogUnknown;
+import dev.hearsay.node.feature.NoDataYet;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +44,12 @@ final class RpcSession {
     private final RpcActions actions;
     private @Nullable RpcLock lock;
     private boolean greeted;
-    private boolean trusted;
+
+    /** The token that the client has presented; empty for none. */
+    private volatile String presented = "";
+
+    /** Whether a command has passed the check of the token. */
+    private volatile boolean admitted;
 
     /** Whether the last request has asked for warnings. Serf's clients get only the fields that they know. */
     private volatile boolean takesWarnings;
@@ -52,7 +57,6 @@ final class RpcSession {
     RpcSession(Socket socket, RpcServer.Context context) {
         this.socket = socket;
         this.context = context;
-        this.trusted = context.authKey().isEmpty();
         this.subscriptions = new RpcSubscriptions(context, this::reply);
         this.actions = new RpcActions(context);
     }
@@ -91,6 +95,22 @@ final class RpcSession {
         }
     }
 
+    /** Ends the connection if what admitted the client no longer does; any thread. */
+    void closeIfRevoked() {
+        if (admitted && token() == null && !socket.isClosed()) {
+            LOG.warn("Closed client {}: it no longer has a valid token", RpcServer.peer(socket));
+            close();
+        }
+    }
+
+    /** Returns what admits the client now; null if nothing does. */
+    private @Nullable Token token() {
+        if (context.tokens().isEmpty()) {
+            return context.loopback() ? Token.NOT_NEEDED : null;
+        }
+        return context.tokens().forRpc(presented);
+    }
+
     /** Carries out one request; returns whether the connection goes on. */
     private boolean serve(RpcMap header, RpcDecoder decoder) throws IOException {
         context.figures().requests.incrementAndGet();
@@ -106,31 +126,34 @@ final class RpcSession {
             reply(seq, "Unsupported command", null);
             return false;
         }
-        int maxBytes = trusted && command == RpcCommand.REQUEST ? RpcMessages.MAX_REQUEST_BYTES : MAX_REQUEST_BYTES;
+        Token token = token();
+        int maxBytes =
+                token != null && command == RpcCommand.REQUEST ? RpcMessages.MAX_REQUEST_BYTES : MAX_REQUEST_BYTES;
         RpcMap body = command.hasRequestBody() ? decoder.next(maxBytes) : new RpcMap(Map.of());
         if (body == null) {
             return false;
         }
-        if (!trusted && command != RpcCommand.HANDSHAKE && command != RpcCommand.AUTH) {
+        if (token == null && command != RpcCommand.HANDSHAKE && command != RpcCommand.AUTH) {
             // No body here, whatever the command: Serf's client expects none after this error, and only after this one.
             reply(seq, "Authentication required", null);
             return true;
         }
+        admitted |= token != null;
         boolean done = false;
         try {
             takesWarnings = header.flag("Warnings");
             JoinCheck.apply(command, body, context.host());
             carryOut(command, seq, body, decoder);
             done = true;
-        } catch (RpcException | CatalogUnknown e) {
+        } catch (RpcException | NoDataYet e) {
             reply(seq, String.valueOf(e.getMessage()), command.errorBody());
         } catch (RuntimeException e) {
             // This is a bug of ours, or the node has stopped. Tell this client; others are not affected.
             LOG.error("command '{}' failed", name, e);
             reply(seq, "The agent failed: " + RpcActions.reason(e), command.errorBody());
         } finally {
-            if (command.isAudited()) {
-                AuditLog.recordRpc(RpcServer.peer(socket), name + subject(body), done);
+            if (token != null && command.isAudited()) {
+                AuditLog.recordRpc(token, RpcServer.peer(socket), name + subject(body), done);
             }
         }
         return true;
@@ -249,12 +272,11 @@ final class RpcSession {
     }
 
     private void authenticate(RpcMap body) throws RpcException {
-        byte[] given = body.bytes("AuthKey");
-        byte[] wanted = context.authKey().getBytes(StandardCharsets.UTF_8);
-        if (!MessageDigest.isEqual(given, wanted)) {
+        String given = new String(body.bytes("AuthKey"), StandardCharsets.UTF_8);
+        if (context.tokens().isEmpty() ? !given.isEmpty() : context.tokens().forRpc(given) == null) {
             throw new RpcException("Invalid authentication token");
         }
-        trusted = true;
+        presented = given;
     }
 
     private void reply(long seq, String error, @Nullable Map<String, @Nullable Object> body) throws IOException {

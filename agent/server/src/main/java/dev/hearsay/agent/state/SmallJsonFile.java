@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -31,7 +32,7 @@ final class SmallJsonFile {
             if (Files.size(file) > MAX_BYTES) {
                 throw new IOException("it has more than " + MAX_BYTES + " bytes");
             }
-            try (JsonParser parser = new JsonFactory().createParser(Files.readAllBytes(file))) {
+            try (JsonParser parser = new JsonFactory().createParser(UnicodeText.decode(Files.readAllBytes(file)))) {
                 T content = reading.from(parser);
                 if (parser.nextToken() != null) {
                     throw new IOException("there is something behind its end, at " + place(parser.currentLocation()));

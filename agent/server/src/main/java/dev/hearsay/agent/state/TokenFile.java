@@ -3,13 +3,12 @@ package dev.hearsay.agent.state;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * A token that requests must present, in a file of its own, in UTF-8 or UTF-16; blanks and line feeds around it do not count.
+ * A token that requests must present, in a file of its own, as {@link UnicodeText} reads it; blanks and line feeds around it do not count.
  */
 public final class TokenFile {
     /** Shortest token: 16 random letters and digits cannot be guessed over a network. */
@@ -32,8 +31,6 @@ public final class TokenFile {
             return checked(UnicodeText.decode(in.readNBytes(MAX_BYTES)).strip());
         } catch (NoSuchFileException e) {
             throw new IOException("there is no such file", e);
-        } catch (CharacterCodingException e) {
-            throw new IOException("it is neither UTF-8 nor UTF-16: save it as UTF-8", e);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -45,10 +42,15 @@ public final class TokenFile {
      * @throws IllegalArgumentException with the rule it breaks
      */
     public static String checked(String token) {
-        if (token.length() < MIN_LENGTH || token.length() > MAX_LENGTH || !token.matches("[A-Za-z0-9._~+/-]+=*")) {
+        if (!isValid(token)) {
             throw new IllegalArgumentException("a token has " + MIN_LENGTH + " to " + MAX_LENGTH
                     + " characters, letters, digits and - . _ ~ + /, and perhaps = at its end");
         }
         return token;
+    }
+
+    /** Returns whether {@link #checked} accepts the token. */
+    public static boolean isValid(String token) {
+        return token.length() >= MIN_LENGTH && token.length() <= MAX_LENGTH && token.matches("[A-Za-z0-9._~+/-]+=*");
     }
 }

@@ -33,6 +33,7 @@ class ConfigSourceTest {
               "node_name": "web-1", "role": "web", "disable_coordinates": true, "tags": {"dc": "eu"},
               "bind": "127.0.0.1:7000", "advertise": "10.0.0.1", "encrypt_key": "%s",
               "log_level": "DEBUG", "rpc_addr": "127.0.0.1:7001", "rpc_auth": "secret", "protocol": 4,
+              "http_addr": "off",
               "replay_on_join": true, "query_response_size_limit": 2048, "query_size_limit": 3072,
               "user_event_size_limit": 4096, "start_join": ["10.0.0.2", "10.0.0.3:7947"],
               "event_handlers": ["a.sh", "user:deploy=b.sh"], "profile": "wan", "snapshot_path": "members.snap",
@@ -51,7 +52,7 @@ class ConfigSourceTest {
     Path folder;
 
     @Test
-    void aFileOfSerfWithEveryKeyLoadsUnchanged() throws Exception {
+    void aFileOfSerfWithEveryKeyLoadsIfHttpIsOff() throws Exception {
         AgentSettings read = read(write("all.json", ALL));
         assertEquals("web-1", read.text(Setting.NODE));
         assertEquals(Map.of("dc", "eu", "role", "web"), read.tags());
@@ -123,6 +124,7 @@ class ConfigSourceTest {
                 mdns:
                   disable_ipv6: true
                 discover: prod
+                encrypt_key: none
                 retry_interval: 1m
                 user_event_size_limit: 1024
                 leave_on_terminate: true
@@ -186,7 +188,7 @@ class ConfigSourceTest {
         assertEquals("Zoë", read(Files.write(folder.resolve("a.json"), json)).text(Setting.NODE));
         Path token =
                 Files.write(folder.resolve("token"), "\uFEFF0123456789abcdef\r\n".getBytes(Charset.forName(charset)));
-        Map<Setting, List<String>> flags = Map.of(Setting.HTTP_TOKEN_FILE, List.of(token.toString()));
+        Map<Setting, List<String>> flags = Map.of(Setting.TOKEN_FILE, List.of(token.toString()));
         assertEquals(
                 "0123456789abcdef", new ConfigSource(List.of(), flags).read().text(Setting.HTTP_TOKEN));
     }
@@ -200,6 +202,7 @@ class ConfigSourceTest {
         Path last = write("last", "{\"start_join\": [\"last\"], \"leave_on_terminate\": true, \"node_name\": \"\"}");
         Map<Setting, List<String>> flags = new EnumMap<>(Setting.class);
         flags.put(Setting.JOIN, List.of("f,g"));
+        flags.put(Setting.ENCRYPT, List.of("none"));
         flags.put(Setting.TAGS, List.of("y=flag", "z=flag"));
         flags.put(Setting.NODE, List.of("first", "flag"));
         AgentSettings read = new ConfigSource(List.of(folder.toString(), last.toString()), flags).read();
@@ -229,7 +232,7 @@ class ConfigSourceTest {
                 "{\"node_name\": \"\", \"bind\": \"\", \"protocol\": 0, \"query_size_limit\": 0, \"retry_interval\": \"\","
                         + " \"reconnect_interval\": \"0s\", \"tags\": {}, \"tags_file\": null, \"start_join\": []}"));
         assertEquals(values(new ConfigSource(List.of(), Map.of()).read()), values(read), "as if there were no file");
-        assertEquals(new HostPort("0.0.0.0", 7946), read.address(Setting.BIND));
+        assertEquals(new HostPort("127.0.0.1", 7946), read.address(Setting.BIND));
         assertEquals(0, guards(write("guards.json", "{\"guards\": 0}")), "Serf does not know guards: 0 is 0");
     }
 
@@ -373,8 +376,10 @@ class ConfigSourceTest {
         "0.0.0.0:7474, http_token: fedcba9876543210, fedcba9876543210"
     })
     void aReloadNeverOpensHttpToOthers(String address, String reloaded, String token) throws Exception {
-        AgentSettings before = read(write("a.yaml", "http_addr: '" + address + "'\nhttp_token: 0123456789abcdef\n"));
-        AgentSettings now = before.reloaded(read(write("b.yaml", reloaded + "\n")));
+        AgentSettings before =
+                read(write("a.yaml", "http_addr: '" + address + "'\nhttp_token: 0123456789abcdef\nrpc_auth: a\n"));
+        AgentSettings now = before.reloaded(
+                read(write("b.yaml", reloaded + (reloaded.contains("token") ? "\nrpc_auth: a\n" : "\n"))));
         assertEquals(token, now.text(Setting.HTTP_TOKEN));
     }
 
@@ -384,7 +389,7 @@ class ConfigSourceTest {
         String message = assertThrows(ConfigException.class, () -> read(write("a.yaml", exposed)))
                 .getMessage();
         assertTrue(message.contains("needs a token"), message);
-        AgentSettings before = read(write("b.yaml", exposed + "http_token: 0123456789abcdef\n"));
+        AgentSettings before = read(write("b.yaml", exposed + "http_token: 0123456789abcdef\nrpc_auth: a\n"));
         AgentSettings now = before.reloaded(read(write("c.yaml", "consul_addr: 127.0.0.1\n")));
         assertEquals("0123456789abcdef", now.text(Setting.HTTP_TOKEN));
     }

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Configuration folders that come from Consul. In the tables, ¶ is a line feed. */
 class ConsulFilesTest {
+    private static final String KEY = " encrypt_key = \"AAAAAAAAAAAAAAAAAAAAAA==\"";
+
     private static final Path CLIENT = Path.of("src/test/resources/consul-client");
 
     @TempDir
@@ -107,7 +109,7 @@ class ConsulFilesTest {
             ports { http = "8080" }                           | CONSUL_ADDR | 127.0.0.1:8080
             client_addr = "0.0.0.0"                           | DNS_ADDR    | 0.0.0.0:8600
             client_addr = "0.0.0.0"                           | CONSUL_ADDR | 127.0.0.1:8500
-            client_addr = "0.0.0.0" http_token = "0123456789abcdef" | CONSUL_ADDR | 0.0.0.0:8500
+            client_addr = "0.0.0.0" http_token = "0123456789abcdef" rpc_auth = "a" | CONSUL_ADDR | 0.0.0.0:8500
             client_addr = "::1" addresses { dns = "127.0.0.2" } | DNS_ADDR  | 127.0.0.2:8600
             bind_addr = "[::]" ports { serf_lan = 8301 }      | BIND        | [::]:8301
             bind_addr = "127.0.0.2"                           | BIND        | 127.0.0.2:7946
@@ -116,7 +118,7 @@ class ConsulFilesTest {
             telemetry { statsd_address = "127.0.0.1:8125" }   | STATSD_ADDR | 127.0.0.1:8125
             """)
     void hostsAndPortsMakeAddresses(String hcl, Setting setting, String address) throws Exception {
-        assertEquals(address, address(read(hcl), setting));
+        assertEquals(address, address(read(hcl + KEY), setting));
     }
 
     @Test
@@ -169,7 +171,7 @@ class ConsulFilesTest {
             service {¶name = "a"¶token = "t" }       | line 3, key 'service.token': it has no effect
             """)
     void whatHasNoEffectCostsAWarning(String hcl, String expected) throws Exception {
-        List<String> warnings = read(hcl).warnings();
+        List<String> warnings = read(hcl + KEY).warnings();
         assertTrue(warnings.size() == 1 && warnings.get(0).contains(expected), warnings::toString);
     }
 
@@ -196,7 +198,7 @@ class ConsulFilesTest {
                         "Warning: " + folder.resolve("more") + " is not read: it is a directory",
                         "Warning: " + folder.resolve("web.conf")
                                 + " is not read: its name does not end in .json, .hcl, .yaml or .yml"),
-                read("http_token_file = \"" + folder.resolve("token").toString().replace('\\', '/') + "\"")
+                read("token_file = \"" + folder.resolve("token").toString().replace('\\', '/') + "\"")
                         .warnings());
     }
 

@@ -22,9 +22,10 @@ class EnvironmentSettingsTest {
             "HEARSAY_TAGS_ZONE", "a");
 
     @Test
-    void without_the_flag_variables_change_nothing() throws Exception {
+    void without_the_flag_only_the_key_is_read() throws Exception {
         assertEquals(
-                new ConfigSource(List.of(), Map.of(), Map.of()).effective(),
+                new ConfigSource(List.of(), Map.of(), Map.of("HEARSAY_ENCRYPT", POD.get("HEARSAY_ENCRYPT")))
+                        .effective(),
                 new ConfigSource(List.of(), Map.of(), POD).effective());
     }
 

@@ -48,7 +48,8 @@ class SecuritySettingsTest {
 
     @Test
     void aReloadKeepsTheTokenUntilARestartBringsTheAccessFile() throws Exception {
-        AgentSettings next = read("http_access_file: " + Files.createFile(folder.resolve("access")));
-        assertTrue(read("http_token: abcdefghijklmnop").reloaded(next).has(Setting.HTTP_TOKEN));
+        AgentSettings next = read("rpc_auth: a, http_access_file: " + Files.createFile(folder.resolve("access")));
+        assertTrue(
+                read("rpc_auth: a, http_token: abcdefghijklmnop").reloaded(next).has(Setting.HTTP_TOKEN));
     }
 }

@@ -23,7 +23,8 @@ class SeedCommandTest {
 
     @Test
     void flagsAndFilesKeepACommandWhole(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("a.hcl"), "retry_join = [\"exec=discover provider=x a,b\"]");
+        Path file = Files.writeString(
+                folder.resolve("a.hcl"), "retry_join = [\"exec=discover provider=x a,b\"] encrypt = \"none\"");
         assertEquals(
                 List.of("exec=discover provider=x a,b", "a", "b", "exec=list c,d"),
                 new ConfigSource(List.of(file.toString()), Map.of(Setting.RETRY_JOIN, List.of("a,b", "exec=list c,d")))

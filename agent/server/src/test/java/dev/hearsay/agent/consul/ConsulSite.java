@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.consul.http.ConsulJson;
 import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.service.AgentServices;
@@ -60,7 +61,13 @@ final class ConsulSite implements AutoCloseable {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 cluster,
                 new ConsulHost(
-                        "dc1", services, token::get, security, ready::get, allowConsistent, confirm, mistakes::get));
+                        "dc1",
+                        services,
+                        new Tokens(token::get, () -> "", security),
+                        ready::get,
+                        allowConsistent,
+                        confirm,
+                        mistakes::get));
     }
 
     record Answer(int status, String head, String body) {

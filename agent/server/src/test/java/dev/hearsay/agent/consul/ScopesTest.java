@@ -12,6 +12,7 @@ import dev.hearsay.agent.access.RouteScopes;
 import dev.hearsay.agent.access.Scope;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.Site;
+import dev.hearsay.agent.http.routes.ExtraRoutes;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Condition;
 import dev.hearsay.net.Await;
@@ -31,14 +32,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Named tokens on both HTTP interfaces. A token's value is its name with a suffix. */
-class ScopesTest {
+public class ScopesTest {
     private static final String SUFFIX = "-0123456789abcdef";
     private Path file;
     private HttpSecurity security;
 
     @BeforeEach
     void writeTokens(@TempDir Path folder) throws IOException {
-        file = Files.writeString(
+        file = writeAccessFile(folder);
+        security = new HttpSecurity(file, null, false);
+    }
+
+    private static Path writeAccessFile(Path folder) throws IOException {
+        return Files.writeString(
                 folder.resolve("access"), """
                 # Saved by Notepad
 
@@ -48,7 +54,6 @@ class ScopesTest {
                 web     service services=web keys=web/ web$
                 spring  read    keys=c/web/,c/web/x prefix=c/web,prod/ spring$
                 """.replace("$", SUFFIX).replace("\n", "\r\n"), StandardCharsets.UTF_16);
-        security = new HttpSecurity(file, null, false);
     }
 
     /** The manual's rule, apart from the table that implements it. */
@@ -73,9 +78,15 @@ class ScopesTest {
     }
 
     @Test
-    void eachOwnRouteDeclaresItsScopeAndRefusesLesserTokens() throws Exception {
+    void eachOwnRouteDeclaresItsScopeAndRefusesLesserTokens(@TempDir Path folder) throws Exception {
+        checkScopes(context -> List.of(), folder);
+    }
+
+    /** Tries each token on each route of a server that also has these. */
+    public static void checkScopes(ExtraRoutes extra, Path folder) throws Exception {
         try (Site site = new Site()) {
-            site.host.security = security;
+            site.host.extraRoutes = extra;
+            site.host.security = new HttpSecurity(writeAccessFile(folder), null, false);
             for (Route route : Site.routes(site.server)) {
                 String method = route.method().name();
                 Scope needed = expected(method, route.path());
@@ -101,7 +112,8 @@ class ScopesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"state_full", "state_nearly_full", "entries_returned", "values_unreadable"})
+    @ValueSource(
+            strings = {"state_full", "state_nearly_full", "entries_returned", "entries_set_aside", "values_unreadable"})
     void healthNamesNoCollectionToATokenWithKeys(String kind) throws Exception {
         try (Site site = new Site()) {
             site.host.security = security;

@@ -114,7 +114,8 @@ class DiscoveryTest {
         return new JoinResult(seeds.stream()
                 .map(seed -> seed.equals(mapped)
                         ? JoinResult.Seed.self(seed, seed)
-                        : new JoinResult.Seed(seed, seed, !seed.equals(dead), 2, seed.equals(dead) ? "timed out" : ""))
+                        : new JoinResult.Seed(
+                                seed, seed, !seed.equals(dead), 2, seed.equals(dead) ? "timed out" : "", false))
                 .toList());
     }
 }

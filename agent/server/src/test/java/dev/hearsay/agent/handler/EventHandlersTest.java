@@ -39,7 +39,7 @@ class EventHandlersTest {
     @BeforeEach
     void start() throws IOException {
         out = Files.createFile(folder.resolve("out"));
-        handlers = EventHandlers.start(cluster, conditions, List.of(), BOUND);
+        handlers = EventHandlers.start(cluster, conditions, List.of(), BOUND, () -> "");
     }
 
     @AfterEach
@@ -54,7 +54,8 @@ class EventHandlersTest {
                 cluster,
                 conditions,
                 parse("member-join=echo \"$SERF_SELF_NAME $SERF_SELF_ROLE $SERF_TAG_ROLE\" >> %s; cat >> %s"),
-                BOUND);
+                BOUND,
+                () -> "");
         until("real1 web web", "real1\t127.0.15.1\tweb\trole=web", "real2\t127.0.15.2\tdb\trole=db");
     }
 
@@ -119,7 +120,7 @@ class EventHandlersTest {
         HandlerQueue queue = new HandlerQueue(
                 "echo $SERF_USER_EVENT >> " + out,
                 pool::add,
-                () -> new HandlerQueue.Self("n", Map.of()),
+                () -> new HandlerQueue.Self("n", Map.of(), ""),
                 () -> BOUND,
                 figures,
                 conditions);

@@ -1,10 +1,12 @@
 package dev.hearsay.agent.http;
 
 import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.http.routes.ExtraRoutes;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.NetCluster;
@@ -38,6 +40,9 @@ public final class FakeHost implements RunningAgent {
 
     /** Takes the readings of a cluster that makes none itself. */
     public volatile Consumer<Reading> reader = reading -> {};
+
+    /** Read when the server loads its routes. */
+    public volatile ExtraRoutes extraRoutes = context -> List.of();
 
     private final Cluster cluster;
 
@@ -96,12 +101,12 @@ public final class FakeHost implements RunningAgent {
     }
 
     @Override
-    public String token() {
-        return token;
+    public Tokens tokens() {
+        return new Tokens(() -> token, () -> "", security);
     }
 
     @Override
-    public HttpSecurity security() {
-        return security;
+    public ExtraRoutes extraRoutes() {
+        return extraRoutes;
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.agent.FakeCluster;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.log.LogRing;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,7 +30,7 @@ class RpcClientTest {
         FakeCluster cluster = FakeCluster.captured();
         Socket socket = new Socket();
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (RpcServer server = RpcServer.start(free, cluster, new LogRing(), "", () -> {});
+        try (RpcServer server = RpcServer.start(free, cluster, new LogRing(), Tokens.NONE, () -> {});
                 RpcClient client = RpcClient.connect(socket, server.address(), "", RpcClient.CONNECT_MILLIS)) {
             assertEquals(0, socket.getSoTimeout(), "reads have no time limit");
             client.leave();

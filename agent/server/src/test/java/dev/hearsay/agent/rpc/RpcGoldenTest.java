@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.FakeQuery;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogLine;
 import dev.hearsay.agent.log.LogRing;
@@ -50,7 +51,7 @@ class RpcGoldenTest {
     @BeforeEach
     void start() throws IOException {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        server = RpcServer.start(free, cluster, ring, "", exits::incrementAndGet);
+        server = RpcServer.start(free, cluster, ring, Tokens.NONE, exits::incrementAndGet);
     }
 
     @AfterEach

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.FakeQuery;
+import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
@@ -306,7 +308,8 @@ class RpcServerTest {
 
     private RpcServer start(String authKey) throws IOException {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        return RpcServer.start(free, cluster, new LogRing(), authKey, () -> {});
+        return RpcServer.start(
+                free, cluster, new LogRing(), new Tokens(() -> "", () -> authKey, HttpSecurity.NONE), () -> {});
     }
 
     private RpcClient connect() throws IOException, RpcException {

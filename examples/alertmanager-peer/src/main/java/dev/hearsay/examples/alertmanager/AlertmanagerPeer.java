@@ -30,7 +30,6 @@ import picocli.CommandLine.Option;
                 + "Ctrl-C says goodbye and ends it.")
 public final class AlertmanagerPeer implements Callable<Integer> {
     private static final int ALERTMANAGERS_PORT = 9094;
-    private static final long GOODBYE_SECONDS = 5;
     private static final long TICK_SECONDS = 1;
 
     @Option(
@@ -51,8 +50,15 @@ public final class AlertmanagerPeer implements Callable<Integer> {
     @Option(
             names = "--bind",
             paramLabel = "HOST",
-            description = "The address to listen at, for UDP and TCP. Default: every interface.")
-    private String bind = "0.0.0.0";
+            description =
+                    "The address to listen at, for UDP and TCP. Default: 127.0.0.1, or every interface with --unencrypted.")
+    private String bind = "";
+
+    @Option(
+            names = "--unencrypted",
+            description =
+                    "Allows other machines. Alertmanager has no gossip key, so anyone who reaches the port can join.")
+    private boolean unencrypted;
 
     @Option(names = "--port", paramLabel = "PORT", description = "The port to listen at. Default: ${DEFAULT-VALUE}.")
     private int port = ALERTMANAGERS_PORT;
@@ -84,7 +90,6 @@ public final class AlertmanagerPeer implements Callable<Integer> {
     public Integer call() throws ExecutionException, InterruptedException {
         SilencePeer silences = new SilencePeer(Clock.systemUTC(), System.out::println);
         try (MemberlistCluster cluster = start(silences)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> sayGoodbye(cluster)));
             String self = cluster.self().name();
             cluster.listen(event -> {
                 if (!event.member().name().equals(self)) {
@@ -116,6 +121,9 @@ public final class AlertmanagerPeer implements Callable<Integer> {
                 .name(name == null ? "hearsay-" + hostName() : name)
                 .bind(bind, port)
                 .wire(WireConfig.PLAIN.toBuilder().label(label).build());
+        if (unencrypted) {
+            builder.encrypt("none");
+        }
         if (advertise != null) {
             builder.advertise(advertise);
         }
@@ -130,18 +138,6 @@ public final class AlertmanagerPeer implements Callable<Integer> {
             return true;
         } catch (TimeoutException e) {
             return false;
-        }
-    }
-
-    /** Without it the others would try for hours to reach this peer. */
-    private static void sayGoodbye(MemberlistCluster cluster) {
-        try {
-            cluster.leave().get(GOODBYE_SECONDS, TimeUnit.SECONDS);
-            System.out.println("left");
-        } catch (ExecutionException | TimeoutException | InterruptedException e) {
-            // It was closed before, or nobody is there to hear it.
-        } finally {
-            cluster.close();
         }
     }
 

@@ -89,12 +89,6 @@ class AlertmanagerInteropTest {
                     a.kill();
                     us.awaitLine("peer failed: " + killed + " at " + A + ":9094");
                     assertEquals(143, us.stop(), "the exit code of a program that SIGTERM ended");
-                    // Other threads log until the node is closed.
-                    assertTrue(
-                            us.output()
-                                    .replaceAll("(?m)^\\[(DEBUG|WARN)].*\n", "")
-                                    .endsWith("left\n"),
-                            us::output);
                     await("b lists us no longer").until(() -> !b.lists("hearsay", US));
                     assertTrue(b.lists(b.name(), B));
                 }

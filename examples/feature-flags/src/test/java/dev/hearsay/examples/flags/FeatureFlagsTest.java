@@ -43,6 +43,7 @@ class FeatureFlagsTest {
         if (clusters.size() > 1) {
             int port = clusters.get(0).self().address().getPort();
             cluster.join("127.0.0.1:" + port).get(20, TimeUnit.SECONDS).orThrow();
+            cluster.ready().get(20, TimeUnit.SECONDS);
         }
         FeatureFlags instance = new FeatureFlags(cluster, said::add);
         instances.add(instance);

@@ -39,10 +39,12 @@ final class Processes implements AutoCloseable {
     }
 
     synchronized void start(String name, String... command) throws IOException {
+        ProcessBuilder process = new ProcessBuilder(command);
+        // The user's key belongs to another cluster.
+        process.environment().remove("HEARSAY_ENCRYPT");
         running.put(
                 name,
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
+                process.redirectErrorStream(true)
                         .redirectOutput(log(name).toFile())
                         .start());
     }

@@ -4,7 +4,7 @@ package dev.hearsay.examples.claim;
 @FunctionalInterface
 interface Work {
     /**
-     * Does the next step; a handover waits for it.
+     * Does the next step; a handoff waits for it.
      *
      * @param position how many steps were done before, by whomever
      * @return the position after it

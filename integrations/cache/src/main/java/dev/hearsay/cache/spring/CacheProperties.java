@@ -87,7 +87,7 @@ record CacheProperties(
         setTime(PREFIX + "give-up-after", giveUpAfter, environment, builder::giveUpAfter);
     }
 
-    /** Earlier releases read a bare number as milliseconds, and accepted 100 or more. Those numbers keep their meaning. */
+    /** As documented, a bare number means seconds below 100, and otherwise milliseconds. */
     private static void setTime(
             String property, @Nullable Duration time, Environment environment, Consumer<Duration> setter) {
         String text = Binder.get(environment).bind(property, String.class).orElse("");

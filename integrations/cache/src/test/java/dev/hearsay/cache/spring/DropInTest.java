@@ -331,7 +331,7 @@ class DropInTest {
 
     @ParameterizedTest
     @CsvSource({"5,5000", "500,500", "500s,500000"})
-    void a_bare_number_means_seconds_unless_earlier_releases_accepted_it(String value, long millis) {
+    void a_bare_number_means_seconds_below_100(String value, long millis) {
         try (LogLines log = new LogLines()) {
             start(Map.of("hearsay.cache.max-staleness", value));
             // An instance restores its heartbeat once in each interval.

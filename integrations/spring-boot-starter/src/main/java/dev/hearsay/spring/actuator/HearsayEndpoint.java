@@ -3,6 +3,7 @@ package dev.hearsay.spring.actuator;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.PoolReport;
+import dev.hearsay.api.internal.LocalState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,11 +21,11 @@ public final class HearsayEndpoint {
         this.cluster = cluster;
     }
 
-    /** The answer, with the instances by the name of their service. */
+    /** The answer, with the instances by the name of their service, or null until the member has the catalog. */
     public record View(
             String self,
             List<Map<String, Object>> members,
-            Map<String, List<Instance>> services,
+            @Nullable Map<String, List<Instance>> services,
             Map<String, String> stats) {}
 
     /** An instance, healthy or not. */
@@ -32,12 +33,10 @@ public final class HearsayEndpoint {
 
     @ReadOperation
     public View view() {
-        Map<String, List<Instance>> services = new TreeMap<>();
-        cluster.services().names().forEach(name -> services.put(name, instances(name)));
         return new View(
                 cluster.self().name(),
                 cluster.members().stream().map(ClusterMember::toMap).toList(),
-                services,
+                LocalState.of(cluster).isReadable() ? services() : null,
                 cluster.stats());
     }
 
@@ -45,6 +44,12 @@ public final class HearsayEndpoint {
     @ReadOperation
     public @Nullable PoolReport part(@Selector String part) {
         return part.equals("doctor") ? cluster.conditions().examinePool().join() : null;
+    }
+
+    private Map<String, List<Instance>> services() {
+        Map<String, List<Instance>> services = new TreeMap<>();
+        cluster.services().names().forEach(name -> services.put(name, instances(name)));
+        return services;
     }
 
     private List<Instance> instances(String service) {

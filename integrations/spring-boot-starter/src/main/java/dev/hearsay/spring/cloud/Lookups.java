@@ -19,7 +19,7 @@ record Lookups(Services services, FirstJoin join) {
     }
 
     private CompletableFuture<List<ServiceInstance>> read(Supplier<List<ServiceInstance>> catalog) {
-        List<ServiceInstance> known = catalog.get();
+        List<ServiceInstance> known = join.isReadable() ? catalog.get() : List.of();
         if (!known.isEmpty()) {
             return CompletableFuture.completedFuture(known);
         }

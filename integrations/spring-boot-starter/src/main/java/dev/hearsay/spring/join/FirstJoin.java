@@ -9,6 +9,8 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.internal.BootstrapWaits;
+import dev.hearsay.api.internal.DeferredJoin;
+import dev.hearsay.api.internal.LocalState;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +30,6 @@ public final class FirstJoin {
     /** How long the member may take to bootstrap after the timeout. Alone it needs one turn of its loop. */
     private static final long FOUNDING_MILLIS = 200;
 
-    /** How long a test waits for any seed to answer. A production address often drops packets instead of refusing them. */
-    private static final long TEST_PATIENCE_MILLIS = 2_000;
-
     private final Cluster cluster;
 
     /** Null if the application's own bean hides the life cycle. */
@@ -42,7 +41,6 @@ public final class FirstJoin {
     private final CompletableFuture<Void> waited = new CompletableFuture<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile long progressNanos;
-    private volatile boolean test;
     private @Nullable Seeds search;
     private int sourcesGiven;
 
@@ -82,38 +80,24 @@ public final class FirstJoin {
         if (!waited.isDone()) {
             beginOnce(sources.find());
             // Begins a voter's wait, so that the result is there when Boot asks.
-            var unused = readiness();
+            if (readiness().isDone() && timeout.isZero() && lifecycle != null) {
+                // The application has asked for traffic without any wait.
+                cluster.feature(DeferredJoin.class).allowEarlyReads();
+            }
         }
         return waited.copy();
     }
 
-    /** Makes one attempt enough, because a test's seeds are usually those of production. Call it before {@link #begin}. */
-    public FirstJoin forTest() {
-        test = true;
-        return this;
-    }
-
-    /**
-     * Like {@link #begin}, but it adds the sources that an earlier call could not create. In a test it also completes if no
-     * seed answers promptly.
-     */
+    /** Like {@link #begin}, but it adds the sources that an earlier call could not create. */
     public CompletableFuture<Void> start() {
         CompletableFuture<Void> started = begin();
         addSources(sources.find());
-        if (test) {
-            CompletableFuture.delayedExecutor(TEST_PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(() -> {
-                        if (!started.isDone() && liveMembers() <= 1) {
-                            started.complete(null);
-                        }
-                    });
-        }
         return started;
     }
 
-    /** Completes when the application may take traffic. A timeout of zero skips the wait, unless bootstrap is never or majority. */
+    /** Completes when the application may take traffic. A timeout of zero skips the wait if bootstrap is always. */
     public CompletableFuture<Void> readiness() {
-        if (timeout.isZero() && !mustJoin() && !needsMajority()) {
+        if (timeout.isZero() && (lifecycle == null || lifecycle.bootstrap() == Bootstrap.ALWAYS)) {
             return CompletableFuture.completedFuture(null);
         }
         return lifecycle == null ? ready.copy() : lifecycle.ready();
@@ -123,8 +107,9 @@ public final class FirstJoin {
         return lifecycle != null && lifecycle.bootstrap() == Bootstrap.NEVER;
     }
 
-    private boolean needsMajority() {
-        return lifecycle != null && lifecycle.bootstrap() == Bootstrap.MAJORITY;
+    /** Returns whether a read of the catalog neither waits nor throws. */
+    public boolean isReadable() {
+        return LocalState.of(cluster).isReadable();
     }
 
     private String reason() {
@@ -166,7 +151,7 @@ public final class FirstJoin {
         CompletableFuture<Void> searched = new CompletableFuture<>();
         setWaits();
         Seeds given = new Seeds(seeds, RETRY, false, result -> {
-            if (test || liveMembers() > 1 || result.seeds().stream().allMatch(JoinResult.Seed::self)) {
+            if (liveMembers() > 1 || result.seeds().stream().allMatch(JoinResult.Seed::self)) {
                 searched.complete(null);
             }
         });
@@ -211,11 +196,7 @@ public final class FirstJoin {
 
     private void setWaits() {
         if (lifecycle != null) {
-            Duration wait = test ? Duration.ZERO : timeout;
-            new BootstrapWaits(Duration.ZERO, wait, wait, "hearsay.join-timeout").applyTo(cluster);
-            if (test || (timeout.isZero() && !needsMajority())) {
-                lifecycle.ignoreRefusals();
-            }
+            new BootstrapWaits(Duration.ZERO, timeout, "hearsay.join-timeout", false).applyTo(cluster);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.hearsay.spring.test;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.LocalState;
+import dev.hearsay.spring.join.TestIsolation;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +69,10 @@ public final class Applications {
             values.put(pair[0].strip(), pair[1].strip());
         });
         SpringApplication instance = new SpringApplication(source);
-        instance.addInitializers(starting -> freeManagementPort(starting.getEnvironment(), values));
+        instance.addInitializers(starting -> {
+            TestIsolation.apply(starting.getEnvironment(), "instance-0");
+            freeManagementPort(starting.getEnvironment(), values);
+        });
         ConfigurableApplicationContext context = instance.run(values.entrySet().stream()
                 .map(each -> "--" + each.getKey() + "=" + each.getValue())
                 .toArray(String[]::new));
@@ -87,8 +92,6 @@ public final class Applications {
     private Map<String, String> defaults() {
         Map<String, String> values = new LinkedHashMap<>();
         values.put("hearsay.name", "instance-" + contexts.size());
-        values.put("hearsay.bind", "127.0.0.1:0");
-        values.put("hearsay.advertise", "127.0.0.1");
         values.put(
                 "hearsay.seeds",
                 running().stream()
@@ -130,6 +133,7 @@ public final class Applications {
     private static boolean sees(Cluster observer, Cluster other) {
         String name = other.self().name();
         return observer.member(name).filter(member -> member.status().live()).isPresent()
+                && (observer.equals(other) || LocalState.of(observer).isReadable())
                 && observer.services().instancesOn(name).equals(other.services().instancesOn(name));
     }
 

@@ -11,6 +11,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.net.Crash;
 import dev.hearsay.spring.Contexts;
 import java.io.IOException;
 import java.net.URI;
@@ -83,7 +84,7 @@ class DiscoveryTest {
                 .toList();
     }
 
-    /** A plain close sends no leave message, so the caller sees those members fail. The first one has the only instance. */
+    /** The first member that is lost has the only instance. */
     @ParameterizedTest
     @CsvSource({"2, 1, false", "3, 1, false", "3, 2, true", "4, 2, true", "5, 4, true"})
     void the_loss_of_half_the_cluster_and_two_members_keeps_the_last_known_instances(int size, int lost, boolean kept) {
@@ -104,7 +105,7 @@ class DiscoveryTest {
                 await().until(() ->
                         caller.liveMembers().size() == size && ports(context).equals(List.of(1)));
 
-                others.subList(0, lost).parallelStream().forEach(Cluster::close);
+                Crash.now(others.subList(0, lost));
 
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> caller.liveMembers().size() == size - lost);
@@ -114,7 +115,7 @@ class DiscoveryTest {
                     assertEquals(kept ? 1 : 0, discovery.getInstances("stock").size());
                 });
             } finally {
-                others.parallelStream().forEach(Cluster::close);
+                Crash.now(others);
             }
         });
     }
@@ -229,7 +230,7 @@ class DiscoveryTest {
 
     @Test
     void a_look_up_fails_while_the_seed_source_has_never_answered() {
-        runner.withPropertyValues("hearsay.join-timeout=0")
+        runner.withPropertyValues("hearsay.join-timeout=0", "hearsay.encrypt=none")
                 .withBean(SeedSource.class, () -> self -> {
                     throw new IOException("down");
                 })

@@ -8,31 +8,21 @@ import java.time.Duration;
  * member that finds a ready member.
  *
  * @param minimum the wait in any case, from the start of the first search
- * @param alone the wait of a lone member with an absent seed, even one on loopback, from the first question to the seeds
- * @param guess when {@code auto} stops waiting for a majority, from the same moment
+ * @param alone the wait of a lone member that needs no majority and has an absent seed, from the first question to the seeds
  * @param setting the name of the setting behind these waits, for the log; empty if there is none
+ * @param asOnLoopback whether simulated addresses count as loopback
  */
-public record BootstrapWaits(Duration minimum, Duration alone, Duration guess, String setting) {
-    /** Ten seconds are also the timeout of a silent seed. */
-    public static final BootstrapWaits DEFAULT = guessAfter(Duration.ofSeconds(10), "");
+public record BootstrapWaits(Duration minimum, Duration alone, String setting, boolean asOnLoopback) {
+    /** Adds no wait to the rule. */
+    public static final BootstrapWaits DEFAULT = new BootstrapWaits(Duration.ZERO, Duration.ZERO, "", false);
 
     /** With these waits, {@code auto} asks each seed once. */
-    public static final BootstrapWaits NONE = guessAfter(Duration.ZERO, "");
+    public static final BootstrapWaits NONE = new BootstrapWaits(Duration.ZERO, Duration.ZERO, "", true);
 
     /** The feature of a member that takes the waits. Any thread. */
     public interface Target {
         /** Replaces the waits. */
         void waits(BootstrapWaits waits);
-    }
-
-    private static BootstrapWaits guessAfter(Duration time, String setting) {
-        return new BootstrapWaits(Duration.ZERO, Duration.ZERO, time, setting);
-    }
-
-    /** Returns waits that leave at least half of the timeout for merging the starting members' data. */
-    public static BootstrapWaits within(Duration readyTimeout) {
-        Duration half = readyTimeout.dividedBy(2);
-        return half.compareTo(DEFAULT.guess) < 0 ? guessAfter(half, "half of readyTimeout") : DEFAULT;
     }
 
     /** Gives a member these waits. Any thread. */

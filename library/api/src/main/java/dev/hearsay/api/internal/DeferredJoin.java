@@ -9,8 +9,11 @@ import java.util.function.BooleanSupplier;
  * at once when the application needs the cluster.
  */
 public interface DeferredJoin {
-    /** Tells the framework of such calls until the result is closed. */
-    Cluster.Subscription defer(Framework framework);
+    /** Tells the framework of such calls. The framework also closes the member, in place of its shutdown hook. */
+    void defer(Framework framework);
+
+    /** Lets reads answer with what the member has, for a caller that has its own gate or was told not to wait. */
+    void allowEarlyReads();
 
     /** Keeps requests, partitions, entities and jobs from the application until the result is closed, or the start waits for them. */
     Cluster.Subscription deferServing(Start start);
@@ -44,7 +47,10 @@ public interface DeferredJoin {
         /** Gives the member its seeds, unless it has them. Returns why that is impossible for now, with the remedy. */
         Optional<String> beginJoin();
 
-        /** Comes before a read of the cluster's data at a member that is not ready. It may block for a limited time. */
-        void beforeRead();
+        /** Comes before a call that has no target until the join. It may block for a limited time. */
+        void awaitJoin();
+
+        /** Comes before a read that would throw for lack of the cluster's data. It may block while the data is pending. */
+        void awaitData(BooleanSupplier isPending);
     }
 }

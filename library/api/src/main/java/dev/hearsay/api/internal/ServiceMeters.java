@@ -6,6 +6,7 @@ import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Counts services and instances. No label has a name: their number has no bound, and the probe address shows metrics without a token. */
@@ -13,14 +14,16 @@ public final class ServiceMeters {
     private ServiceMeters() {}
 
     public static void register(MeterRegistry registry, Cluster cluster) {
-        Gauge.builder("hearsay.services", () -> cluster.services().names().size())
+        Gauge.builder(
+                        "hearsay.services",
+                        orUnknown(() -> cluster.services().names().size()))
                 .description("Services that have an instance")
                 .register(registry);
-        Gauge.builder("hearsay.services.down", () -> down(cluster.services()))
+        Gauge.builder("hearsay.services.down", orUnknown(() -> down(cluster.services())))
                 .description("Services whose instances are all critical")
                 .register(registry);
         for (HealthStatus status : HealthStatus.values()) {
-            Gauge.builder("hearsay.service.instances", () -> count(all(cluster.services()), status))
+            Gauge.builder("hearsay.service.instances", orUnknown(() -> count(all(cluster.services()), status)))
                     .description("Instances on all members by status, as this member sees them")
                     .tag("status", status.text())
                     .register(registry);
@@ -29,6 +32,17 @@ public final class ServiceMeters {
                     .tag("status", status.text())
                     .register(registry);
         }
+    }
+
+    /** A member without the catalog has no figure. Zero would fire alerts. */
+    private static Supplier<Number> orUnknown(Supplier<Number> figure) {
+        return () -> {
+            try {
+                return figure.get();
+            } catch (HearsayStateException noCatalog) {
+                return Double.NaN;
+            }
+        };
     }
 
     /** Last known instances do not count, because their hosts may have died. */

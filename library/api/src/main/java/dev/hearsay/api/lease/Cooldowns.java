@@ -24,18 +24,9 @@ public final class Cooldowns {
 
     private final CooldownStore store;
 
-    private Cooldowns(Cluster cluster) {
-        this.store = cluster.feature(CooldownStore.class);
-    }
-
-    /**
-     * Returns the cooldowns as a member sees them.
-     *
-     * @deprecated use {@link Cluster#cooldowns}
-     */
-    @Deprecated
-    public static Cooldowns of(Cluster cluster) {
-        return new Cooldowns(requireNonNull(cluster, "cluster is null"));
+    /** Implements {@link Cluster#cooldowns}, which programs call. */
+    public Cooldowns(Cluster cluster) {
+        this.store = requireNonNull(cluster, "cluster is null").feature(CooldownStore.class);
     }
 
     /**

@@ -57,18 +57,6 @@ public interface Leases {
     /** The most names that one member claims or waits for. */
     int MAX_CLAIMS = 10_000;
 
-    /**
-     * Returns the leases and claims of a member.
-     *
-     * @throws IllegalStateException on bare memberlist
-     * @deprecated use {@link Cluster#leases}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
-    static Leases of(Cluster cluster) {
-        return requireNonNull(cluster, "cluster is null").feature(Leases.class);
-    }
-
     /** Work that runs while its member holds a lease. */
     @FunctionalInterface
     interface Job {
@@ -135,9 +123,8 @@ public interface Leases {
      * a second later.
      *
      * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
-     * The member renews the lease meanwhile. A graceful shutdown waits up to 30 s for the job. With a shutdown timeout or
-     * {@code leaveOnClose}, it waits for about four fifths of that time instead. A {@link Cluster#close} that does not leave
-     * does not wait. The default executor has 256 threads at most.
+     * The member renews the lease meanwhile. A graceful shutdown waits up to 30 s for the job. With a shutdown timeout,
+     * it waits for about four fifths of that time instead. The default executor has 256 threads at most.
      * In virtual time a job may block only with {@code callbackThreads()}: otherwise use {@link #every} or {@link #hold}.
      */
     Cluster.Subscription lead(String name, Job job);

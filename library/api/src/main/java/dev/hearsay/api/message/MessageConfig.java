@@ -75,7 +75,7 @@ public record MessageConfig(
     }
 
     static void checkTime(String name, Duration value) {
-        requireNonNull(value, () -> name + " is null");
+        requireNonNull(value, name + " is null");
         if (value.isNegative() || value.isZero() || value.compareTo(Duration.ofDays(1)) > 0) {
             throw new IllegalArgumentException(name + " is " + value + ": must be more than zero, and at most a day");
         }

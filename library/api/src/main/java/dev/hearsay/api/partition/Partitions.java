@@ -52,19 +52,7 @@ public interface Partitions extends AutoCloseable {
     int MAX_STATE_BYTES = 16_000_000;
 
     /**
-     * Returns a builder with {@link PartitionSettings#DEFAULT}.
-     *
-     * @throws IllegalStateException on bare memberlist
-     * @deprecated use {@link Cluster#partitions}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
-    static Builder of(Cluster cluster) {
-        return requireNonNull(cluster, "cluster is null").partitions();
-    }
-
-    /**
-     * Returns the start and end of all handovers on a member, for frameworks.
+     * Returns the start and end of all handoffs on a member, for frameworks.
      *
      * @throws IllegalStateException on bare memberlist
      */
@@ -80,7 +68,7 @@ public interface Partitions extends AutoCloseable {
         return map().partition(key);
     }
 
-    /** Returns {@link PartitionMap#warnings}, and one that names the owners which have run no handover for 15 s. */
+    /** Returns {@link PartitionMap#warnings}, and one that names the owners which have run no handoff for 15 s. */
     default List<String> warnings() {
         return map().warnings();
     }
@@ -117,7 +105,7 @@ public interface Partitions extends AutoCloseable {
         return map().subset(tenant, size);
     }
 
-    /** Returns whether the map names this member as the key's owner. A handover may still be under way. */
+    /** Returns whether the map names this member as the key's owner. A handoff may still be under way. */
     boolean isMine(String key);
 
     /** Returns the partitions whose owner in the map is this member, in order. Immutable. */
@@ -141,19 +129,19 @@ public interface Partitions extends AutoCloseable {
     Cluster.Subscription listen(Consumer<? super PartitionChange> listener);
 
     /**
-     * Ends the listeners, and returns at once. With a handover, the member releases its partitions, leaves the maps with this
+     * Ends the listeners, and returns at once. With a handoff, the member releases its partitions, leaves the maps with this
      * {@linkplain Builder#name name} by the tag {@code hearsay-closed/NAME}, and hands the states over within
      * {@link Builder#leaveTimeout}. {@link Cluster#close} waits for that. Repeating the call has no effect.
      */
     @Override
     void close();
 
-    /** Completes after {@link #close} or the end of the member, when the handover and its callbacks have ended or timed out. */
+    /** Completes after {@link #close} or the end of the member, when the handoff and its callbacks have ended or timed out. */
     default CompletableFuture<Void> closed() {
         throw new UnsupportedOperationException("these partitions do not report their end");
     }
 
-    /** Starts and ends all handovers of a member, for a framework that does not see each of them. Thread-safe. */
+    /** Starts and ends all handoffs of a member, for a framework that does not see each of them. Thread-safe. */
     interface Lifecycle {
         /**
          * Keeps the member from acquiring partitions until the result is closed. For a member that gets its seeds late, prefer
@@ -224,7 +212,7 @@ public interface Partitions extends AutoCloseable {
          * repeats the action with the same state: after 100 ms at first, then at most 10 s apart, and sooner for a
          * request. If the partition moves meanwhile, the next owner gets that state.
          *
-         * <p>Either callback turns the handover on. They alternate for each partition; see {@link #concurrency}. A
+         * <p>Either callback turns the handoff on. They alternate for each partition; see {@link #concurrency}. A
          * partition that moves on before its turn gets neither call. The first call may come before {@link #build} returns.
          */
         Builder onAcquire(BiConsumer<Integer, byte[]> action);
@@ -267,7 +255,7 @@ public interface Partitions extends AutoCloseable {
         }
 
         /**
-         * Merges two states of one partition, as after a split, and turns the handover on. Without it the older state
+         * Merges two states of one partition, as after a split, and turns the handoff on. Without it the older state
          * survives, and the other is discarded with a warning. Either way, both holders release the partition. The
          * owner then calls {@code merge(ours, theirs)} on the executor of {@link #onAcquire}, which gets the result.
          *
@@ -286,7 +274,7 @@ public interface Partitions extends AutoCloseable {
         }
 
         /**
-         * Sets the handler for {@link Partitions#request}s of a name, and turns the handover on. It runs between the
+         * Sets the handler for {@link Partitions#request}s of a name, and turns the handoff on. It runs between the
          * partition's {@link #onAcquire} and {@link #onRelease}. The calls of one partition run one at a time, so its data
          * needs no lock. They must not wait for another request to a key. In the second half of a leave, a handler is
          * interrupted if its caller has given up.
@@ -329,11 +317,11 @@ public interface Partitions extends AutoCloseable {
             throw new UnsupportedOperationException("this builder has no concurrency");
         }
 
-        /** Names the handover, to tell several in one cluster apart: 1 to 128 bytes. Default: {@code default}. */
+        /** Names the handoff, to tell several in one cluster apart: 1 to 128 bytes. Default: {@code default}. */
         Builder name(String name);
 
         /**
-         * Sets how long {@link Cluster#leave} and {@link Partitions#close} wait for the handover: zero to a day. Calls of
+         * Sets how long {@link Cluster#leave} and {@link Partitions#close} wait for the handoff: zero to a day. Calls of
          * {@link #onRelease} that are left then get half as long again, at most 5 s. Default: 20 s, or more if
          * the shutdown timeout allows it.
          */
@@ -361,7 +349,7 @@ public interface Partitions extends AutoCloseable {
          * everything. It acquires a partition without state only after its seeds, and joins that are under way, have answered
          * or failed. So give the member its seeds first.
          *
-         * @throws IllegalStateException if the member is closed, has another handover with this name, or has no room in its
+         * @throws IllegalStateException if the member is closed, has another handoff with this name, or has no room in its
          *     tags for {@link #amongHolders}
          * @throws IllegalArgumentException if {@link #loadConcurrency} exceeds {@link #concurrency}
          */

@@ -21,6 +21,8 @@ import java.util.function.Consumer;
  * <p>A member that loses at least half of its cluster at once, and at least two members, may be the one that is cut off. If a service
  * then has no healthy instance left, {@link #instances} and all that chooses among them keep the last known instances.
  *
+ * <p>Until the member has its cluster's data, a look-up throws a retryable {@link IllegalStateException}, and watchers wait.
+ *
  * <p>Any thread may call any method, and none blocks. Returned collections are immutable. Names match in any letter case.
  *
  * <p>The future of a change completes when this member's look-ups show it. It fails with {@link IllegalArgumentException} above a limit or

@@ -89,7 +89,11 @@ public final class PingResponder {
         }
         int bytes = gossip.bytes(ack);
         if (bytes <= answers.left()) {
-            answer(pinger, ack, answers.left(), out);
+            answer(
+                    pinger,
+                    ack,
+                    gossip.hasNews() && membership.strangers().isStranger(from, ping) ? bytes : answers.left(),
+                    out);
         } else if (answers.whole() && (ack.compact() || isMember(ping.source(), pinger))) {
             answer(pinger, ack, bytes, out);
         } else {
@@ -116,7 +120,8 @@ public final class PingResponder {
 
     /** Answers a ping over a stream, unless it is for another member. */
     public void onStreamPing(long stream, Message.Ping ping, Outbox out) {
-        if (isMisdirected(ping)) {
+        if (isMisdirected(ping)
+                || (ping.sourceAddress() != null && membership.strangers().isForeign(ping.sourceAddress()))) {
             counters.count(Counter.PINGS_MISDIRECTED);
             return;
         }

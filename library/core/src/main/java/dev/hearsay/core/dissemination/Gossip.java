@@ -221,6 +221,11 @@ public final class Gossip {
         return parts.size() == 1 ? alone : sizes.packet(new Message.Compound(parts));
     }
 
+    /** Returns whether there are updates to send. */
+    public boolean hasNews() {
+        return dissemination.size() > 0;
+    }
+
     /** Returns the length of a packet with only that message. */
     public int bytes(Message message) {
         return sizes.packet(message);

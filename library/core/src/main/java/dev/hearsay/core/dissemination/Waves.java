@@ -44,7 +44,7 @@ public final class Waves implements Rumors {
     private final NodeContext node;
     private final Dissemination dissemination;
     private final Gossip gossip;
-    private final EarlierReleases earlier;
+    private final MembersWithoutWaves earlier;
     private final TokenBucket budget = new TokenBucket(MAILS_PER_SECOND);
 
     /** The changes heard from others, halved each protocol period. */
@@ -57,7 +57,7 @@ public final class Waves implements Rumors {
         this.node = node;
         this.dissemination = dissemination;
         this.gossip = gossip;
-        this.earlier = new EarlierReleases(node);
+        this.earlier = new MembersWithoutWaves(node);
     }
 
     @Override

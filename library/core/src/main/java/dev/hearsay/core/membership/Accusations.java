@@ -24,7 +24,7 @@ final class Accusations {
     private final NodeContext node;
     private final Membership membership;
     private final Rumors rumors;
-    private final Doubts doubts;
+    private final OpenCases doubts;
     private final Countdown countdown;
     private final SecondOpinions opinions;
     private final CatchUp catchUp;
@@ -33,7 +33,7 @@ final class Accusations {
             NodeContext node,
             Membership membership,
             Rumors rumors,
-            Doubts doubts,
+            OpenCases doubts,
             Countdown countdown,
             SecondOpinions opinions,
             CatchUp catchUp) {

@@ -26,13 +26,13 @@ public final class CatchUp {
 
     private final NodeContext node;
     private final Config config;
-    private final Doubts doubts;
+    private final OpenCases doubts;
     private final boolean enabled;
 
     /** When the pending push/pull was planned; null if there is none. */
     private @Nullable Long plannedAt;
 
-    CatchUp(NodeContext node, Doubts doubts) {
+    CatchUp(NodeContext node, OpenCases doubts) {
         this.node = node;
         this.config = node.config();
         this.doubts = doubts;

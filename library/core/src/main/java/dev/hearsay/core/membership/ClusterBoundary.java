@@ -1,7 +1,6 @@
 package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Address;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * member that this node knows by the same name and address. Members that have failed or left count, so a side that was
  * replaced member by member is recognized by its predecessors.
  *
- * <p>Two sides that both name datacenters, and have none in common, never merge. Releases before 0.4 announce no
- * datacenter, so their pools may be mixed. A member that is known from such a release therefore stays.
+ * <p>Two sides that both name datacenters, and have none in common, never merge.
  *
  * <p>A member that has left names no datacenter, but a failed one does, because it may run beyond a split. A member's
  * own earlier record does not keep it out, unless it brings other members of its new datacenter.
@@ -54,7 +52,7 @@ public final class ClusterBoundary {
 
     /**
      * Returns whether the list is that of a lone node without shared state at a remembered address, such as a renamed
-     * member. It brings neither a cluster nor data, so a snapshot leads to it as in earlier releases.
+     * member. It brings neither a cluster nor data, so a snapshot leads to it.
      */
     public boolean isEmptySuccessor(List<Claim> claims) {
         return claims.size() == 1
@@ -64,20 +62,6 @@ public final class ClusterBoundary {
 
     /** Returns the refusal if these members belong to another datacenter, otherwise null. */
     public Event.@Nullable MergeRefused checkDatacenter(List<Claim> claims) {
-        // A snapshot does not show a member's release, so it decides only if the other side does not list this node.
-        boolean remembers = claims.stream().anyMatch(claim -> isRemembered(claim) && table.find(claim.node()) == null)
-                && claims.stream()
-                        .map(claim -> table.find(claim.node()))
-                        .noneMatch(each -> each != null && node.isSelf(each));
-        return remembers ? null : compareDatacenters(claims);
-    }
-
-    /** Likewise for news of one member, which does not show whom the other side lists. */
-    Event.@Nullable MergeRefused checkDatacenter(Claim news) {
-        return compareDatacenters(List.of(news));
-    }
-
-    private Event.@Nullable MergeRefused compareDatacenters(List<Claim> claims) {
         Set<String> theirs = new HashSet<>();
         Claim foreign = null;
         int naming = 0;
@@ -111,7 +95,7 @@ public final class ClusterBoundary {
             }
             ours = ours.isEmpty() ? datacenter : ours;
         }
-        if (ours.isEmpty() || claims.stream().anyMatch(this::predatesDatacenters)) {
+        if (ours.isEmpty()) {
             return null;
         }
         return new Event.MergeRefused(
@@ -123,19 +107,6 @@ public final class ClusterBoundary {
 
     private static boolean isAbout(Claim claim, Member member) {
         return claim.node().equals(member.name()) && claim.address().equals(member.address());
-    }
-
-    /** Returns whether one side knows the member from a release before 0.4, and the other with a datacenter. */
-    private boolean predatesDatacenters(Claim claim) {
-        Member known = table.find(claim.node());
-        return known != null && (isUpgrade(known.meta(), claim.meta()) || isUpgrade(claim.meta(), known.meta()));
-    }
-
-    /** The id of a process came with the same release as the datacenter. */
-    private boolean isUpgrade(Bytes before, Bytes after) {
-        return peers.process(before) == 0
-                && peers.datacenter(before).isEmpty()
-                && !peers.datacenter(after).isEmpty();
     }
 
     private boolean isRemembered(Claim claim) {

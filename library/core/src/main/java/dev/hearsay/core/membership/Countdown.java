@@ -29,11 +29,11 @@ final class Countdown {
     private final NodeContext node;
     private final Config config;
     private final Rumors rumors;
-    private final Doubts doubts;
+    private final OpenCases doubts;
     private final Verdicts verdicts;
     private final Supplier<Prober> prober;
 
-    Countdown(NodeContext node, Rumors rumors, Doubts doubts, Verdicts verdicts, Supplier<Prober> prober) {
+    Countdown(NodeContext node, Rumors rumors, OpenCases doubts, Verdicts verdicts, Supplier<Prober> prober) {
         this.node = node;
         this.config = node.config();
         this.rumors = rumors;

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  *
  * <p>Lamport times cannot tell two processes of one name apart, so a leave intent is bound to an incarnation and never
  * marks a later one. Ours name it, and only a later incarnation takes such a mark back: a join intent may be the next
- * process's. One from Serf or an earlier release is bound to the incarnation known when it arrives, and a join intent ends it.
+ * process's. One from Serf is bound to the incarnation known when it arrives, and a join intent ends it.
  * A join intent ends any mark of a member without a {@link ProcessId}: each process of a Serf agent starts at incarnation 1.
  */
 public final class Intents {

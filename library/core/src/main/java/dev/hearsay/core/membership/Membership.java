@@ -46,6 +46,8 @@ public final class Membership {
     private final Suspicions suspicions;
     private final Restarts restarts;
     private final ClusterBoundary boundary;
+    private MergeRule mergeRule = MergeRule.ANY_CLUSTER;
+    private final Strangers strangers;
 
     private Member self;
     /**
@@ -65,6 +67,7 @@ public final class Membership {
         this.damping = new FlapDamping(node.config());
         this.restarts = new Restarts(node.peers());
         this.boundary = new ClusterBoundary(node);
+        this.strangers = new Strangers(node, this);
         this.suspicions = new Suspicions(node, this, rumors);
         this.rumors = rumors;
         this.intents = intents;
@@ -122,6 +125,19 @@ public final class Membership {
         return boundary;
     }
 
+    public MergeRule mergeRule() {
+        return mergeRule;
+    }
+
+    public void mergeBy(MergeRule rule) {
+        mergeRule = rule;
+    }
+
+    /** Returns what keeps the packets of other clusters out. */
+    public Strangers strangers() {
+        return strangers;
+    }
+
     /** Returns the record of announced restarts. */
     public Restarts restarts() {
         return restarts;
@@ -149,7 +165,7 @@ public final class Membership {
     /** Handles such news in a packet. */
     public void onAlive(Address from, Message.Alive news, long now, Outbox out) {
         Event.MergeRefused foreign =
-                node.peers().datacenter(news.meta()).isEmpty() ? null : boundary.checkDatacenter(claim(news));
+                node.peers().datacenter(news.meta()).isEmpty() ? null : boundary.checkDatacenter(List.of(claim(news)));
         if (foreign != null) {
             counters.count(Counter.ADMISSIONS_REFUSED);
             out.emit(foreign);

@@ -23,8 +23,6 @@ public interface Peers {
         HEARTBEATS,
         /** It sends and reads {@linkplain dev.hearsay.core.Message.Ack#compact compact acks}. */
         COMPACT_ACKS,
-        /** It passes on a {@link dev.hearsay.core.state.StateFrame.Relayed} batch whose route has more than 32 members. */
-        LONG_ROUTES,
         /** It takes part in {@link dev.hearsay.core.dissemination.Waves}: it reads the mark of mail, and compares lists. */
         WAVES,
         /** It sends packets over UDP, so a packet to another member takes no connection. */

@@ -3,7 +3,7 @@ package dev.hearsay.core.membership;
 /**
  * Tells the processes of one member apart. Each announces a random number in its metadata.
  *
- * <p>Serf, releases before 0.4 and members whose tags leave no room announce none. For those, this class alone guesses
+ * <p>Serf, memberlist and members of 0.9.0 whose tags leave no room announce none. For those, this class alone guesses
  * from the incarnation, which also rises at a refutation and at a change of tags.
  *
  * @param number what the process announces; 0 for none

@@ -18,7 +18,7 @@ import java.util.Map;
  * </pre>
  *
  * <p>The announcement is a mark in the member's own metadata, under a new incarnation ({@link Peers#restartNanos}). So
- * it spreads like any news, and newcomers get it in a push/pull. Members of Serf, memberlist and earlier releases pass
+ * it spreads like any news, and newcomers get it in a push/pull. Members of Serf and memberlist pass
  * it on without understanding it. They see new metadata, and then a failure. This node ignores their accusations until
  * the time is over, and then probes the member itself.
  *

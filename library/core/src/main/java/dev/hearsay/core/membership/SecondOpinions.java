@@ -23,12 +23,12 @@ final class SecondOpinions {
 
     private final NodeContext node;
     private final Config config;
-    private final Doubts doubts;
+    private final OpenCases doubts;
     private final Countdown countdown;
     private final Supplier<Prober> prober;
     private final boolean enabled;
 
-    SecondOpinions(NodeContext node, Doubts doubts, Countdown countdown, Supplier<Prober> prober) {
+    SecondOpinions(NodeContext node, OpenCases doubts, Countdown countdown, Supplier<Prober> prober) {
         this.node = node;
         this.config = node.config();
         this.doubts = doubts;

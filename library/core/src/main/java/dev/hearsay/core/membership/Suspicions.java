@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  *   a verdict                              {@link Verdicts}
  * </pre>
  *
- * <p>Each row calls only those below it. They share the {@link Doubts}, which has one record for each member.
+ * <p>Each row calls only those below it. They share the {@link OpenCases}, which has one record for each member.
  */
 public final class Suspicions {
     private final NodeContext node;
     private final Membership membership;
-    private final Doubts doubts = new Doubts();
+    private final OpenCases doubts = new OpenCases();
     private final CatchUp catchUp;
     private final Accusations accusations;
     private final Countdown countdown;

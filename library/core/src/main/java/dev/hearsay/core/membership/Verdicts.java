@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  *   any other                                                     lists the member as dead
  * </pre>
  *
- * <p>A held verdict takes effect only if a probe fails while it is held ({@link Doubts}): see {@link Suspicions#onSilence} and
+ * <p>A held verdict takes effect only if a probe fails while it is held ({@link OpenCases}): see {@link Suspicions#onSilence} and
  * {@link Suspicions#onRefusal}. Otherwise a member that was cut off, and has declared everybody dead, would get them all
  * removed when it returns. A message is gossiped on when it takes effect.
  */
@@ -29,10 +29,10 @@ final class Verdicts {
     private final NodeContext node;
     private final Membership membership;
     private final Rumors rumors;
-    private final Doubts doubts;
+    private final OpenCases doubts;
     private final Supplier<Prober> prober;
 
-    Verdicts(NodeContext node, Membership membership, Rumors rumors, Doubts doubts, Supplier<Prober> prober) {
+    Verdicts(NodeContext node, Membership membership, Rumors rumors, OpenCases doubts, Supplier<Prober> prober) {
         this.node = node;
         this.membership = membership;
         this.rumors = rumors;

@@ -6,8 +6,7 @@
  * {@link dev.hearsay.core.membership.Suspicions} handles accusations. After SWIM (Das, Gupta, Motivala, DSN 2002,
  * section 4.2) and memberlist, with the deviations that library/core/design/protocol.md lists.
  *
- * <p><b>Public API:</b> {@link dev.hearsay.core.membership.Member}, {@link dev.hearsay.core.membership.MemberState},
- * {@link dev.hearsay.core.membership.MemberTable}. Everything else here is internal.
+ * <p><b>Internal:</b> it may change in any release.
  */
 @NullMarked
 package dev.hearsay.core.membership;

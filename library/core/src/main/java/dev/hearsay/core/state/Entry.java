@@ -23,7 +23,7 @@ public final class Entry {
     /** The {@link #hidesUntil} of a version that needs a tombstone. */
     public static final long FOREVER = Long.MAX_VALUE;
 
-    /** The bytes of a lapse: a time (6) and a salt (1). Earlier releases read only whole numbers of the extra. */
+    /** The bytes of a lapse: a time (6) and a salt (1). The length tells it from the whole numbers of the extra. */
     private static final int LAPSE_BYTES = 7;
 
     /** The time in the lapse of a {@linkplain #pinned pinned} version. */
@@ -363,17 +363,6 @@ public final class Entry {
         return Long.compareUnsigned(hash, other.hash) > 0;
     }
 
-    /**
-     * Returns whether this replaces another version with the same id.
-     *
-     * @deprecated use {@link #supersedes}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The core has no dependencies.
-    public boolean outranks(Entry other) {
-        return supersedes(other);
-    }
-
     /** Returns whether this is neither deleted nor expired at that time, in milliseconds since 1970. */
     public boolean holds(long wallMillis) {
         return !deleted() && (expires() == 0 || wallMillis < expires());
@@ -394,7 +383,7 @@ public final class Entry {
 
     /**
      * Returns the bytes that this entry counts against the limits: about its memory. The start of a counter's {@link Share}
-     * is free, so that the counters which fitted into earlier releases still fit.
+     * is free, so that stored counters still fit.
      */
     public int bytes() {
         int free = id.kind() == StateKind.COUNTER ? (BEFORE_SHARE + 1) * Long.BYTES : 0;

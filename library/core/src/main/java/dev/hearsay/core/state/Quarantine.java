@@ -16,13 +16,6 @@ public final class Quarantine {
     public enum Reason {
         /** Its hash does not match its content: it was damaged in transit or in a member's memory. */
         CORRUPT("does not fit its checksum"),
-        /**
-         * Its stamp is ahead by more than the allowed skew.
-         *
-         * @deprecated never occurs: no entry is refused for its time
-         */
-        @Deprecated
-        AHEAD("is stamped too far ahead"),
         /** It breaks a rule of its kind. */
         INVALID("breaks a rule of its kind");
 

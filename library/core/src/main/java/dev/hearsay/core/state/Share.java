@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one version of a counter's entry says beyond its count. Each part only grows, so two versions can be {@linkplain
  * #join joined} instead of one replacing the other. That makes a clear remove exactly what it has seen, whatever is added
- * meanwhile. The entry's value is always the {@link #count}, which is all that readers, backups and earlier releases need.
+ * meanwhile. The entry's value is always the {@link #count}, which is all that readers and backups need.
  *
  * @param series names the versions whose totals build on each other: the height of the first one
  * @param total all that was added and subtracted
@@ -20,7 +20,7 @@ public record Share(long series, PnCount total, PnCount cleared, long round, PnC
         return new Share(version.height(), count, PnCount.NOTHING, replacesAnother ? 1 : 0, PnCount.NOTHING);
     }
 
-    /** Reads a version. Returns null for other types, for versions of earlier releases, and for the tombstone of an expiry. */
+    /** Reads a version. Returns null for other types, for stored versions that have only a count, and for the tombstone of an expiry. */
     public static @Nullable Share of(Entry version) {
         long series = version.id().kind() == StateKind.COUNTER ? version.shareField(0) : 0;
         if (series == 0) {

@@ -6,11 +6,13 @@ import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.NoRoom;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.Prng;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
+import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.exchange.Exchange;
 import dev.hearsay.core.state.exchange.ExchangeContext;
@@ -32,7 +34,6 @@ import dev.hearsay.core.state.spread.RequestedEntries;
 import dev.hearsay.core.state.spread.Sending;
 import dev.hearsay.core.state.spread.Spreading;
 import dev.hearsay.core.state.table.StateTable;
-import dev.hearsay.core.state.time.EarlierReleases;
 import dev.hearsay.core.state.time.Lapses;
 import dev.hearsay.core.state.time.PoolTime;
 import dev.hearsay.core.state.time.TombstoneCollector;
@@ -62,7 +63,6 @@ public final class SharedState {
     private final RequestedEntries requested;
     private final Spreading spreading;
     private final UnreplicatedWrites unreplicated = new UnreplicatedWrites();
-    private final EarlierReleases earlier;
     private final Lapses lapses;
     private final TombstoneCollector tombstones;
     private final Offers offers;
@@ -71,6 +71,9 @@ public final class SharedState {
     private final StateHandoff handoff;
     private final OwnFacts ownFacts;
     private final OwnShares shares;
+    private final NodeContext node;
+    private final @Nullable Membership membership;
+    private @Nullable OwnLineage lineage;
 
     /**
      * Creates the components. Nothing happens before {@link #start}.
@@ -92,6 +95,8 @@ public final class SharedState {
         this.table = new StateTable(replica, unreplicated::onRemoved);
         this.self = node.name();
         this.config = config;
+        this.node = node;
+        this.membership = membership;
         this.counters = node.counters();
         clock = new HybridClock(config.skewNanos());
         context = new StateContext(config, replica, table, clock, counters);
@@ -102,10 +107,9 @@ public final class SharedState {
         requested = new RequestedEntries(context, sending);
         spreading = new Spreading(
                 context, partners, sending, requested, node.config().forwardDelayNanos());
-        earlier = new EarlierReleases(partners);
-        lapses = new Lapses(context, earlier);
+        lapses = new Lapses(context);
         tombstones = new TombstoneCollector(
-                context, merging, time, partners, earlier, node.config().reapFailedAfterNanos());
+                context, merging, time, partners, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
         shares = new OwnShares(context);
         offers = new Offers(sending, merging, partners, unreplicated);
@@ -162,7 +166,9 @@ public final class SharedState {
     public int restore(Collection<Entry> entries, long inStep, Set<Long> own, long now, Outbox out) {
         tombstones.onRestored();
         int refused = 0;
+        long newest = 0;
         for (Entry entry : entries) {
+            newest = Math.max(newest, entry.time());
             Outcome outcome = merging.restore(entry, now, out);
             refused += outcome == Outcome.REFUSED ? 1 : 0;
             if (outcome == Outcome.TAKEN && own.contains(entry.writer()) && entry.time() > inStep) {
@@ -171,7 +177,56 @@ public final class SharedState {
         }
         time.onSynced(HybridClock.millis(inStep), now);
         merging.restoreHorizon(tombstones.horizonAt(inStep));
+        merging.oldFile().onRestored(inStep, newest, own);
         return refused;
+    }
+
+    /**
+     * Gives the node a lineage. Call it after {@link #restore}, also without a store.
+     *
+     * @param horizon the stored {@link #horizon}; 0 if there is none
+     */
+    public void beginLineage(OwnLineage.Stored file, long horizon) {
+        merging.resumeHorizon(horizon);
+        OwnLineage.State state = new OwnLineage.State() {
+            @Override
+            public long horizon() {
+                return merging.horizon();
+            }
+
+            @Override
+            public long fileSynced() {
+                return merging.oldFile().fileSynced();
+            }
+
+            @Override
+            public void onJoined(long fileSynced, long now) {
+                merging.oldFile().inherit(fileSynced, now);
+            }
+
+            @Override
+            public void onMet(boolean related, long theirs, long now) {
+                merging.oldFile().onMet(related, now);
+                merging.oldFile().onHorizon(theirs, now);
+            }
+        };
+        lineage().begin(state, file, Prng.mix(replica));
+    }
+
+    /** Returns which cluster this node and its entries come from. */
+    public OwnLineage lineage() {
+        if (lineage == null) {
+            lineage = new OwnLineage(node);
+            if (membership != null) {
+                membership.mergeBy(lineage);
+            }
+        }
+        return lineage;
+    }
+
+    /** Returns the stamp up to which this node has dropped tombstones. */
+    public long horizon() {
+        return merging.horizon();
     }
 
     /**
@@ -320,8 +375,9 @@ public final class SharedState {
         return merging.refusals() == refusals;
     }
 
-    private void hearClock(Member member, StateFrame.Settled theirs, long now, Outbox out) {
+    private void hearSettled(Member member, StateFrame.Settled theirs, long now, Outbox out) {
         time.hear(member.name(), theirs.wallMillis(), now);
+        merging.oldFile().onHorizon(theirs.dropped(), now);
         followTime(now, out);
     }
 
@@ -344,15 +400,15 @@ public final class SharedState {
             found.removeIf(entry -> !merging.sound(entry, out));
             spreading.sendTo(member, found, now, out);
         } else if (frame instanceof StateFrame.Summary summary) {
-            hearClock(member, summary.settled(), now, out);
-            earlier.onSummary(member.name(), summary);
+            hearSettled(member, summary.settled(), now, out);
             tombstones.onSummary(summary, now);
+            handoff.onSum(member, summary.sum());
             exchange.onSummary(member, summary, now, out);
-            if (!summary.answer()) {
+            if (!summary.answer() && !merging.oldFile().hasDoubts()) {
                 responder.onSummary(member, summary, now, out);
             }
         } else if (frame instanceof StateFrame.Cells cells) {
-            hearClock(member, cells.settled(), now, out);
+            hearSettled(member, cells.settled(), now, out);
             exchange.onCells(member, cells, now, out);
         } else if (frame instanceof StateFrame.MoreCells more) {
             responder.onMoreCells(member, more, now, out);
@@ -373,6 +429,7 @@ public final class SharedState {
     public void onHint(Address from, long sum, long now, Outbox out) {
         Member member = config.enabled() ? partners.at(from) : null;
         if (member != null) {
+            handoff.onSum(member, sum);
             exchange.onHint(member, sum, now, out);
         }
     }
@@ -434,10 +491,12 @@ public final class SharedState {
 
     /** Answers a request about shared state that came over a stream. */
     public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
-        if (config.enabled()) {
-            responder.onRequest(stream, frame, now, out);
-        } else {
+        if (!config.enabled()) {
             counters.count(Counter.STATE_STRANGERS);
+        } else if (merging.oldFile().hasDoubts()) {
+            counters.count(Counter.STATE_WITHHELD);
+        } else {
+            responder.onRequest(stream, frame, now, out);
         }
     }
 

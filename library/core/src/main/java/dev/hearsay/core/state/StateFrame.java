@@ -34,7 +34,7 @@ public sealed interface StateFrame {
     /**
      * Requests entries. The answer is {@link News} in a packet, and a {@link Chunk} on a stream.
      *
-     * @param packed whether the sender reads a packed chunk. Members of earlier releases skip this
+     * @param packed whether the sender reads a packed chunk
      */
     record Want(List<Long> hashes, boolean packed) implements StateFrame {
         /** Requests entries that are not packed. */
@@ -55,38 +55,15 @@ public sealed interface StateFrame {
      * @param steadySeconds for how long that clock has been the pool's time without a jump, as far as the sender knows
      */
     record Summary(int number, boolean answer, long sum, int count, Settled settled, int steadySeconds)
-            implements StateFrame {
-        /** The {@link #steadySeconds} of releases up to 0.7, which send none. */
-        public static final int EARLIER_RELEASE = -1;
-
-        /** Creates a summary as releases up to 0.7 send it. */
-        public Summary(int number, boolean answer, long sum, int count, Settled settled) {
-            this(number, answer, sum, count, settled, EARLIER_RELEASE);
-        }
-    }
+            implements StateFrame {}
 
     /**
      * Which tombstones a node has dropped, and by which clock.
      *
-     * <p>Members of earlier releases take an entry that is older than their horizon, and unknown to them, for deleted. They advance that
-     * horizon no further than the least {@code keeps} that they hear, so they drop the same tombstones as later members.
-     *
-     * @param horizon -1; from those older members the stamp up to which they claim to know everything
-     * @param keeps the stamp after which the sender keeps all tombstones
+     * @param dropped the stamp up to which the sender has dropped tombstones
      * @param wallMillis its wall clock, in milliseconds since 1970
      */
-    record Settled(long horizon, long keeps, long wallMillis) {
-        private static final long NO_CLAIM = -1;
-
-        public static Settled droppedUpTo(long stamp, long wallMillis) {
-            return new Settled(NO_CLAIM, stamp, wallMillis);
-        }
-
-        /** Returns the stamp up to which the sender has dropped tombstones; 0 for an older member, which drops them too early to follow. */
-        public long dropped() {
-            return horizon == NO_CLAIM ? keeps : 0;
-        }
-    }
+    record Settled(long dropped, long wallMillis) {}
 
     /**
      * Requests the first {@code count} cells. The answer is {@link Cells}, on a stream or, if they fit, in a packet.
@@ -135,8 +112,7 @@ public sealed interface StateFrame {
     }
 
     /**
-     * Entries that the other side lacks, over a stream. The answer is a {@link Chunk}, which only earlier releases
-     * fill, with versions that the sender should drop.
+     * Entries that the other side lacks, over a stream. The answer is an empty {@link Chunk}.
      *
      * @param packed as in a {@link Chunk}; only after the receiver has sent a packed one
      */
@@ -148,7 +124,7 @@ public sealed interface StateFrame {
     }
 
     /**
-     * A batch of a bulk load, over a stream. It is answered like an {@link Offer}, and earlier releases read it as one.
+     * A batch of a bulk load, over a stream. It is answered like an {@link Offer}.
      *
      * @param route the members that are to get it after the receiver, each as the hash of its name
      */

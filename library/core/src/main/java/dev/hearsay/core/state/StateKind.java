@@ -2,7 +2,7 @@ package dev.hearsay.core.state;
 
 /** The kinds of entries this version understands: numbers on the wire. Entries of other kinds are kept and passed on, but not read. */
 public final class StateKind {
-    /** A correction by release 0.3. It sorts first, so a full fetch brings it before the entry that it is about. */
+    /** A correction that release 0.3 has stored. It sorts first, so a full fetch brings it before the entry that it is about. */
     public static final int CORRECTION = 0;
 
     /** A fact that a member publishes about itself. It has one writer, and the newest version counts. */

@@ -19,8 +19,8 @@
  * <p>This package has the vocabulary, and {@code SharedState}, which connects the packages below it. Each of those uses
  * only the ones before it: {@code table}, {@code merge}, {@code spread}, {@code time}, {@code exchange}.
  *
- * <p><b>Public API:</b> {@link dev.hearsay.core.state.StateConfig}, {@link dev.hearsay.core.state.StateOverrun},
- * {@link dev.hearsay.core.state.StateVitals}. Everything else here is internal.
+ * <p><b>Public API:</b> {@link dev.hearsay.core.state.StateConfig}, {@link dev.hearsay.core.state.StateOverrun}.
+ * Everything else here is internal.
  */
 @NullMarked
 package dev.hearsay.core.state;

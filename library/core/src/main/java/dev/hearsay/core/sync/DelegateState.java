@@ -11,6 +11,7 @@ import dev.hearsay.core.StreamMessage.Digest;
 import dev.hearsay.core.StreamMessage.PushPull;
 import dev.hearsay.core.StreamMessage.SerfState;
 import dev.hearsay.core.event.UserEvents;
+import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.Intents;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
@@ -47,19 +48,25 @@ public final class DelegateState {
     }
 
     /** Returns the state for a full push/pull; null if there is none. */
-    StreamMessage.@Nullable UpperState state(boolean join) {
+    StreamMessage.@Nullable UpperState state(boolean join, Call call) {
         if (delegate.serf()) {
-            return state(member -> true);
+            return state(member -> true, call);
         }
         Bytes state = delegate.localState(join);
         return state.length() == 0 ? null : new StreamMessage.UserState(state);
     }
 
     /** Returns Serf's clocks, the intents of the selected members, and all events. */
-    SerfState state(Predicate<Member> about) {
+    SerfState state(Predicate<Member> about, Call call) {
         Intents.Known known = intents.known(about);
         return new SerfState(
-                intents.time(), known.times(), known.left(), events.time(), queries.time(), events.remembered());
+                intents.time(),
+                known.times(),
+                known.left(),
+                events.time(),
+                queries.time(),
+                events.remembered(),
+                membership.mergeRule().encode(call));
     }
 
     /** Returns a digest with those sums of members, Serf's clocks and the sum of the events. */
@@ -91,6 +98,7 @@ public final class DelegateState {
     /** Merges the upper state of a push/pull. Its members must have been merged first. */
     void merge(PushPull remote, long now, Outbox out) {
         if (remote.upper() instanceof SerfState state && delegate.serf()) {
+            membership.mergeRule().merge(remote.claims(), state.lineage(), now);
             intents.merge(state, remote.claims(), membership, now, out);
             queries.clock().witnessClock(state.queryTime());
             events.merge(state.eventTime(), state.events(), out);

@@ -3,6 +3,8 @@ package dev.hearsay.net.dns;
 import dev.hearsay.net.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
+import io.netty.channel.ReflectiveChannelFactory;
+import io.netty.channel.socket.DatagramChannel;
 import io.netty.handler.codec.dns.DefaultDnsQuestion;
 import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
 import io.netty.handler.codec.dns.DnsRawRecord;
@@ -49,6 +51,7 @@ public final class DnsLookup implements AutoCloseable {
     private final Path resolvConf;
     private final boolean asksJvm;
     private final FailedQuestions failed = new FailedQuestions();
+    private final Truncations truncations = new Truncations();
     /** Made only if the hosts file has no answer, because it loads many classes. */
     private @Nullable DnsNameResolver resolver;
 
@@ -92,7 +95,11 @@ public final class DnsLookup implements AutoCloseable {
     private DnsNameResolver make() throws IOException {
         Transport transport = Transport.best();
         DnsNameResolverBuilder builder = new DnsNameResolverBuilder(loop)
-                .datagramChannelType(transport.datagramType())
+                .datagramChannelFactory(() -> {
+                    DatagramChannel channel = new ReflectiveChannelFactory<>(transport.datagramType()).newChannel();
+                    channel.pipeline().addFirst(truncations);
+                    return channel;
+                })
                 // For answers that do not fit into a packet.
                 .socketChannelType(transport.streamType())
                 .queryTimeoutMillis(QUERY_TIMEOUT_MILLIS)
@@ -115,6 +122,14 @@ public final class DnsLookup implements AutoCloseable {
     /** Finds all IPv4 and IPv6 addresses of a name. Fails if there are none. */
     public CompletableFuture<List<InetAddress>> addresses(String name) {
         return asksJvm ? askJvm(name) : askHostsFileAndDns(name);
+    }
+
+    /** Finds a name's addresses, and fails if some may be missing. It never asks the JVM, which would not tell. */
+    public CompletableFuture<List<InetAddress>> allAddresses(String name) {
+        return askHostsFileAndDns(name)
+                .thenCompose(found -> truncations.mayHaveCut(found)
+                        ? CompletableFuture.failedFuture(new IOException("the answer for '" + name + "' is truncated"))
+                        : CompletableFuture.completedFuture(found));
     }
 
     private static CompletableFuture<List<InetAddress>> askJvm(String name) {

@@ -10,9 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,9 +35,6 @@ public final class SnapshotFile {
     private static final int LOGGED_LINES = 10;
 
     private final SnapshotContent remembered;
-    private final List<String> rememberedFailures;
-    private final Set<String> rememberedDoubts;
-    private final Map<String, @Nullable Address> rememberedBeforeLeave;
     private final SnapshotWriter writer;
     private final AtomicLong notRecorded = new AtomicLong();
 
@@ -53,19 +48,16 @@ public final class SnapshotFile {
     private boolean goodbyeTaken;
     private boolean closing;
 
-    private SnapshotFile(Path file, SnapshotContent remembered, FormerMembers former, SnapshotLog open) {
+    private SnapshotFile(Path file, SnapshotContent remembered, SnapshotLog open) {
         this.remembered = remembered;
-        this.rememberedFailures = former.failed();
-        this.rememberedDoubts = former.inDoubt();
-        this.rememberedBeforeLeave = former.beforeLeave();
         this.clock = remembered.clock();
         this.eventClock = remembered.eventClock();
         this.queryClock = remembered.queryClock();
-        this.writer = new SnapshotWriter(file, remembered, former, open);
+        this.writer = new SnapshotWriter(file, remembered, open);
     }
 
-    /** The latest news of a member. The address is null if the member is not to be rejoined. */
-    record Change(@Nullable Address address, boolean failed, boolean inDoubt) {}
+    /** The latest news of a member. The address is null if the member is forgotten. */
+    record Change(@Nullable Address address, boolean failed) {}
 
     /** The changes since the last batch, the present clocks, and whether this batch is the last. */
     record Batch(
@@ -80,8 +72,7 @@ public final class SnapshotFile {
      */
     public static SnapshotFile open(Path file, boolean rejoinAfterLeave, ThreadFactory threads) {
         try {
-            FormerMembers former = new FormerMembers();
-            SnapshotContent remembered = read(file, rejoinAfterLeave, former);
+            SnapshotContent remembered = read(file, rejoinAfterLeave);
             if (remembered.ignored() > 0 || remembered.torn()) {
                 requireSnapshot(file);
             }
@@ -94,7 +85,7 @@ public final class SnapshotFile {
                         "snapshot file {}: another member writes it, too, and overwrites this member's entries; give each a file of its own",
                         file);
             }
-            SnapshotFile snapshot = new SnapshotFile(file, remembered, former, disk);
+            SnapshotFile snapshot = new SnapshotFile(file, remembered, disk);
             Thread thread = threads.newThread(() -> snapshot.writer.run(snapshot::take));
             thread.setName("hearsay-snapshot-" + file.getFileName());
             thread.start();
@@ -107,10 +98,10 @@ public final class SnapshotFile {
         }
     }
 
-    private static SnapshotContent read(Path file, boolean rejoinAfterLeave, FormerMembers former) throws IOException {
+    private static SnapshotContent read(Path file, boolean rejoinAfterLeave) throws IOException {
         int[] damaged = new int[1];
         try (InputStream in = Files.newInputStream(file)) {
-            SnapshotContent remembered = SnapshotReader.read(in, rejoinAfterLeave, former, (why, line) -> {
+            SnapshotContent remembered = SnapshotReader.read(in, rejoinAfterLeave, (why, line) -> {
                 if (++damaged[0] <= LOGGED_LINES) {
                     log.warn("snapshot file {}: line {} is ignored, it {}", file, line, why);
                 }
@@ -150,46 +141,19 @@ public final class SnapshotFile {
         return remembered;
     }
 
-    /** Returns the names of the members that had failed at the time of opening. */
-    public List<String> rememberedFailures() {
-        return rememberedFailures;
-    }
-
-    /** Returns the names of the failed members that were in doubt at the time of opening. */
-    public Set<String> rememberedDoubts() {
-        return rememberedDoubts;
-    }
-
-    /**
-     * Returns the members above a {@code leave} line at the time of opening, unless they are rejoined. Those that
-     * had failed have no address.
-     */
-    public Map<String, @Nullable Address> rememberedBeforeLeave() {
-        return rememberedBeforeLeave;
-    }
-
     /** Records that a member has joined or come back. */
     public void alive(String name, Address address) {
-        change(name, new Change(address, false, false));
+        change(name, new Change(address, false));
     }
 
     /** Records that a member has left, or that the node no longer lists it. */
     public void notAlive(String name) {
-        change(name, new Change(null, false, false));
+        change(name, new Change(null, false));
     }
 
     /** Records that a member has failed. It may still run, because this node may be the one that is cut off. */
-    public void failed(String name) {
-        change(name, new Change(null, true, false));
-    }
-
-    /**
-     * Records that a member has failed, but may run beyond a split.
-     *
-     * @param address where the next start tries to rejoin it, or null
-     */
-    public void inDoubt(String name, @Nullable Address address) {
-        change(name, new Change(address, true, true));
+    public void failed(String name, Address address) {
+        change(name, new Change(address, true));
     }
 
     /**

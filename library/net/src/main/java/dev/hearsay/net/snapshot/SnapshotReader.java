@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   alive: NAME IP:PORT      the last space divides, as names may contain some
  *   not-alive: NAME
- *   # failed: NAME           it has failed, unless one of the two lines above follows for that name
- *   # in doubt: NAME         that failed member may run beyond a split
+ *   # failed: NAME           it has failed, unless one of the two lines above follows for that name. Right after its
+ *                            not-alive line, it keeps the address that it had
  *   clock: N                 event-clock: N, query-clock: N: the last one counts
  *   leave                    forget everything above, unless told to rejoin all the same
- *   # anything               and "coordinate: ...", which old releases wrote: nothing
+ *   # anything               and "coordinate: ..." or "# in doubt: ...", which old releases wrote: nothing
  * </pre>
  *
  * <p>A line that is damaged costs that line. So does the last one if it does not end: half an address may look like a whole
@@ -45,11 +46,8 @@ final class SnapshotReader {
 
     private static final int BUFFER_BYTES = 1 << 14;
 
-    /** Serf and releases before 0.8 take this line for a comment. */
+    /** Serf takes this line for a comment. */
     static final String FAILED = "# failed: ";
-
-    /** Serf and releases up to 0.8 take this line for a comment. */
-    static final String IN_DOUBT = "# in doubt: ";
 
     private static final String ALIVE = "alive: ";
     private static final String NOT_ALIVE = "not-alive: ";
@@ -62,11 +60,16 @@ final class SnapshotReader {
             Pattern.compile("^((not-)?alive: .|((event|query)-)?clock: [0-9]|coordinate: |leave$)", Pattern.MULTILINE);
 
     private final boolean rejoinAfterLeave;
-    private final FormerMembers former;
     private final ObjLongConsumer<String> onIgnored;
 
     private final CharsetDecoder text = StandardCharsets.UTF_8.newDecoder();
     private final Map<String, Address> alive = new LinkedHashMap<>();
+    private final Map<String, Optional<Address>> failed = new LinkedHashMap<>();
+
+    /** The member of the last {@code not-alive} line, if it had an address. */
+    private @Nullable Known gone;
+
+    private boolean leftOthers;
     private long clock;
     private long eventClock;
     private long queryClock;
@@ -74,8 +77,7 @@ final class SnapshotReader {
     private boolean torn;
     private long number;
 
-    private SnapshotReader(boolean rejoinAfterLeave, FormerMembers former, ObjLongConsumer<String> onIgnored) {
-        this.former = former;
+    private SnapshotReader(boolean rejoinAfterLeave, ObjLongConsumer<String> onIgnored) {
         this.rejoinAfterLeave = rejoinAfterLeave;
         this.onIgnored = onIgnored;
     }
@@ -88,19 +90,19 @@ final class SnapshotReader {
      */
     static SnapshotContent read(InputStream in, boolean rejoinAfterLeave, ObjLongConsumer<String> onIgnored)
             throws IOException {
-        return read(in, rejoinAfterLeave, new FormerMembers(), onIgnored);
-    }
-
-    /** Reads in the same way, and tells {@code former} of the members that the content leaves out. */
-    static SnapshotContent read(
-            InputStream in, boolean rejoinAfterLeave, FormerMembers former, ObjLongConsumer<String> onIgnored)
-            throws IOException {
-        SnapshotReader reader = new SnapshotReader(rejoinAfterLeave, former, onIgnored);
+        SnapshotReader reader = new SnapshotReader(rejoinAfterLeave, onIgnored);
         reader.lines(in);
         List<Known> known = new ArrayList<>();
         reader.alive.forEach((name, address) -> known.add(new Known(name, address)));
         return new SnapshotContent(
-                known, reader.clock, reader.eventClock, reader.queryClock, reader.ignored, reader.torn);
+                known,
+                reader.failed,
+                reader.leftOthers,
+                reader.clock,
+                reader.eventClock,
+                reader.queryClock,
+                reader.ignored,
+                reader.torn);
     }
 
     /**
@@ -157,12 +159,9 @@ final class SnapshotReader {
             alive(line.substring(ALIVE.length()));
         } else if (line.startsWith(NOT_ALIVE)) {
             String name = line.substring(NOT_ALIVE.length());
-            alive.remove(name);
-            former.remove(name);
+            gone = remove(name).map(address -> new Known(name, address)).orElse(null);
         } else if (line.startsWith(FAILED)) {
-            former.addFailed(line.substring(FAILED.length()));
-        } else if (line.startsWith(IN_DOUBT)) {
-            former.addDoubt(line.substring(IN_DOUBT.length()));
+            failed(line.substring(FAILED.length()));
         } else if (line.startsWith(CLOCK)) {
             clock = time(line.substring(CLOCK.length()), clock);
         } else if (line.startsWith(EVENT_CLOCK)) {
@@ -171,7 +170,8 @@ final class SnapshotReader {
             queryClock = time(line.substring(QUERY_CLOCK.length()), queryClock);
         } else if (line.equals("leave")) {
             if (!rejoinAfterLeave) {
-                former.onLeave(alive);
+                leftOthers |= !alive.isEmpty() || !failed.isEmpty();
+                failed.clear();
                 alive.clear();
                 clock = 0;
                 eventClock = 0;
@@ -196,8 +196,26 @@ final class SnapshotReader {
             ignore("is one too many: more than " + MAX_NAMES + " members");
         } else {
             alive.put(name, address);
-            former.remove(name);
+            failed.remove(name);
         }
+    }
+
+    private void failed(String name) {
+        Optional<Address> before = Optional.ofNullable(gone)
+                .filter(last -> last.name().equals(name))
+                .map(Known::address);
+        Optional<Address> address = remove(name).or(() -> before);
+        if (failed.size() < MAX_NAMES) {
+            failed.put(name, address);
+        }
+    }
+
+    /** Forgets a member, and returns its address. */
+    private Optional<Address> remove(String name) {
+        Optional<Address> address =
+                Optional.ofNullable(alive.remove(name)).or(() -> failed.getOrDefault(name, Optional.empty()));
+        failed.remove(name);
+        return address;
     }
 
     private long time(String digits, long before) {

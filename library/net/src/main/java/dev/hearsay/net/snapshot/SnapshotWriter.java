@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +27,7 @@ final class SnapshotWriter {
 
     private final Path file;
     private final SnapshotLog disk;
-    private final FormerMembers former;
+    private final Map<String, Optional<Address>> failed;
     private final Map<String, Address> alive = new LinkedHashMap<>();
     private long clock;
     private long eventClock;
@@ -40,8 +41,8 @@ final class SnapshotWriter {
     private final AtomicLong compactions = new AtomicLong();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    SnapshotWriter(Path file, SnapshotContent remembered, FormerMembers former, SnapshotLog disk) {
-        this.former = former;
+    SnapshotWriter(Path file, SnapshotContent remembered, SnapshotLog disk) {
+        this.failed = new LinkedHashMap<>(remembered.failed());
         this.file = file;
         this.disk = disk;
         for (Known known : remembered.alive()) {
@@ -95,7 +96,7 @@ final class SnapshotWriter {
     private void write(Batch batch) {
         String lines = apply(batch);
         try {
-            if (behind || disk.tooLong(alive.size())) {
+            if (behind || disk.tooLong(alive.size() + failed.size())) {
                 disk.rewrite(everything());
                 compactions.incrementAndGet();
             } else if (!lines.isEmpty()) {
@@ -150,12 +151,15 @@ final class SnapshotWriter {
      */
     private String apply(String name, Change change) {
         Address before = alive.remove(name);
-        boolean wasFormer = former.remove(name);
+        boolean hadFailed = failed.remove(name) != null;
         Address address = change.address();
-        String failed =
-                (change.failed() ? former.addFailed(name) : "") + (change.inDoubt() ? former.addDoubt(name) : "");
-        if (address == null) {
-            return (before != null || wasFormer ? notAlive(name) : "") + failed;
+        if (address == null || (change.failed() && failed.size() >= SnapshotReader.MAX_NAMES)) {
+            return before != null || hadFailed ? notAlive(name) : "";
+        }
+        boolean same = before != null && before.equals(address);
+        if (change.failed()) {
+            failed.put(name, Optional.of(address));
+            return (same ? "" : alive(name, address)) + failed(name);
         }
         String displaced = "";
         if (alive.size() >= SnapshotReader.MAX_NAMES) {
@@ -164,23 +168,27 @@ final class SnapshotWriter {
             displaced = notAlive(eldest);
         }
         alive.put(name, address);
-        return displaced
-                + (before != null && before.equals(address) && !wasFormer ? "" : alive(name, address))
-                + failed;
+        return displaced + (same ? "" : alive(name, address));
     }
 
     private String everything() {
-        StringBuilder lines = new StringBuilder(former.linesBeforeLeave());
+        StringBuilder lines = new StringBuilder();
         alive.forEach((name, address) -> lines.append(alive(name, address)));
-        lines.append(former.failedLines());
+        failed.forEach((name, address) ->
+                lines.append(address.map(at -> alive(name, at)).orElse("")).append(failed(name)));
         lines.append("clock: ").append(clock).append('\n');
         lines.append("event-clock: ").append(eventClock).append('\n');
         lines.append("query-clock: ").append(queryClock).append('\n');
         return lines.append(left ? "leave\n" : "").toString();
     }
 
-    static String alive(String name, Address address) {
+    private static String alive(String name, Address address) {
         return "alive: " + name + ' ' + address + '\n';
+    }
+
+    /** Serf rejoins no failed member, and takes the second line for a comment. */
+    private static String failed(String name) {
+        return notAlive(name) + SnapshotReader.FAILED + name + '\n';
     }
 
     private static String notAlive(String name) {

@@ -4,7 +4,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.file.AtomicFile;
-import dev.hearsay.node.state.BackupWriter;
+import dev.hearsay.node.state.backup.BackupWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import dev.hearsay.net.store.WriteQueue.Step;
 import dev.hearsay.net.store.WriteQueue.Waiter;
 import dev.hearsay.net.store.WriteQueue.Write;
 import dev.hearsay.node.runtime.ConditionList;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.store.StateStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.hearsay.net.store;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.net.store.EntryStore.Marks;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.store.StateStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -64,6 +64,9 @@ public final class Credentials {
         this.member = member;
         Trust trust = trust(rules.authorities().read(), rules.denied().read());
         this.current = combine(checked(source.read(), trust), trust);
+        if (!trust.denied().mistakes().isEmpty()) {
+            throw new CertificateException(String.join("; ", trust.denied().mistakes()));
+        }
     }
 
     /** Loads a member's credentials, or throws with the file and the cause if peers with the same rules would refuse them. */
@@ -89,7 +92,8 @@ public final class Credentials {
         InForce old = current;
         Trust trust = trust(
                 attempt(rules.authorities()::read, old.trust().authorities(), faults),
-                attempt(rules.denied()::read, old.trust().denied(), faults));
+                attempt(rules.denied()::read, old.trust().denied(), faults)
+                        .after(old.trust().denied()));
         List<String> ownFaults = new ArrayList<>();
         OwnCertificate read = attempt(source::read, old.own(), ownFaults);
         if (!read.equals(old.own()) || !trust.equals(old.trust()) || failedReloads > 0) {

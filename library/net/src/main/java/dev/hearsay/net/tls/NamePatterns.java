@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS peers, or the entries of a deny file. A wrong entry is named, and does not affect the others. The common name
@@ -23,6 +24,9 @@ public final class NamePatterns {
     private final Map<CertificatePattern, String> patterns = new LinkedHashMap<>();
 
     private final List<String> mistakes = new ArrayList<>();
+
+    /** The content of the file, if these patterns also keep earlier ones. */
+    private @Nullable NamePatterns content;
 
     private NamePatterns() {}
 
@@ -53,6 +57,25 @@ public final class NamePatterns {
             }
         }
         return denied;
+    }
+
+    /**
+     * Returns what is in force after a reload has read this deny file. A file with a mistake only adds entries, because the
+     * mistake may hide one that was meant to stay.
+     */
+    NamePatterns after(NamePatterns earlier) {
+        if (mistakes.isEmpty()) {
+            return this;
+        }
+        if (equals(earlier) || equals(earlier.content)) {
+            return earlier;
+        }
+        NamePatterns both = new NamePatterns();
+        both.content = this;
+        both.mistakes.addAll(mistakes);
+        both.patterns.putAll(earlier.patterns);
+        both.patterns.putAll(patterns);
+        return both;
     }
 
     private static Stream<String> entries(String text) {

@@ -1,9 +1,9 @@
 package dev.hearsay.net.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import dev.hearsay.node.text.UnicodeText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.CharConversionException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -98,8 +98,12 @@ final class Pem {
     }
 
     private static List<Block> blocks(byte[] file) throws CertificateException {
-        // Blocks are ASCII, and the text around them may be in any encoding. Without its zeros, UTF-16 is ASCII too.
-        String text = new String(file, US_ASCII).replace("\0", "");
+        String text;
+        try {
+            text = UnicodeText.decode(file);
+        } catch (CharConversionException e) {
+            throw new CertificateException("PEM is text, also around its blocks, but " + e.getMessage(), e);
+        }
         List<Block> blocks = new ArrayList<>();
         Matcher begin = BEGIN.matcher(text);
         for (int end = 0; begin.find(end); ) {

@@ -8,10 +8,10 @@ import io.netty.util.Version;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** One kind of event loop, and the sockets that fit it. */
@@ -48,10 +48,14 @@ public interface Transport {
     private static boolean epollFitsNetty() {
         Map<String, Version> versions = Version.identify(Transport.class.getClassLoader());
         Version epoll = versions.get("netty-transport-classes-epoll");
-        return epoll != null
-                && Stream.of("netty-common", "netty-buffer", "netty-transport", "netty-transport-native-unix-common")
-                        .map(versions::get)
-                        .allMatch(part -> part != null && part.artifactVersion().equals(epoll.artifactVersion()));
+        for (String name :
+                List.of("netty-common", "netty-buffer", "netty-transport", "netty-transport-native-unix-common")) {
+            Version part = versions.get(name);
+            if (epoll == null || part == null || !part.artifactVersion().equals(epoll.artifactVersion())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Makes that many event loops. */

@@ -123,6 +123,11 @@ public final class SmallDns implements AutoCloseable {
         records.put(name.toLowerCase(Locale.ROOT) + " " + type, data);
     }
 
+    /** From now on connections are refused, and an answer above 512 bytes has the records that fit. */
+    public void refuseStreams() throws IOException {
+        streams.close();
+    }
+
     /** The names that were asked for, in that order. */
     public List<String> asked() {
         return asked;
@@ -197,7 +202,11 @@ public final class SmallDns implements AutoCloseable {
         if (errors.containsKey(wanted)) {
             whole[3] = (byte) (0x80 | errors.get(wanted));
         }
-        return whole.length <= most ? whole : answer(query, end, type, List.of(), true, exists);
+        if (whole.length <= most) {
+            return whole;
+        }
+        int fitting = streams.isClosed() ? (most - end) / ((whole.length - end) / found.size()) : 0;
+        return answer(query, end, type, found.subList(0, fitting), true, exists);
     }
 
     private static byte[] answer(byte[] query, int end, int type, List<byte[]> found, boolean cut, boolean exists)

@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 @Tag("slow")
@@ -45,35 +49,31 @@ class SnapshotFileTest {
         file = dir.resolve("snapshot");
     }
 
-    @Test
-    void aRewrittenFileStillShowsThatTheNodeHadCompany() throws Exception {
-        String failed = "not-alive: b\n# failed: b\n";
-        for (String end : List.of(failed, "leave\n", failed + "leave\n", "leave\nleave\n")) {
-            // The torn line causes a rewrite.
-            Files.writeString(file, "alive: a " + A + "\nalive: b " + B + "\n" + end + "clo");
-            reopened(false);
+    /** A semicolon ends a line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            alive: b B;not-alive: b;# failed: b                                          | true
+            alive: b B;not-alive: b;# failed: b;not-alive: b;# failed: b;# in doubt: b   | true
+            alive: b B;# failed: b;# in doubt: b                                         | true
+            alive: a B;not-alive: a;# failed: b                                          | false
+            """)
+    void aFailedMemberKeepsItsAddressInARewrittenFile(String lines, boolean hasAddress) throws Exception {
+        // The torn line causes a rewrite.
+        Files.writeString(file, lines.replace("B", B.toString()).replace(';', '\n') + "\nclo");
+        for (int life = 0; life < 2; life++) {
+            SnapshotContent content = reopened(false);
+            assertEquals(Map.of("b", Optional.of(B).filter(any -> hasAddress)), content.failed());
+            assertEquals(List.of(), content.alive());
             assertFalse(text().endsWith("clo"));
-            SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
-            List<String> former = end.contains("leave")
-                    ? List.copyOf(snapshot.rememberedBeforeLeave().keySet())
-                    : snapshot.rememberedFailures();
-            assertTrue(former.contains("b"), end);
-            assertEquals(end.contains("leave"), snapshot.rememberedFailures().isEmpty(), end);
-            snapshot.notAlive("b");
-            end(snapshot);
-            snapshot = SnapshotFile.open(file, false, Thread::new);
-            assertFalse(snapshot.rememberedBeforeLeave().containsKey("b"), end);
-            assertEquals(List.of(), snapshot.rememberedFailures(), end);
-            end(snapshot);
         }
     }
 
     @Test
     void onlyAFailureThatStillStandsIsCompany() throws Exception {
-        assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("b")));
-        assertEquals("# failed: b\n", text());
+        assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("b", B)));
+        assertEquals("alive: b " + B + "\nnot-alive: b\n# failed: b\n", text());
         assertTrue(hasCompanyAfter(snapshot -> snapshot.notAlive("d")));
-        assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("c")));
+        assertTrue(hasCompanyAfter(snapshot -> snapshot.failed("c", A)));
         assertTrue(hasCompanyAfter(snapshot -> snapshot.notAlive("c")));
         assertFalse(hasCompanyAfter(snapshot -> snapshot.notAlive("b")));
     }
@@ -90,7 +90,7 @@ class SnapshotFileTest {
         snapshot.close().get(30, TimeUnit.SECONDS);
         SnapshotFile next = SnapshotFile.open(file, false, Thread::new);
         end(next);
-        return !next.rememberedFailures().isEmpty()
+        return !next.remembered().failed().isEmpty()
                 || !next.remembered().alive().isEmpty();
     }
 
@@ -107,7 +107,9 @@ class SnapshotFileTest {
         first.clocks(2, 9, 1);
         writer.release();
         end(first);
-        assertEquals(new SnapshotContent(List.of(new Known("web one", A)), 3, 9, 5, 0, false), reopened(false));
+        assertEquals(
+                new SnapshotContent(List.of(new Known("web one", A)), Map.of(), false, 3, 9, 5, 0, false),
+                reopened(false));
         assertEquals(
                 "alive: web one 10.0.0.1:7946\nclock: 3\nevent-clock: 9\nquery-clock: 5\n", Files.readString(file));
     }

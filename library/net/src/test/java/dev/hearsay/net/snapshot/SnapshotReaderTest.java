@@ -47,7 +47,7 @@ class SnapshotReaderTest {
                 not-alive: a
                 clock: 5
                 """);
-        assertEquals(new SnapshotContent(List.of(new Known("b", B)), 5, 17, 4, 0, false), remembered);
+        assertEquals(new SnapshotContent(List.of(new Known("b", B)), Map.of(), false, 5, 17, 4, 0, false), remembered);
         assertEquals(List.of(), ignored);
     }
 
@@ -64,9 +64,10 @@ class SnapshotReaderTest {
     void aLeaveForgetsEverythingAboveUnlessOneIsToRejoin() {
         String file =
                 "alive: a 10.0.0.1:7946\nclock: 9\nevent-clock: 8\nquery-clock: 7\nleave\nalive: b 10.0.0.2:7947\n";
-        assertEquals(new SnapshotContent(List.of(new Known("b", B)), 0, 0, 0, 0, false), read(false, file));
         assertEquals(
-                new SnapshotContent(List.of(new Known("a", A), new Known("b", B)), 9, 8, 7, 0, false),
+                new SnapshotContent(List.of(new Known("b", B)), Map.of(), true, 0, 0, 0, 0, false), read(false, file));
+        assertEquals(
+                new SnapshotContent(List.of(new Known("a", A), new Known("b", B)), Map.of(), false, 9, 8, 7, 0, false),
                 read(true, file));
     }
 
@@ -74,7 +75,7 @@ class SnapshotReaderTest {
     @Test
     void aLineThatDoesNotEndIsNotBelieved() {
         SnapshotContent remembered = read(false, "alive: a 10.0.0.1:7946\nalive: b 10.0.0.2:79");
-        assertEquals(new SnapshotContent(List.of(new Known("a", A)), 0, 0, 0, 0, true), remembered);
+        assertEquals(new SnapshotContent(List.of(new Known("a", A)), Map.of(), false, 0, 0, 0, 0, true), remembered);
         assertEquals(List.of("2 does not end: it was torn when the member stopped"), ignored);
     }
 
@@ -113,7 +114,8 @@ class SnapshotReaderTest {
             })
     void aDamagedLineCostsThatLine(String line) {
         String file = "alive: b 10.0.0.2:7947\nclock: 4\n" + line + "\nevent-clock: 6\nquery-clock: 8\n";
-        assertEquals(new SnapshotContent(List.of(new Known("b", B)), 4, 6, 8, 1, false), read(false, file));
+        assertEquals(
+                new SnapshotContent(List.of(new Known("b", B)), Map.of(), false, 4, 6, 8, 1, false), read(false, file));
         assertTrue(ignored.get(0).startsWith("3 "), ignored::toString);
     }
 

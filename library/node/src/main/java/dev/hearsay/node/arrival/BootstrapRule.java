@@ -3,27 +3,37 @@ package dev.hearsay.node.arrival;
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.node.arrival.Evidence.Wait;
+import dev.hearsay.node.presence.SilentMembers;
 import java.time.Duration;
+import java.util.List;
 
 /**
- * When a member that finds no ready member may bootstrap: after more than half of the seeds have answered, and no
- * cluster has called for 3 s. {@code majority} waits for that, and {@code auto} waits for a limited time.
+ * When a member that finds no ready member may bootstrap, and what it waits for until then. A pure function: the first
+ * row that applies decides.
  *
- * <p>The quiet time begins with the majority, and not with this member's start. A seed that has just restarted must
- * get the time to hear from its cluster, however long this member has waited for that seed.
+ * <pre>
+ *   bootstrap is never                                   it waits
+ *   always, or auto with every seed on loopback          at once
+ *   more than half of the seeds have answered            after 3 s
+ *   that many answer or are broken, and none is silent   after a minute
+ *   otherwise                                            it waits
+ * </pre>
  *
- * <p>Broken seeds count like answers after a minute in which no seed is silent. A rollout replaces broken pods only when
- * a corrected one is ready.
+ * <p>The 3 s begin with the majority, and not with this member's start. A seed that has just restarted must get the time
+ * to hear from its cluster, however long this member has waited for that seed. Broken seeds count because a rollout
+ * replaces broken pods only when a corrected one is ready. {@link BootstrapWaits} can only delay a bootstrap.
  *
+ * @param origin where the counted seeds come from
  * @param alone whether the member knows no other
  * @param searchNanos the time since the member's first search began
- * @param seedsNanos the time since the member first got seeds to retry; negative if the member has none
+ * @param seedsNanos the time since the member first got seeds to retry
  * @param majorityNanos for how long most seeds have answered
  * @param withBrokenNanos for how long most seeds have answered or been {@linkplain SeedCount#broken broken}
  */
 record BootstrapRule(
         Bootstrap mode,
         BootstrapWaits waits,
+        Origin origin,
         SeedCount seeds,
         boolean alone,
         long searchNanos,
@@ -38,25 +48,27 @@ record BootstrapRule(
 
     private static final long FOREVER = Long.MAX_VALUE;
 
-    /** Returns the time until the member may bootstrap if nothing changes; 0 or less if the member may. */
-    long remainingNanos() {
-        long justified = Math.min(
-                seeds.isMajority() ? QUIET_NANOS - majorityNanos : FOREVER,
-                seeds.isMajorityWithBroken() ? BROKEN_NANOS - withBrokenNanos : FOREVER);
-        long guess = seedsNanos < 0 ? 0 : patience().toNanos() - seedsNanos;
-        long byMode = switch (mode) {
-            case NEVER -> FOREVER;
-            case MAJORITY -> justified;
-            case AUTO, ALWAYS -> Math.min(justified, guess);
-        };
-        return Math.max(byMode, waits.minimum().toNanos() - searchNanos);
+    private static final int MAX_NAMED = 5;
+
+    /** What stands for a member's seeds: the first of these that it has. */
+    enum Origin {
+        SEEDS,
+        /** The member itself, and those that its snapshot names. */
+        SNAPSHOT,
+        /** The addresses of single joins, which nothing repeats. */
+        JOINS
     }
 
-    private Duration patience() {
-        if (mode == Bootstrap.AUTO && !seeds.local()) {
-            return waits.guess();
-        }
-        return alone && seeds.answered() < seeds.hosts() ? waits.alone() : Duration.ZERO;
+    /**
+     * @param nanos until the member may bootstrap if nothing changes; 0 or less if it may
+     * @param text continues the sentence that says that the member looks for its cluster
+     * @param remedy what ends a wait for a majority; empty for other waits
+     */
+    record Row(long nanos, String text, String remedy) {}
+
+    /** Returns the time until the member may bootstrap if nothing changes; 0 or less if the member may. */
+    long remainingNanos() {
+        return decide().nanos;
     }
 
     Wait minimumWait() {
@@ -65,27 +77,77 @@ record BootstrapRule(
                 : searchNanos < waits.minimum().toNanos() ? Wait.RUNNING : Wait.OVER;
     }
 
-    /** Returns whether a bootstrap would end a wait that has brought no majority. */
-    boolean guesses() {
-        boolean waited =
-                !waits.minimum().isZero() || (seedsNanos >= 0 && !patience().isZero());
-        return mode == Bootstrap.AUTO && !seeds.isMajority() && waited;
-    }
-
-    /** Continues the sentence that says that the member looks for its cluster. */
-    String describe() {
+    Row decide() {
         if (mode == Bootstrap.NEVER) {
-            return ", and may not start a new one because bootstrap is never";
+            return new Row(FOREVER, ", and may not start a new one because bootstrap is never", "");
         }
-        if (mode != Bootstrap.MAJORITY || seeds.isMajority()) {
-            return "";
+        if (mode == Bootstrap.ALWAYS || (mode == Bootstrap.AUTO && cannotBeCutOff())) {
+            boolean missesSeed = origin == Origin.SEEDS && alone && seeds.answered() < seeds.hosts();
+            return after(missesSeed ? waits.alone().toNanos() - seedsNanos : 0, "");
+        }
+        if (seeds.isMajority()) {
+            return after(Math.min(QUIET_NANOS - majorityNanos, BROKEN_NANOS - withBrokenNanos), "");
+        }
+        if (seeds.isMajorityWithBroken()) {
+            return after(
+                    BROKEN_NANOS - withBrokenNanos,
+                    ", and starts a new one once its seeds have refused connections for a minute, because DNS lists no ready member");
         }
         if (!seeds.silent().isEmpty()) {
-            return ", and may not start a new one because a silent pod may have the data: "
-                    + String.join(", ", seeds.silent()) + ". If its node is dead, delete that pod";
+            return new Row(
+                    FOREVER,
+                    ", and may not start a new one because a silent pod may have the data: " + some(seeds.silent()),
+                    "First " + SilentMembers.ifStopped("delete that pod"));
         }
-        return seeds.isMajorityWithBroken()
-                ? ", and starts a new one once its seeds have refused connections for a minute, because DNS lists no ready member"
-                : ", and may not start a new one because bootstrap is majority and " + seeds.describe();
+        String counted = origin == Origin.SNAPSHOT ? "the members that it remembers" : "its seeds";
+        return new Row(
+                FOREVER,
+                ", and may not start a new one until more than half of " + counted + " answer"
+                        + (seeds.hosts() == 0
+                                ? ""
+                                : ": " + seeds.answered() + " of " + seeds.hosts() + " have. It waits for "
+                                        + some(seeds.missing())),
+                remedy());
+    }
+
+    /** A member without seeds whose join has failed is the cluster of one that it was before. The caller has the failure. */
+    private boolean cannotBeCutOff() {
+        return seeds.onLoopback()
+                || waits.asOnLoopback()
+                || (origin == Origin.JOINS && (seeds.hosts() == 0 || (alone && seeds.answered() == 0)));
+    }
+
+    private Row after(long nanos, String text) {
+        long minimum = waits.minimum().toNanos() - searchNanos;
+        boolean bySetting = !waits.setting().isEmpty() && (minimum > 0 || (nanos > 0 && !seeds.isMajority()));
+        return new Row(
+                Math.max(nanos, minimum),
+                text.isEmpty() && bySetting ? ", and starts a new one when " + waits.setting() + " has passed" : text,
+                "");
+    }
+
+    private String remedy() {
+        if (origin == Origin.SNAPSHOT) {
+            return "First " + SilentMembers.ifStopped("start it, or force-leave it if it is gone for good");
+        }
+        if (seeds.hosts() == 0) {
+            return "Give it a seed that answers. A seed source must list starting members too";
+        }
+        if (seeds.hasUnknownName()) {
+            return "Correct the names that DNS does not know, or " + SilentMembers.ifStopped("start it")
+                    + ". On a laptop, set no seeds."
+                    + " In Kubernetes, the Service needs publishNotReadyAddresses,"
+                    + " and a StatefulSet with a seed for each pod needs podManagementPolicy Parallel, not OrderedReady";
+        }
+        return seeds.hosts() == 1
+                ? "First " + SilentMembers.ifStopped("start it")
+                        + ". A load balancer leads only to ready members: if no cluster runs behind it,"
+                        + " start one member once with bootstrap always"
+                : "First " + SilentMembers.ifStopped("start it, or remove it from the seeds if it is gone for good");
+    }
+
+    private static String some(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
+                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }
 }

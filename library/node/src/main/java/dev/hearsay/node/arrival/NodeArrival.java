@@ -43,7 +43,6 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                 request -> context.feature(NodePresence.class)
                         .brief(request.from())
                         .thenApply(told -> own.get().encode()));
-        EarlierReleases.answer(requests, own);
     }
 
     private Kind status() {
@@ -97,7 +96,7 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
         return joins.awaitsFirstReply();
     }
 
-    /** Returns whether the member was meant to join a cluster and has not: it never became ready, or only on its own. */
+    /** Returns whether the member was meant to join a cluster and has not: it never became ready, or alone beside loopback seeds. */
     public boolean hasMissedCluster() {
         return !context.lifecycle().hasArrived()
                 || (context.lifecycle().hasBootstrappedUnasked() && joins.hasMissedCluster());

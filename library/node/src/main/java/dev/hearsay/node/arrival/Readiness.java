@@ -122,12 +122,8 @@ record Readiness(
         return new Readiness(step, status, obstacle.reason(), obstacle);
     }
 
-    /** A member that has reached none of its seeds, and has no wait of its own, shares the wait of those that found it. */
     private static boolean awaitsOthers(Evidence known) {
-        boolean sharesWait = known.ownWait() == Wait.NONE
-                && known.seeds().stream().allMatch(seed -> seed.kind().unanswered());
-        return (sharesWait && known.has(Kind.WAITING))
-                || (known.sinceAskingNanos() < PATIENCE_NANOS && (known.has(null) || known.has(Kind.JOINING)));
+        return known.sinceAskingNanos() < PATIENCE_NANOS && (known.has(null) || known.has(Kind.JOINING));
     }
 
     private static String describeSearch(Evidence known) {
@@ -137,8 +133,10 @@ record Readiness(
                         .filter(seed -> seed.kind().unanswered())
                         .toList())
                 .failures();
+        BootstrapRule.Row row = known.rule().decide();
         return NodeLifecycle.SEARCHES
-                + known.rule().describe()
+                + row.text()
+                + (row.remedy().isEmpty() ? "" : ". " + row.remedy())
                 + (starting == 0 ? "" : "; other members: " + starting + " starting")
                 + (failures.isEmpty() ? "" : "; unreachable seeds: " + failures);
     }

@@ -34,7 +34,9 @@ final class RefusedCalls {
         List<SeedOutcome> all = new ArrayList<>(seeds);
         for (ConditionKind kind : KINDS) {
             Condition call = loop.conditions().findWithin(kind, RECENT_NANOS);
-            if (call != null && loop.snapshot().live() <= 1 && !lifecycle.wasAlone()) {
+            if (call != null
+                    && loop.snapshot().live() <= 1
+                    && !lifecycle.remembered().wasAlone()) {
                 all.add(SeedOutcome.unresolved(call.name(), call.detail()).withKind(SeedAnswer.REFUSED_CALLER));
             }
         }

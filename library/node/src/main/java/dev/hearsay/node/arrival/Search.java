@@ -1,8 +1,8 @@
 package dev.hearsay.node.arrival;
 
-import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
+import dev.hearsay.node.arrival.BootstrapRule.Origin;
 import dev.hearsay.node.arrival.Evidence.Fetch;
 import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.arrival.Readiness.Step;
@@ -30,6 +30,9 @@ final class Search {
     /** After so long without progress, a merge is given up. A guess that leaves room to resume it several times. */
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** After so long, a wait for a majority raises a condition. Members that start together need less. A guess. */
+    private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     /** The pause between surveys is a share of the search so far, within these bounds. */
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -52,7 +55,6 @@ final class Search {
     private final FirstFetches fromReady;
     private final FirstFetches merge;
     private final NameCheck nameCheck;
-    private final Subscription waiting;
     private final long began;
     private final long firstBegan;
     private final Supplier<BootstrapWaits> waits;
@@ -83,7 +85,6 @@ final class Search {
         this.fromReady = new FirstFetches(context, survey, this::step);
         this.merge = new FirstFetches(context, survey, this::step);
         this.nameCheck = new NameCheck(loop, joins, survey, () -> loop.command(this::step));
-        this.waiting = EarlierReleases.announceWaiting(context);
         this.began = loop.nanoTime();
         this.tickedAt = began;
         this.askingAt = began;
@@ -159,12 +160,11 @@ final class Search {
             remainingNanos = known.rule().remainingNanos();
             apart = readiness.step() == Step.WAIT
                     && (readiness.obstacle() != null || known.members().stream().anyMatch(Evidence.Answer::isStarting));
-            report(readiness.obstacle());
+            report(readiness.obstacle(), known.rule().decide());
             act(known);
         }
         if (!lifecycle.isSearching()) {
             over = true;
-            waiting.close();
             loop.conditions().clear(ConditionKind.JOIN_REFUSED);
         }
     }
@@ -188,7 +188,12 @@ final class Search {
 
     private BootstrapRule rule() {
         long now = loop.nanoTime();
-        SeedCount seeds = SeedCount.of(joins.completeOutcomes(), joins::listsNobodyAsReady);
+        Origin origin = joins.hasSeeds()
+                ? Origin.SEEDS
+                : lifecycle.remembered().expectsOthers() ? Origin.SNAPSHOT : Origin.JOINS;
+        SeedCount seeds = SeedCount.of(
+                origin == Origin.SNAPSHOT ? joins.rememberedOutcomes() : joins.completeOutcomes(),
+                joins::listsNobodyAsReady);
         long since = majorityAt == null ? now : majorityAt;
         majorityAt = seeds.isMajority() ? since : null;
         long withBrokenSince = withBrokenAt == null ? now : withBrokenAt;
@@ -196,6 +201,7 @@ final class Search {
         return new BootstrapRule(
                 lifecycle.bootstrap(),
                 waits.get(),
+                origin,
                 seeds,
                 loop.snapshot().live() <= 1,
                 now - firstBegan,
@@ -233,22 +239,9 @@ final class Search {
                             "member '{}' goes on with the state that it has: its fetch has made no progress for a minute",
                             context.name());
                 }
-                if (known.rule().guesses()) {
-                    warnOfGuess(known.rule());
-                }
                 lifecycle.onBootstrapped();
             }
         }
-    }
-
-    private void warnOfGuess(BootstrapRule rule) {
-        String setting = rule.waits().setting();
-        log.warn(
-                "member '{}' guesses that no cluster runs, and bootstraps a new one: {} after {} s{}. If a cluster does run, this member lacks its data. To wait instead, set bootstrap to majority",
-                context.name(),
-                rule.seeds().describe(),
-                TimeUnit.NANOSECONDS.toSeconds(rule.searchNanos()),
-                setting.isEmpty() ? "" : " (" + setting + ")");
     }
 
     private void fetchFrom(List<String> ready) {
@@ -263,17 +256,22 @@ final class Search {
         }
     }
 
-    private void report(@Nullable Obstacle obstacle) {
-        if (obstacle == null) {
-            loop.conditions().clear(ConditionKind.JOIN_REFUSED);
+    private void report(@Nullable Obstacle obstacle, BootstrapRule.Row rule) {
+        if (obstacle != null) {
+            raise(obstacle.reason(), obstacle.remedy());
+        } else if (readiness.step() == Step.WAIT && !rule.remedy().isEmpty() && loop.nanoTime() - began >= WARN_NANOS) {
+            raise(NodeLifecycle.SEARCHES + rule.text(), rule.remedy());
         } else {
-            loop.conditions()
-                    .raise(
-                            ConditionKind.JOIN_REFUSED,
-                            "it is not ready, because " + obstacle.reason(),
-                            obstacle.remedy()
-                                    + ". To start without all of the cluster's data, set bootstrap to always");
+            loop.conditions().clear(ConditionKind.JOIN_REFUSED);
         }
+    }
+
+    private void raise(String reason, String remedy) {
+        loop.conditions()
+                .raise(
+                        ConditionKind.JOIN_REFUSED,
+                        "it is not ready, because " + reason,
+                        remedy + ". To start without all of the cluster's data, set bootstrap to always");
     }
 
     private boolean isIdleFor(long nanos) {

@@ -17,9 +17,18 @@ import java.util.function.Predicate;
  *
  * @param broken the hosts that refuse connections, while the platform lists none of their seed's members as ready
  * @param silent the addresses of the hosts that neither answer nor refuse; empty unless the platform lists nobody as ready
- * @param local whether all seeds are on loopback or have no address, as on a developer's machine
+ * @param missing the hosts that have not answered
+ * @param hasUnknownName whether a seed has no address
+ * @param onLoopback whether there are seeds, and all have only loopback addresses
  */
-record SeedCount(int answered, int broken, int hosts, List<String> silent, boolean local) {
+record SeedCount(
+        int answered,
+        int broken,
+        int hosts,
+        List<String> silent,
+        List<String> missing,
+        boolean hasUnknownName,
+        boolean onLoopback) {
     /** @param hasNoReadyMember whether the platform says so of a seed */
     static SeedCount of(List<SeedOutcome> outcomes, Predicate<String> hasNoReadyMember) {
         Map<String, List<SeedOutcome>> addressesOf = new LinkedHashMap<>();
@@ -53,7 +62,13 @@ record SeedCount(int answered, int broken, int hosts, List<String> silent, boole
                 known - answered,
                 hosts,
                 nobodyReady ? silent : List.of(),
-                outcomes.stream().allMatch(SeedCount::isLocal));
+                outcomes.stream()
+                        .filter(each -> !hasAnswered(each))
+                        .map(SeedCount::label)
+                        .distinct()
+                        .toList(),
+                outcomes.stream().anyMatch(each -> each.result().address().isEmpty()),
+                !outcomes.isEmpty() && outcomes.stream().allMatch(SeedCount::isOnLoopback));
     }
 
     boolean isMajority() {
@@ -63,10 +78,6 @@ record SeedCount(int answered, int broken, int hosts, List<String> silent, boole
     /** A silent host may be cut off with the data, and the platform calls it unready too. Broken hosts do not outvote it. */
     boolean isMajorityWithBroken() {
         return silent.isEmpty() && 2 * (answered + broken) > hosts;
-    }
-
-    String describe() {
-        return hosts == 0 ? "no seed has answered" : answered + " of " + hosts + " seeds have answered";
     }
 
     /** A family of addresses may be silent as a whole, if the other family accounts for every host. */
@@ -90,6 +101,11 @@ record SeedCount(int answered, int broken, int hosts, List<String> silent, boole
                 : seed.result().address();
     }
 
+    private static String label(SeedOutcome outcome) {
+        String seed = outcome.result().seed();
+        return key(outcome).startsWith(seed) ? key(outcome) : seed + " (" + key(outcome) + ")";
+    }
+
     private static boolean hasAnswered(SeedOutcome seed) {
         return seed.kind() == SeedAnswer.JOINED || seed.kind() == SeedAnswer.SELF;
     }
@@ -100,8 +116,8 @@ record SeedCount(int answered, int broken, int hosts, List<String> silent, boole
                 && !seed.result().address().isEmpty();
     }
 
-    private static boolean isLocal(SeedOutcome seed) {
+    private static boolean isOnLoopback(SeedOutcome seed) {
         String address = seed.result().address();
-        return address.isEmpty() || address.startsWith("127.") || address.startsWith("[::1]");
+        return address.startsWith("127.") || address.startsWith("[::1]");
     }
 }

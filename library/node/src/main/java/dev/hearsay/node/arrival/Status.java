@@ -36,7 +36,7 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes) {
         UNKNOWN
     }
 
-    /** Makes the status of a member whose limits are unknown. 0.5 and earlier neither send nor read them. */
+    /** Makes the status of a member whose limits are unknown. */
     Status(Kind kind, int live) {
         this(kind, live, Integer.MAX_VALUE, Long.MAX_VALUE);
     }
@@ -53,8 +53,6 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes) {
     /** Throws {@link MalformedException}, which fails the request. */
     static Status decode(byte[] bytes) {
         BinaryReader in = new BinaryReader("the status", bytes);
-        Kind kind = in.ordinal(Kind.values(), Kind.UNKNOWN);
-        int live = in.i32();
-        return in.hasMore() ? new Status(kind, live, in.i32(), in.i64()) : new Status(kind, live);
+        return new Status(in.ordinal(Kind.values(), Kind.UNKNOWN), in.i32(), in.i32(), in.i64());
     }
 }

@@ -2,14 +2,16 @@ package dev.hearsay.node.arrival;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestTimeoutException;
+import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.SeedOutcome;
-import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.wire.Capability;
@@ -185,8 +187,7 @@ final class Survey {
 
     /** Returns whether another process has the member's name. That process has neither its status nor its state. */
     boolean hasRestarted(Member former) {
-        Member listed = loop.member(former.name());
-        return listed != null && ApiConversion.process(listed).restartedSince(ApiConversion.process(former));
+        return context.feature(NodePresence.class).hasRestarted(former);
     }
 
     List<Evidence.Answer> answers() {
@@ -258,14 +259,17 @@ final class Survey {
 
     private void ask(Member member) {
         if (pending.add(member.name())) {
-            var answer =
-                    EarlierReleases.ask(type -> Promises.outcome(context.request(member.name(), type, new byte[0])));
+            var answer = Promises.outcome(context.request(member.name(), Status.REQUEST, new byte[0]))
+                    .thenApply(Status::decode);
             context.whenDone(answer, (status, failure) -> {
-                if (failure == null) {
+                Throwable cause = failure == null ? null : Promises.cause(failure);
+                if (cause == null) {
                     onStatus(member, status);
+                } else if (cause instanceof UnsupportedMemberException || cause instanceof NoHandlerException) {
+                    // A member without a life cycle, such as Serf, is ready.
+                    onStatus(member, new Status(Kind.READY, 0));
                 } else {
-                    boolean timedOut = Promises.cause(failure) instanceof RequestTimeoutException;
-                    record(member, new Status(Kind.UNKNOWN, 0), timedOut);
+                    record(member, new Status(Kind.UNKNOWN, 0), cause instanceof RequestTimeoutException);
                 }
             });
         }

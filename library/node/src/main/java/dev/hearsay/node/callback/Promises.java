@@ -5,8 +5,8 @@ import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Refusals;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Node;
-import dev.hearsay.node.runtime.Entrance;
-import dev.hearsay.node.runtime.Entrance.Kind;
+import dev.hearsay.node.runtime.CallLimiter;
+import dev.hearsay.node.runtime.CallLimiter.Kind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes and completes a node's futures. All that are pending fail when the node stops, so no caller waits for ever. Also
- * takes callers' calls through the {@link Entrance} to the loop. Any thread.
+ * takes callers' calls through the {@link CallLimiter} to the loop. Any thread.
  */
 public final class Promises {
     private final String node;
     private final NodeLoop loop;
     private final FallbackExecutor executor;
     private final Executor fallback;
-    private final Entrance entrance;
+    private final CallLimiter limiter;
     private final Map<Long, CompletableFuture<?>> made = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<?>> writes = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<?>> requests = new ConcurrentHashMap<>();
@@ -56,7 +56,7 @@ public final class Promises {
         this.loop = loop;
         this.executor = executor;
         this.fallback = fallback;
-        this.entrance = new Entrance(loop.budget(), () -> !closing && loop.pauseCaller());
+        this.limiter = new CallLimiter(loop.budget(), () -> !closing && loop.pauseCaller());
     }
 
     /** Returns the failure without the wrapper that dependent futures add. */
@@ -173,9 +173,9 @@ public final class Promises {
         return promise;
     }
 
-    /** Returns the loop's entrance, for the reason of a refusal, and for calls that are counted in batches. */
-    public Entrance entrance() {
-        return entrance;
+    /** Returns the loop's call limiter, for the reason of a refusal, and for calls that are counted in batches. */
+    public CallLimiter limiter() {
+        return limiter;
     }
 
     /**
@@ -183,11 +183,11 @@ public final class Promises {
      * future must then fail with {@code completeExceptionally}, because a task on the application's executor would pile up too.
      */
     public boolean post(Kind kind, long contentBytes, Runnable call) {
-        if (!entrance.enter(kind, contentBytes)) {
+        if (!limiter.enter(kind, contentBytes)) {
             return false;
         }
         loop.execute(() -> {
-            entrance.leave(kind, contentBytes);
+            limiter.leave(kind, contentBytes);
             // The future of a late call has failed already, and says that nothing has changed.
             if (!closing && !loop.stopped()) {
                 call.run();
@@ -200,14 +200,14 @@ public final class Promises {
     public boolean post(CompletableFuture<?> promise, long contentBytes, Runnable command) {
         boolean posted = post(Kind.COMMAND, contentBytes, command);
         if (!posted) {
-            promise.completeExceptionally(new HearsayStateException(Verdict.NOT_NOW, entrance.refusal()));
+            promise.completeExceptionally(new HearsayStateException(Verdict.NOT_NOW, limiter.refusal()));
         }
         return posted;
     }
 
     /** Admits a call that waits elsewhere than in the loop's queue, and counts it until {@code end} completes. Returns false if there is no room. */
     public boolean admitUntil(CompletableFuture<?> end, Kind kind, long contentBytes) {
-        boolean admitted = entrance.enter(kind, contentBytes);
+        boolean admitted = limiter.enter(kind, contentBytes);
         if (admitted) {
             leaveWhenDone(end, kind, contentBytes);
         }
@@ -221,8 +221,8 @@ public final class Promises {
      */
     public <T> CompletableFuture<T> admit(
             Kind kind, long contentBytes, Supplier<CompletableFuture<T>> call, Function<String, Throwable> refusal) {
-        if (!entrance.enter(kind, contentBytes)) {
-            return CompletableFuture.failedFuture(refusal.apply(entrance.refusal()));
+        if (!limiter.enter(kind, contentBytes)) {
+            return CompletableFuture.failedFuture(refusal.apply(limiter.refusal()));
         }
         CompletableFuture<T> result = call.get();
         leaveWhenDone(result, kind, contentBytes);
@@ -230,7 +230,7 @@ public final class Promises {
     }
 
     private void leaveWhenDone(CompletableFuture<?> end, Kind kind, long contentBytes) {
-        var unused = outcome(end).whenComplete((value, failure) -> entrance.leave(kind, contentBytes));
+        var unused = outcome(end).whenComplete((value, failure) -> limiter.leave(kind, contentBytes));
     }
 
     /** Reads from the node on its loop, and completes with the answer. */

@@ -151,13 +151,6 @@ public final class RunningWork {
             return awaited.isEmpty();
         }
 
-        /** Returns a snapshot of the work of these kinds. */
-        public Snapshot only(Kind... kinds) {
-            List<Awaited> part = new ArrayList<>(awaited);
-            part.removeIf(each -> !List.of(kinds).contains(each.task.kind));
-            return new Snapshot(part);
-        }
-
         /** Returns whether a job is among what remains. */
         public boolean hasJob() {
             return awaited.stream().anyMatch(each -> each.task.kind == Kind.JOB);

@@ -10,6 +10,7 @@ import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.presence.SilentMembers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,31 +41,39 @@ final class Examination {
     }
 
     void start(NodePresence presence) {
-        List<String> missing = presence.missing();
         for (String name : presence.unlistedAbsentees()) {
             notes.add(new Finding(
                     "",
                     "member_silent",
                     "'" + name + "' stopped answering before '" + context.name() + "' joined, and may still run",
-                    "if that member is gone for good, force-leave it before you stop the whole cluster"));
+                    SilentMembers.ifStopped("force-leave it before you stop the whole cluster")));
         }
         for (ClusterMember member : context.members().all()) {
             String name = member.name();
             if (member.status().live()) {
                 waiting.add(name);
-            } else if (missing.contains(name) && presence.doubt().members().contains(name)) {
-                unanswered.put(name, new Absent(name, "it may be running beyond a split. Check the network first"));
-            } else if (missing.contains(name)) {
-                unanswered.put(name, new Absent(name, "it has failed. Restart it, or force-leave it"));
-            } else if (member.status() != ClusterMember.Status.LEFT) {
+            } else if (presence.isDropped(name)) {
                 notes.add(new Finding(
                         "",
-                        "member_replaced",
-                        "'" + name + "' has failed, and another member has taken its place",
+                        "member_gone",
+                        "'" + name + "' has failed, and the complete list of seeds no longer has it",
                         "none is needed. 'hearsay force-leave -prune' removes it from the list"));
+            } else if (member.status() != ClusterMember.Status.LEFT) {
+                unanswered.put(
+                        name,
+                        new Absent(
+                                name,
+                                silence(name, presence) + ": "
+                                        + SilentMembers.ifStopped("restart it or force-leave it")));
             }
         }
         askMore();
+    }
+
+    private static String silence(String name, NodePresence presence) {
+        return presence.possibleSplit().members().contains(name)
+                ? "it fell silent with half of the cluster or more"
+                : "it does not answer";
     }
 
     private void askMore() {

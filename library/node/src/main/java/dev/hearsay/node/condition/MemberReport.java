@@ -91,12 +91,9 @@ final class MemberReport implements Checkup {
         MemberReport report = new MemberReport(in.modifiedUtf8());
         in.map(U8, in::modifiedUtf8, in::modifiedUtf8).forEach(report::setting);
         report.problems.addAll(conditions(in));
-        // The report of release 0.4 ends here.
-        if (in.hasMore()) {
-            report.tolerant.addAll(in.list(U8, in::modifiedUtf8));
-            report.notes.addAll(conditions(in));
-            report.notesIfUnanimous.addAll(conditions(in));
-        }
+        report.tolerant.addAll(in.list(U8, in::modifiedUtf8));
+        report.notes.addAll(conditions(in));
+        report.notesIfUnanimous.addAll(conditions(in));
         return report;
     }
 

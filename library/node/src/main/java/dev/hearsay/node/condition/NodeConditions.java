@@ -12,6 +12,7 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.presence.SilentMembers;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
@@ -136,7 +137,8 @@ public final class NodeConditions implements Conditions, Feature {
                         ConditionKind.FOREIGN_CLUSTER,
                         "does not merge with the cluster of '" + refused.node() + "' at " + refused.address() + ": "
                                 + refused.reason(),
-                        "check the seeds and the datacenter of both sides, and force-leave a member that is gone for good");
+                        "check the seeds and the datacenter of both sides. If that address was a failed member's, "
+                                + SilentMembers.ifStopped("force-leave it"));
             } else if (event instanceof Event.NameConflict conflict
                     && conflict.member().name().equals(context.name())) {
                 list.observe(
@@ -177,14 +179,6 @@ public final class NodeConditions implements Conditions, Feature {
 
     private void checkDatacenters(PublishedView view) {
         String own = context.setup().datacenter();
-        if (Trailer.datacenter(view.self().meta()).isEmpty()) {
-            list.raise(
-                    ConditionKind.DATACENTER_UNANNOUNCED,
-                    "its tags leave no room for the datacenter's name, so other datacenters can join it",
-                    "shorten the tags");
-        } else {
-            list.clear(ConditionKind.DATACENTER_UNANNOUNCED);
-        }
         for (Member member : view.members().subList(0, view.live())) {
             String other = Trailer.datacenter(member.meta());
             if (!other.isEmpty() && !other.equals(own)) {

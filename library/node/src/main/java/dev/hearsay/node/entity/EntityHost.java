@@ -207,7 +207,7 @@ final class EntityHost<E> {
                 return !job.repeated() && table.repeat(turn, job, null);
             }
             if (loadFailed || (handlerStarted && !(failure instanceof Refusal))) {
-                context.lifecycle().serving().doubt();
+                context.lifecycle().serving().recheckReadiness();
             }
             return loadFailed && !handlerStarted && table.repeat(turn, job, failure);
         }

@@ -60,6 +60,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private final NodeLoop loop;
     private final Runnable advance;
     private final Serving serving;
+    private final ReadGate reads;
     private final List<ListenerQueue<Phase>> watchers = new CopyOnWriteArrayList<>();
     private final List<Consumer<Phase>> observers = new CopyOnWriteArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
@@ -68,10 +69,9 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private volatile Phase phase = Phase.READY;
     private String reason = "";
     private @Nullable Obstacle obstacle;
-    private Outcome outcome = Outcome.NEVER_SEARCHED;
+    private volatile Outcome outcome = Outcome.NEVER_SEARCHED;
     private Bootstrap mode = Bootstrap.AUTO;
-    private volatile boolean wasAlone;
-    private volatile boolean hadCompany;
+    private volatile Remembered remembered = Remembered.NOTHING;
     private int holds;
     private boolean bootstrappedUnasked;
 
@@ -86,6 +86,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         this.context = context;
         this.advance = advance;
         this.serving = new Serving(context);
+        this.reads = new ReadGate(context, this);
     }
 
     @Override
@@ -186,9 +187,21 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     // ---- a join that a framework has deferred
 
     @Override
-    public Subscription defer(Framework next) {
+    public void defer(Framework next) {
         framework = next;
-        return () -> framework = null;
+    }
+
+    public boolean hasFramework() {
+        return framework != null;
+    }
+
+    @Override
+    public void allowEarlyReads() {
+        reads.keepOpen();
+    }
+
+    public ReadGate reads() {
+        return reads;
     }
 
     /** Comes before each call whose result waits for the join, because the caller may block the thread that would begin it. */
@@ -210,16 +223,18 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     }
 
     private Optional<String> askFramework() {
-        Framework deferring = framework;
-        return deferring == null || loop.onLoop() ? Optional.empty() : deferring.beginJoin();
+        return frameworkOfCaller().flatMap(Framework::beginJoin);
     }
 
-    /** Comes before each read that would answer "none" for lack of the cluster's data. May block. */
-    public void beforeRead() {
-        Framework deferring = framework;
-        if (deferring != null && phase.arriving() && !loop.onLoop()) {
-            deferring.beforeRead();
+    /** Comes before a call that has no target until the join. May block for a limited time. */
+    public void awaitJoin() {
+        if (phase.arriving()) {
+            frameworkOfCaller().ifPresent(Framework::awaitJoin);
         }
+    }
+
+    Optional<Framework> frameworkOfCaller() {
+        return Optional.ofNullable(framework).filter(any -> !loop.onLoop());
     }
 
     // ---- subscribers
@@ -241,7 +256,9 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         loop.command(() -> {
             List<Subscriber> due = List.copyOf(subscribers);
             subscribers.clear();
-            due.forEach(each -> when(each.condition(), each.action()));
+            for (Subscriber each : due) {
+                when(each.condition(), each.action());
+            }
         });
     }
 
@@ -267,20 +284,16 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         return () -> loop.command(() -> change(() -> holds -= closed.getAndSet(true) ? 0 : 1));
     }
 
-    /** Notes that the member keeps a snapshot, and whether that names another member. Any thread. */
-    public void onSnapshot(boolean namesOthers) {
-        hadCompany = namesOthers;
-        wasAlone = !namesOthers;
+    /** Takes what the member's snapshot says, and makes the member search if it had a cluster. */
+    public void onSnapshot(Remembered snapshot) {
+        remembered = snapshot;
+        if (snapshot.expectsOthers()) {
+            hold().close();
+        }
     }
 
-    /** Returns whether the member's start is over. One that had company rejoins it before its own search begins. */
-    public synchronized boolean hasSettled() {
-        return hasArrived() && (hasSearched() || !hadCompany);
-    }
-
-    /** Returns whether the member is known to have had no cluster before this start. Any thread. */
-    public boolean wasAlone() {
-        return wasAlone;
+    public Remembered remembered() {
+        return remembered;
     }
 
     @Override
@@ -321,7 +334,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     }
 
     /** Returns whether the member has joined or bootstrapped its cluster, even if it is leaving. */
-    public synchronized boolean hasArrived() {
+    public boolean hasArrived() {
         return outcome != Outcome.OPEN;
     }
 

@@ -3,18 +3,12 @@ package dev.hearsay.node.feature;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestInterceptor;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
-import dev.hearsay.core.Node;
 import dev.hearsay.core.SerfConfig;
-import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.wire.Capability;
-import dev.hearsay.wire.Tags;
-import dev.hearsay.wire.Trailer;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -59,23 +53,8 @@ public record NodeSetup(
         Callbacks callbacks,
         Executor fallback) {
 
-    /**
-     * Returns the node's metadata with these tags.
-     *
-     * @throws IllegalArgumentException if they do not fit
-     */
-    public Bytes meta(Map<String, String> tags) {
-        return meta(name, Tags.encode(tags, capabilities), voters, tcp, datacenter);
-    }
-
-    /**
-     * Adds a node's settings to its encoded tags.
-     *
-     * @throws IllegalArgumentException if they do not fit
-     */
-    public static Bytes meta(String name, Bytes tags, Voters voters, boolean tcp, String datacenter) {
-        Bytes meta = voters.announce(name, tags);
-        return Trailer.announceDatacenter(tcp ? Trailer.announceTcp(meta) : meta, datacenter);
+    public Metadata metadata() {
+        return new Metadata(capabilities, voters, tcp, datacenter);
     }
 
     /** Returns what a node with these settings can announce, as a new set. */
@@ -86,15 +65,5 @@ public record NodeSetup(
             all.add(Capability.REQUEST_HEADERS);
         }
         return all;
-    }
-
-    /** Returns the metadata with the id of the member's process and its shutdown flags, if there is room. Bare metadata stays as it is. */
-    public Bytes withProcess(Bytes meta, Node node) {
-        return bare
-                ? meta
-                : Trailer.announceShutdown(
-                        Trailer.announceProcess(
-                                meta, ProcessId.ofReplica(node.state().replica())),
-                        Trailer.shutdown(node.self().meta()));
     }
 }

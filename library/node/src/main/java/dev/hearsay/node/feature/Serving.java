@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Listeners are never held, because later beans and runners read what they write.
  */
 public final class Serving {
-    /** The request that asks a caller whether its application is starting. Releases up to 0.8 have no handler, which counts as no. */
+    /** The request that asks a caller whether its application is starting. A failure counts as no. */
     public static final String IS_STARTING = "hearsay.starting";
 
     private static final byte[] YES = {1};
@@ -189,7 +189,7 @@ public final class Serving {
     }
 
     /** An entity's code has failed, perhaps for want of a database. Has a framework check the readiness at once. */
-    public synchronized void doubt() {
+    public synchronized void recheckReadiness() {
         Runnable asked = check;
         long now = context.loop().nanoTime();
         if (asked != null && state() == State.READY && !inDoubt && now - doubtNanos >= 0) {

@@ -62,7 +62,7 @@ public record Voters(List<String> names, String group, Duration maxTerm, int dig
     }
 
     private static Voters of(List<String> names, String group, Duration maxTerm) {
-        // With the defaults, the digest is that of release 0.3.
+        // The defaults are left out, because members of 0.9.0 must compute the same digest.
         String extras = group.isEmpty() && maxTerm.equals(Leases.TERM) ? "" : ",," + group + "," + maxTerm.toNanos();
         return new Voters(names, group, maxTerm, names.isEmpty() ? 0 : checksum(String.join(",", names) + extras));
     }

@@ -4,7 +4,9 @@ import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.dissemination.Gossip;
+import dev.hearsay.core.membership.Call;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -68,6 +70,11 @@ final class JoinRun {
     /** Addresses that wait for an attempt to end. */
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
+    /** The addresses that have refused a {@link Call#CHOICE}, and their second attempts, which come after all others. */
+    private final Set<Address> declined = new HashSet<>();
+
+    private final List<Runnable> lastResorts = new ArrayList<>();
+
     /** The seeds through which a sparing run has joined a large cluster. */
     private final Set<Integer> sampled = new HashSet<>();
 
@@ -81,7 +88,7 @@ final class JoinRun {
 
     private boolean widening;
     private boolean over;
-    private boolean ownClusterOnly;
+    private Call call = Call.SEED;
     private Predicate<Address> repeats = address -> false;
 
     private record Sparing(Predicate<Address> needless, NodeLifecycle lifecycle, Prng random) {}
@@ -130,9 +137,9 @@ final class JoinRun {
         room = 1;
     }
 
-    /** Refuses seeds that do not belong to this cluster. Call it before {@link #start}. */
-    void requireOwnCluster() {
-        ownClusterOnly = true;
+    /** Sets why the addresses are called, if they are not seeds. Call it before {@link #start}. */
+    void callAs(Call reason) {
+        call = reason;
     }
 
     /** Joins again through an address that has answered, while the test holds. Call it before {@link #start}. */
@@ -162,7 +169,7 @@ final class JoinRun {
                     cause instanceof Seed.Unresolved unresolved && unresolved.isLookupFailure() && !loop.isOffline();
             slots.add(failed(index, error == null ? String.valueOf(cause) : error)
                     .withKind(unknown ? SeedAnswer.LOOKUP_FAILED : SeedAnswer.ABSENT));
-            finishIfComplete();
+            next();
             return;
         }
         for (int i = 0; i < addresses.size(); i++) {
@@ -180,6 +187,12 @@ final class JoinRun {
     private void next() {
         while (!over && !resting && attempts.size() < room && !waiting.isEmpty()) {
             waiting.remove().run();
+        }
+        if (!over && attempts.isEmpty() && waiting.isEmpty() && !lookedUp.contains(false) && !lastResorts.isEmpty()) {
+            waiting.addAll(lastResorts);
+            lastResorts.clear();
+            next();
+            return;
         }
         if (!over && !widening && !waiting.isEmpty()) {
             widening = true;
@@ -213,7 +226,7 @@ final class JoinRun {
             // It has not answered, so it must not count toward a majority.
             results.get(index).set(slot, SeedOutcome.untried(text, address, SeedAnswer.ABSENT));
         } else {
-            join(address, ownClusterOnly, outcome -> answered(index, slot, address, outcome, 1));
+            join(address, call == Call.ROUTINE, outcome -> answered(index, slot, address, outcome, 1));
         }
     }
 
@@ -248,17 +261,27 @@ final class JoinRun {
             }
             onOutcome.accept(outcome);
         };
-        number[0] = verify ? loop.rejoin(address, replay, onDone) : loop.join(address, replay, onDone);
+        number[0] =
+                verify ? loop.rejoin(address, replay, onDone) : loop.join(address, callFor(address), replay, onDone);
         attempts.add(number[0]);
+    }
+
+    private Call callFor(Address address) {
+        boolean several = seeds.size() > 1 || results.get(0).size() > 1;
+        return call == Call.SEED && several && !declined.contains(address) ? Call.CHOICE : call;
     }
 
     private void answered(int index, int slot, Address address, PendingJoins.Outcome outcome, int attempt) {
         PendingJoins.Holder holder = outcome.holder();
-        if (outcome.self() || holder == null) {
+        if (outcome.failure() == StreamFailure.DENIED && callFor(address) == Call.CHOICE) {
+            declined.add(address);
+            lastResorts.add(() -> attempt(index, slot, address));
+            next();
+        } else if (outcome.self() || holder == null) {
             if (outcome.error().isEmpty() && attempt < BALANCER_ATTEMPTS && repeats.test(address) && !over) {
                 waiting.addFirst(() -> {
                     if (repeats.test(address)) {
-                        join(address, ownClusterOnly, next -> answered(index, slot, address, next, attempt + 1));
+                        join(address, call == Call.ROUTINE, next -> answered(index, slot, address, next, attempt + 1));
                     }
                 });
             }
@@ -288,9 +311,9 @@ final class JoinRun {
         }
         JoinResult.Seed result = outcome.self()
                 ? JoinResult.Seed.self(text, address.toString())
-                : new JoinResult.Seed(text, address.toString(), joined, outcome.members(), outcome.error());
+                : new JoinResult.Seed(text, address.toString(), joined, outcome.members(), outcome.error(), false);
         // Another datacenter may have taken over a former member's address.
-        boolean foreign = ownClusterOnly && outcome.kind() == SeedAnswer.REFUSED_POLICY;
+        boolean foreign = call == Call.ROUTINE && outcome.kind() == SeedAnswer.REFUSED_POLICY;
         // A repeated attempt that reaches nobody else does not take back an earlier answer.
         if (results.get(index).get(slot) == null
                 || !(outcome.self()

@@ -8,27 +8,32 @@ import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.Call;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.SeedAnswer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A node's joins: single ones ({@link JoinRun}), and the standing search ({@link RetryJoin}). Any thread. */
 public final class Joins {
-    /** How long a refusal of a single join counts. Nothing repeats that join, so nothing else would end it. */
+    /** How long the answer to a single join counts. Nothing repeats that join, so nothing else would end it. */
     private static final long REFUSAL_NANOS = TimeUnit.MINUTES.toNanos(3);
 
     private final NodeSetup setup;
@@ -40,15 +45,15 @@ public final class Joins {
     private final SeedSources sources;
     private final Queue<CompletableFuture<JoinResult>> single = new ConcurrentLinkedQueue<>();
 
-    /** On the loop: how many single joins have begun, and reached nobody, since the node last had company. */
-    private int fruitless;
-
-    /** On the loop: the recent outcomes of single joins during the arrival, by address. */
+    /** On the loop: the outcomes of single joins during the search, by address. */
     private final Map<String, Recent> recent = new TreeMap<>();
 
     private record Recent(SeedOutcome outcome, long at) {}
 
     private volatile boolean hadCompany;
+
+    /** On the loop: whether the lineage awaits the end of a search. */
+    private boolean followsSearch;
 
     /** Whether all members that this one has met failed before it was ready, and so may not have told it of their cluster. */
     private boolean orphaned;
@@ -75,26 +80,30 @@ public final class Joins {
 
     /** See {@link dev.hearsay.api.Cluster#join(Collection, boolean)}. */
     public CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay) {
-        return join(seeds, replay, false);
+        return join(seeds, replay, Call.OPERATOR);
+    }
+
+    /** Joins once through configured seeds. Unlike {@link #join}, that does not merge with any cluster. */
+    public CompletableFuture<JoinResult> joinSeeds(Collection<String> seeds, boolean replay) {
+        return join(seeds, replay, Call.SEED);
     }
 
     /** Joins through the addresses of former members, if they still belong to this cluster. */
     public CompletableFuture<JoinResult> rejoin(Collection<String> addresses) {
-        return join(addresses, true, true);
+        return join(addresses, true, Call.ROUTINE);
     }
 
     @SuppressWarnings("CollectionUndefinedEquality") // Each join is one future.
-    private CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay, boolean former) {
+    private CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay, Call call) {
+        boolean former = call == Call.ROUTINE;
         requireNonNull(seeds, "seeds is null").forEach(seed -> requireNonNull(seed, "one of the seeds is null"));
+        loop.checkSeeds(seeds, List.of());
         List<Seed> parsed = Seed.parse(seeds, setup.port());
         CompletableFuture<JoinResult> result = promises.make();
         JoinRun run = new JoinRun(loop, setup, parsed, replay, outcomes -> {
             JoinResult done = SeedOutcome.toResult(outcomes);
             if (lifecycle.isSearching()) {
                 remember(outcomes);
-            }
-            if (!former && fruitless > 0 && done.seeds().stream().allMatch(JoinResult.Seed::self)) {
-                fruitless--;
             }
             if (!former) {
                 // A rejoin is followed by the next one, so its end decides nothing.
@@ -103,9 +112,7 @@ public final class Joins {
             }
             promises.complete(result, done);
         });
-        if (former) {
-            run.requireOwnCluster();
-        }
+        run.callAs(call);
         var unused = result.whenComplete((done, failure) -> {
             if (failure != null) {
                 loop.execute(run::abandon);
@@ -114,12 +121,10 @@ public final class Joins {
         });
         single.removeIf(CompletableFuture::isDone);
         single.add(result);
-        begin(!former || !lifecycle.hasSearched(), () -> {
-            if (!former && loop.snapshot().live() <= 1) {
-                fruitless++;
-            }
-            run.start(resolver);
-        });
+        if (!lifecycle.isSearching()) {
+            loop.command(recent::clear);
+        }
+        begin(!former || !lifecycle.hasSearched(), () -> run.start(resolver));
         return result;
     }
 
@@ -153,9 +158,14 @@ public final class Joins {
                         + " Set 'encrypt' to a key from 'hearsay keygen', another in each environment");
             }
         }
-        Runnable begin = search.begin(requireNonNull(seeds, "seeds is null"), copy);
+        loop.checkSeeds(requireNonNull(seeds, "seeds is null").addresses(), copy);
+        Runnable begin = search.begin(seeds, copy);
+        List<String> names = Seed.names(seeds.addresses(), !copy.isEmpty(), setup.port());
         sourcesOnTheirWay.addAndGet(copy.size());
         begin(!seeds.addresses().isEmpty() || !copy.isEmpty(), () -> {
+            if (!setup.bare()) {
+                loop.turn((node, now, out) -> node.state().lineage().addSeeds(names));
+            }
             begin.run();
             sourcesOnTheirWay.addAndGet(-copy.size());
         });
@@ -165,16 +175,37 @@ public final class Joins {
     private void begin(boolean expectsOthers, Runnable start) {
         boolean searches = expectsOthers && !setup.bare() && (!hadCompany || !lifecycle.hasSearched());
         Subscription hold = searches ? lifecycle.hold() : () -> {};
-        loop.command(start);
+        loop.command(() -> {
+            if (searches) {
+                followSearch();
+            }
+            start.run();
+        });
         hold.close();
+    }
+
+    private void followSearch() {
+        if (!followsSearch && lifecycle.isSearching()) {
+            followsSearch = true;
+            loop.turn((node, now, out) -> node.state().lineage().onSearching());
+            lifecycle.when(() -> !lifecycle.isSearching(), () -> {
+                followsSearch = false;
+                loop.command(() ->
+                        loop.turn((node, now, out) -> node.state().lineage().onReady(lifecycle.founded())));
+            });
+        }
     }
 
     /** On the loop: returns what the seeds of the search and of recent single joins have answered. */
     public List<SeedOutcome> outcomes() {
-        recent.values().removeIf(each -> loop.nanoTime() - each.at() > REFUSAL_NANOS);
         return Stream.concat(
-                        search.outcomes().stream(), recent.values().stream().map(Recent::outcome))
+                        search.outcomes().stream(),
+                        recent.values().stream().filter(this::isFresh).map(Recent::outcome))
                 .toList();
+    }
+
+    private boolean isFresh(Recent join) {
+        return loop.nanoTime() - join.at() <= REFUSAL_NANOS;
     }
 
     /** On the loop: returns whether the member has never joined, because a live member has its name. */
@@ -184,7 +215,35 @@ public final class Joins {
 
     /** On the loop: returns the outcomes of the last whole round, or of single joins if the member has no seeds. */
     public List<SeedOutcome> completeOutcomes() {
-        return search.hasSeeds() ? search.lastRound() : outcomes();
+        return search.hasSeeds()
+                ? search.lastRound()
+                : recent.values().stream()
+                        .map(each -> isFresh(each) || each.outcome().kind() == SeedAnswer.SELF
+                                ? each.outcome()
+                                : each.outcome().withKind(SeedAnswer.ABSENT))
+                        .toList();
+    }
+
+    /** On the loop: returns this member and those that it remembers as seeds. One has answered if its name or address is live. */
+    public List<SeedOutcome> rememberedOutcomes() {
+        List<Member> live = loop.snapshot().members().subList(0, loop.snapshot().live());
+        List<SeedOutcome> all = new ArrayList<>();
+        all.add(SeedOutcome.untried(setup.name(), loop.snapshot().self().address(), SeedAnswer.SELF));
+        lifecycle
+                .remembered()
+                .members()
+                .forEach((name, address) -> all.add(live.stream()
+                        .filter(member -> member.name().equals(name) || address.equals(Optional.of(member.address())))
+                        .findFirst()
+                        .map(member -> SeedOutcome.untried(name, member.address(), SeedAnswer.JOINED))
+                        .or(() -> address.map(at -> SeedOutcome.untried(name, at, SeedAnswer.ABSENT)))
+                        .orElseGet(() -> SeedOutcome.unresolved(name, ""))));
+        return all;
+    }
+
+    /** On the loop: returns whether the member has seeds or sources, which it asks until they answer. */
+    public boolean hasSeeds() {
+        return search.hasSeeds();
     }
 
     /** On the loop: see {@link ReadyNames#listsNobody}. */
@@ -192,7 +251,7 @@ public final class Joins {
         return search.listsNobodyAsReady(seed);
     }
 
-    /** On the loop: returns the time since the member first got seeds or sources; negative while it has none. */
+    /** On the loop: returns the time since the member first got seeds or sources; 0 before that. */
     public long nanosWithSeeds() {
         return search.nanosWithSeeds();
     }
@@ -218,11 +277,6 @@ public final class Joins {
                 || (search.inFirstRound() && !sources.callers().isEmpty());
     }
 
-    /** On the loop: returns whether a single join has expected others, and the node has met nobody since. */
-    public boolean expectsOthers() {
-        return fruitless > 0;
-    }
-
     /** On the loop: withdraws from the sources, and then runs the action. */
     public void withdraw(Runnable next) {
         var unused = sources.replace(List.of()).thenRun(next);
@@ -238,15 +292,17 @@ public final class Joins {
         return loop.snapshot().live() <= 1 && (underWay() || search.isAsking());
     }
 
-    /**
-     * On the loop: returns whether the seeds point to a cluster that this member has never met. A member that is a seed
-     * itself may be the first of its cluster, and a name without an address points to nothing.
-     */
+    /** On the loop: returns whether the member has learned its cluster from none of its seeds. One that is a seed may be the first of its cluster. */
     public boolean hasMissedCluster() {
         return (!hadCompany || orphaned)
                 && !SeedOutcome.has(search.outcomes(), SeedAnswer.SELF)
                 && search.outcomes().stream()
                         .anyMatch(seed -> !seed.result().address().isEmpty());
+    }
+
+    /** Gives the reader, on the loop, the name and all addresses of each answer that lists every running process. */
+    public void onCompleteList(BiConsumer<String, List<Address>> reader) {
+        sources.readCompleteLists(reader);
     }
 
     /** On the loop: the node has stopped. */
@@ -267,7 +323,6 @@ public final class Joins {
     /** On the loop: the members may have changed. */
     public void onEvents(List<Event> events) {
         if (loop.snapshot().live() > 1) {
-            fruitless = 0;
             hadCompany = true;
             orphaned = false;
         } else if (!lifecycle.hasArrived() && events.stream().anyMatch(Event.MemberFailed.class::isInstance)) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Follows the names in seeds of the form {@code ready=NAME/SEED}. A pod with a broken image refuses connections, and so does
  * a firewall in front of a healthy pod. The platform knows the difference, because only the healthy pod passes its
- * readiness probe. On the loop.
+ * readiness probe. SEED lists every pod, ready or not, so its answers are complete lists. On the loop.
  */
 final class ReadyNames {
     /** A name that lists nobody for so long beside a ready member is probably wrong. It outlasts an application's start. */
@@ -32,6 +33,7 @@ final class ReadyNames {
     private final NodeLoop loop;
     private final NodeLifecycle lifecycle;
     private final Function<Seed, CompletableFuture<List<Address>>> resolver;
+    private final BiConsumer<String, List<Address>> onCompleteList;
 
     /** The seeds whose name had no address at its last look-up, and since when that has been so beside this ready member. */
     private final Map<String, Long> emptySince = new TreeMap<>();
@@ -39,7 +41,12 @@ final class ReadyNames {
     /** The seeds whose name's last look-up has failed. A series of failures is logged once. */
     private final Set<String> failing = new HashSet<>();
 
-    ReadyNames(NodeLoop loop, NodeLifecycle lifecycle, Function<Seed, CompletableFuture<List<Address>>> resolver) {
+    ReadyNames(
+            NodeLoop loop,
+            NodeLifecycle lifecycle,
+            Function<Seed, CompletableFuture<List<Address>>> resolver,
+            BiConsumer<String, List<Address>> onCompleteList) {
+        this.onCompleteList = onCompleteList;
         this.loop = loop;
         this.lifecycle = lifecycle;
         this.resolver = resolver;
@@ -51,6 +58,12 @@ final class ReadyNames {
         if (name != null) {
             var unused =
                     resolver.apply(name).whenComplete((found, failure) -> loop.execute(() -> onAnswer(name, failure)));
+            unused = resolver.apply(new Seed(seed.text(), seed.host(), seed.port(), true))
+                    .whenComplete((all, failure) -> {
+                        if (failure == null) {
+                            loop.execute(() -> onCompleteList.accept(seed.text(), all));
+                        }
+                    });
         }
         return resolver.apply(seed);
     }

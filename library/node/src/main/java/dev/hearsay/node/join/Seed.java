@@ -2,8 +2,10 @@ package dev.hearsay.node.join;
 
 import dev.hearsay.core.membership.IpText;
 import dev.hearsay.node.text.HostPort;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,17 +14,22 @@ import org.jspecify.annotations.Nullable;
  * {@code name/} (Serf's form for a member whose name is known; the name is not checked).
  *
  * <p>{@code ready=NAME/host} adds a DNS name that lists only the ready ones among the host's addresses: see
- * {@link ReadyNames}. Releases before 0.8 skip that part as a member's name, so one setting fits a rollback too.
+ * {@link ReadyNames}. The host then counts as a complete list of members.
  *
  * @param text as written
  * @param host a DNS name or an IP literal, without brackets
  * @param port 1 to 65535
+ * @param whole whether a look-up must return all addresses or fail. A join needs only some
  */
-public record Seed(String text, String host, int port) {
+public record Seed(String text, String host, int port, boolean whole) {
     /** The most seeds of one join: a guess, far above any list that people keep. */
     public static final int MAX_SEEDS = 1024;
 
     private static final String READY = "ready=";
+
+    public Seed(String text, String host, int port) {
+        this(text, host, port, false);
+    }
 
     /**
      * Parses the seeds of one join, and looks nothing up. A text may have several, with commas between them.
@@ -30,6 +37,9 @@ public record Seed(String text, String host, int port) {
      * @throws IllegalArgumentException above {@link #MAX_SEEDS}, or naming the first malformed seed
      */
     public static List<Seed> parse(Collection<String> texts, int defaultPort) {
+        if (texts.isEmpty()) {
+            return List.of();
+        }
         List<String> seeds = texts.stream().flatMap(Seed::split).toList();
         if (seeds.size() > MAX_SEEDS) {
             throw new IllegalArgumentException(seeds.size() + " seeds are too many: must be at most " + MAX_SEEDS);
@@ -38,6 +48,18 @@ public record Seed(String text, String host, int port) {
     }
 
     /** Splits a text at its commas. One without any seed stays whole, so that it is refused. */
+    /**
+     * Returns the names by which members compare their seeds. All sources have one name, because nothing shows whether
+     * two of them list the same members.
+     */
+    public static List<String> names(Collection<String> texts, boolean hasSources, int defaultPort) {
+        List<String> names = new ArrayList<>(hasSources ? List.of("a source") : List.of());
+        for (Seed seed : parse(texts, defaultPort)) {
+            names.add(seed.host().toLowerCase(Locale.ROOT) + " " + seed.port());
+        }
+        return names;
+    }
+
     private static Stream<String> split(String text) {
         List<String> parts = Stream.of(text.split(",", -1))
                 .map(String::strip)
@@ -94,7 +116,7 @@ public record Seed(String text, String host, int port) {
     }
 
     /** Returns the name that lists this seed's ready members, or null if the seed has none. */
-    @Nullable Seed readyName() {
+    public @Nullable Seed readyName() {
         return hasReadyName(text) ? new Seed(text, readyName(text), port) : null;
     }
 

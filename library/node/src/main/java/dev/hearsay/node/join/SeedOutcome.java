@@ -18,12 +18,12 @@ public record SeedOutcome(JoinResult.Seed result, SeedAnswer kind, boolean tried
 
     /** Returns the outcome of a seed, or a source, that has no address. */
     public static SeedOutcome unresolved(String seed, String error) {
-        return new SeedOutcome(new JoinResult.Seed(seed, "", false, 0, error), SeedAnswer.ABSENT, true);
+        return new SeedOutcome(new JoinResult.Seed(seed, "", false, 0, error, false), SeedAnswer.ABSENT, true);
     }
 
     static SeedOutcome untried(String seed, Address address, SeedAnswer kind) {
         return new SeedOutcome(
-                new JoinResult.Seed(seed, address.toString(), kind == SeedAnswer.JOINED, 0, ""), kind, false);
+                new JoinResult.Seed(seed, address.toString(), kind == SeedAnswer.JOINED, 0, "", false), kind, false);
     }
 
     /** Returns the attempts among the outcomes, as the application sees them. */

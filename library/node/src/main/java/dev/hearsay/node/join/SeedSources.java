@@ -1,6 +1,7 @@
 package dev.hearsay.node.join;
 
 import dev.hearsay.api.SeedSource;
+import dev.hearsay.core.Address;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** A node's seed sources, and the conditions that follow from their answers. On the loop, unless stated otherwise. */
@@ -18,6 +20,7 @@ final class SeedSources {
     private final AtomicLong failures = new AtomicLong();
     private final List<SourceCaller> withdrawing = new ArrayList<>();
     private volatile List<SourceCaller> callers = List.of();
+    private volatile BiConsumer<String, List<Address>> listReader = (list, addresses) -> {};
 
     SeedSources(NodeLoop loop, SourceRunner runner, int port) {
         this.loop = loop;
@@ -49,6 +52,15 @@ final class SeedSources {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
+    /** Any thread. */
+    void readCompleteLists(BiConsumer<String, List<Address>> reader) {
+        listReader = reader;
+    }
+
+    void onCompleteList(String list, List<Address> addresses) {
+        listReader.accept(list, addresses);
+    }
+
     /** The node has stopped. */
     void stop() {
         callers.forEach(SourceCaller::interrupt);
@@ -59,7 +71,7 @@ final class SeedSources {
         return callers.stream()
                 .filter(caller -> caller.source().equals(source))
                 .findFirst()
-                .orElseGet(() -> new SourceCaller(source, loop, runner, port, this::onOutcome));
+                .orElseGet(() -> new SourceCaller(source, loop, runner, port, this::onOutcome, this::onCompleteList));
     }
 
     private void onOutcome(SourceCaller caller) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.SeedSource;
+import dev.hearsay.core.Address;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.text.Durations;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +36,7 @@ final class SourceCaller {
     private final SourceRunner runner;
     private final int port;
     private final Consumer<SourceCaller> onOutcome;
+    private final BiConsumer<String, List<Address>> onCompleteList;
     private final SplitWatch split = new SplitWatch();
     private final CompletableFuture<Void> withdrawn = new CompletableFuture<>();
 
@@ -48,7 +51,14 @@ final class SourceCaller {
     private String failure = "";
     private Map<String, String> renewals = Collections.emptyMap();
 
-    SourceCaller(SeedSource source, NodeLoop loop, SourceRunner runner, int port, Consumer<SourceCaller> onOutcome) {
+    SourceCaller(
+            SeedSource source,
+            NodeLoop loop,
+            SourceRunner runner,
+            int port,
+            Consumer<SourceCaller> onOutcome,
+            BiConsumer<String, List<Address>> onCompleteList) {
+        this.onCompleteList = onCompleteList;
         this.source = source;
         this.name = source.toString();
         this.loop = loop;
@@ -114,7 +124,13 @@ final class SourceCaller {
         try {
             List<Seed> found = Seed.parse(requireNonNull(source.seeds(self), "it has returned null"), port);
             Map<String, String> renewed = new TreeMap<>(source.renewals());
+            List<Address> all = source.isComplete()
+                    ? found.stream().map(SourceCaller::address).toList()
+                    : null;
             return () -> {
+                if (all != null && !settled.isDone()) {
+                    onCompleteList.accept(name, all);
+                }
                 answer = found;
                 renewals = renewed;
                 settle("");
@@ -123,6 +139,15 @@ final class SourceCaller {
             String message = e.getMessage();
             return () -> settle(message == null || message.isBlank() ? e.toString() : message);
         }
+    }
+
+    private static Address address(Seed seed) {
+        byte[] ip = seed.literal();
+        if (ip == null) {
+            throw new IllegalArgumentException(
+                    "seed '" + seed.text() + "' is a name: a complete source must return IP addresses");
+        }
+        return Address.of(ip, seed.port());
     }
 
     private void onDeadline() {

@@ -1,6 +1,6 @@
 package dev.hearsay.node.lease;
 
-import dev.hearsay.node.state.StateFetches.Mark;
+import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

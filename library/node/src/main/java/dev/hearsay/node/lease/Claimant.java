@@ -5,7 +5,6 @@ import static dev.hearsay.node.lease.Time.SECOND;
 
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Prng;
-import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.lease.ClaimTable.Entry;
 import dev.hearsay.node.lease.LeaseMessage.Answer;
 import dev.hearsay.node.lease.LeaseMessage.Ask;
@@ -67,8 +66,8 @@ final class Claimant {
 
     /** What the member list says beyond who takes part. */
     interface MemberDetails {
-        /** Returns a member's process, which a restart changes even if nobody has seen it fail. */
-        ProcessId process(String member);
+        /** Asks for {@link #onLinkDown} when the member restarts, even if nobody has seen it fail. */
+        void watch(String member);
 
         /** Returns whether this member may not have met its cluster yet. */
         boolean joining();
@@ -85,8 +84,8 @@ final class Claimant {
     /** The requests that wait for the end of a claim, by its attempt. */
     private final Map<Long, Set<Request>> sleepers = new HashMap<>();
 
-    /** The members that have exchanged messages with this one, and their processes at that time. */
-    private final Map<String, ProcessId> acquainted = new LinkedHashMap<>();
+    /** The members that have exchanged messages with this one. */
+    private final Set<String> acquainted = new LinkedHashSet<>();
 
     private final Set<String> brokenLinks = new HashSet<>();
     private boolean repairDue;
@@ -228,14 +227,14 @@ final class Claimant {
         for (String member : next) {
             if (request.asked.add(member)) {
                 request.unanswered.add(member);
-                send(member, ask(request), now, out);
+                send(member, ask(request), out);
             }
         }
         if (request.unanswered.isEmpty()) {
             request.held = true;
             Held claim = new Held(request.attempt, request.token, members.size(), request.names);
             record(new Entry(self, claim), out);
-            toOthers(members, claim, now, out);
+            toOthers(members, claim, out);
             out.claimed(request.id, request.token, members.size());
         }
     }
@@ -283,7 +282,7 @@ final class Claimant {
 
     private void endAttempt(Request request, Time now, LeaseOutbox out) {
         if (attempts.remove(request.attempt, request)) {
-            toOthers(request.held ? members : request.asked, new Drop(request.attempt), now, out);
+            toOthers(request.held ? members : request.asked, new Drop(request.attempt), out);
             request.asked.clear();
             request.unanswered.clear();
             forget(self, request.attempt, now, out);
@@ -303,9 +302,9 @@ final class Claimant {
     // ---- votes
 
     void onMessage(String from, OfClaims message, Time now, LeaseOutbox out) {
-        meet(from, now, out);
+        meet(from);
         if (message instanceof Ask ask) {
-            send(from, vote(from, ask), now, out);
+            send(from, vote(from, ask), out);
         } else if (message instanceof Answer answer) {
             onAnswer(from, answer, now, out);
         } else if (message instanceof Drop drop) {
@@ -314,7 +313,7 @@ final class Claimant {
             // Nothing would end its claims. They are exchanged when it counts as live again.
             return;
         } else if (message instanceof Held claim && !onHeld(from, claim, now, out)) {
-            sync(from, false, now, out);
+            sync(from, false, out);
         } else if (message instanceof Sync sync) {
             onSync(from, sync, now, out);
         }
@@ -399,9 +398,9 @@ final class Claimant {
     /** Takes note of whether a member is live and knows claims. Repeating it has no effect. */
     void onMember(String member, boolean takesPart, Time now, LeaseOutbox out) {
         if (takesPart) {
-            boolean concerned = acquainted.containsKey(member) || !attempts.isEmpty();
+            boolean concerned = acquainted.contains(member) || !attempts.isEmpty();
             if (members.add(member) && concerned && !member.equals(self)) {
-                sync(member, true, now, out);
+                sync(member, true, out);
             }
         } else if (member.equals(self) && members.contains(self)) {
             for (Request request : List.copyOf(requests.values())) {
@@ -434,7 +433,7 @@ final class Claimant {
 
     /** Takes note that messages to or from a member may be lost. */
     void onLinkDown(String member, Time now, LeaseOutbox out) {
-        if (acquainted.containsKey(member)) {
+        if (acquainted.contains(member)) {
             brokenLinks.add(member);
             repairSoon(now, out);
         }
@@ -442,16 +441,10 @@ final class Claimant {
 
     void onRepairTimer(Time now, LeaseOutbox out) {
         repairDue = false;
-        for (String member : List.copyOf(acquainted.keySet())) {
-            ProcessId process = details.process(member);
-            ProcessId before = acquainted.put(member, process);
-            boolean restarted = before != null && !before.isSame(process);
-            if ((brokenLinks.remove(member) || restarted) && members.contains(member)) {
-                sync(member, true, now, out);
+        for (String member : List.copyOf(acquainted)) {
+            if (brokenLinks.remove(member) && members.contains(member)) {
+                sync(member, true, out);
             }
-        }
-        if (table.size() > 0) {
-            repairSoon(now, out);
         }
     }
 
@@ -472,37 +465,37 @@ final class Claimant {
         }
         sync.claims().forEach(claim -> onHeld(from, claim, now, out));
         if (sync.wantsReply()) {
-            sync(from, false, now, out);
+            sync(from, false, out);
         }
     }
 
     /** Sends this member's claims, and repeats its open attempts, which the receiver forgets. */
-    private void sync(String member, boolean wantsReply, Time now, LeaseOutbox out) {
+    private void sync(String member, boolean wantsReply, LeaseOutbox out) {
         List<Held> claims =
                 table.of(self).stream().filter(Entry::held).map(Entry::claim).toList();
-        send(member, new Sync(wantsReply, claims), now, out);
+        send(member, new Sync(wantsReply, claims), out);
         for (Request request : attempts.values()) {
             if (!request.held && request.asked.contains(member)) {
-                send(member, ask(request), now, out);
+                send(member, ask(request), out);
             }
         }
     }
 
-    private void toOthers(Collection<String> receivers, OfClaims message, Time now, LeaseOutbox out) {
+    private void toOthers(Collection<String> receivers, OfClaims message, LeaseOutbox out) {
         for (String member : receivers) {
             if (!member.equals(self)) {
-                send(member, message, now, out);
+                send(member, message, out);
             }
         }
     }
 
-    private void send(String member, OfClaims message, Time now, LeaseOutbox out) {
-        meet(member, now, out);
+    private void send(String member, OfClaims message, LeaseOutbox out) {
+        meet(member);
         out.send(member, message);
     }
 
-    private void meet(String member, Time now, LeaseOutbox out) {
-        acquainted.computeIfAbsent(member, details::process);
-        repairSoon(now, out);
+    private void meet(String member) {
+        acquainted.add(member);
+        details.watch(member);
     }
 }

@@ -24,8 +24,8 @@ import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Sync;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
-import dev.hearsay.node.state.StateFetches;
-import dev.hearsay.node.state.StateFetches.Mark;
+import dev.hearsay.node.state.transfer.StateFetches;
+import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ final class LeaseCodec {
     private static void write(LeaseMessage message, BinaryWriter out) {
         if (message instanceof Propose m) {
             boolean usual = m.term() == Voter.TERM;
-            // A type of its own, because release 0.3 would ignore a further field and vote for 5 s.
+            // The wire has one type for the default term, and another that names a term.
             out.u8(usual ? 0 : 11).flag(m.renews()).i32(m.voters()).text(m.name());
             out.i64(m.attempt(), m.token(), m.sent());
             if (!usual) {

@@ -9,15 +9,14 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
-import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.log.ActivityLog;
-import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.state.StateFetches.Mark;
+import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.util.HashMap;
@@ -264,6 +263,7 @@ final class LeaseDriver {
                     ^ Prng.mix(now.wallMicros() + context.name().hashCode());
             LeaseProtocol made = new LeaseProtocol(context.name(), voters, table, out, seed, now);
             protocol = made;
+            context.feature(NodePresence.class).onRestarted(member -> made.claimant.onLinkDown(member, now(), out));
             visibility = new Visibility(
                     context,
                     seed,
@@ -409,8 +409,8 @@ final class LeaseDriver {
         }
 
         @Override
-        public ProcessId process(String name) {
-            return ApiConversion.process(loop.member(name));
+        public void watch(String name) {
+            context.feature(NodePresence.class).watch(name);
         }
 
         @Override

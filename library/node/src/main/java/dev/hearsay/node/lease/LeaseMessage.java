@@ -1,8 +1,8 @@
 package dev.hearsay.node.lease;
 
 import dev.hearsay.api.lease.Holder;
-import dev.hearsay.node.state.StateFetches;
-import dev.hearsay.node.state.StateFetches.Mark;
+import dev.hearsay.node.state.transfer.StateFetches;
+import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import java.util.List;
 
 /** What members say about leases and claims. {@link LeaseCodec} has the bytes. */
@@ -82,7 +82,7 @@ sealed interface LeaseMessage {
     /** Replaces all that the receiver knows of the sender's claims. */
     record Sync(boolean wantsReply, List<Held> claims) implements OfClaims {}
 
-    /** A message with its sender's mark behind it, where earlier releases ignore the mark. */
+    /** A message with its sender's mark behind it. */
     record Marked(LeaseMessage unmarked, Mark mark) implements LeaseMessage {
         static LeaseMessage of(LeaseMessage message, Mark mark) {
             return mark.equals(Mark.EMPTY) ? message : new Marked(message, mark);

@@ -1,6 +1,7 @@
 package dev.hearsay.node.lease;
 
 import dev.hearsay.api.lease.LeaseStatus;
+import dev.hearsay.node.presence.SilentMembers;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.function.BooleanSupplier;
@@ -16,7 +17,8 @@ final class MajorityWatch {
     /** A guess at how long the other voters take to start. Until then the condition is not logged. */
     private static final long QUIET = 30 * Time.SECOND;
 
-    private static final String REMEDY = "start or reconnect the voters, and give all members the same list";
+    private static final String REMEDY =
+            SilentMembers.ifStopped("restart the voter") + ". All members need the same list of voters";
 
     private final NodeLoop loop;
     private final BooleanSupplier doubtful;

@@ -23,8 +23,8 @@ import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.CallLimiter;
 import dev.hearsay.node.runtime.Counters;
-import dev.hearsay.node.runtime.Entrance;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Capability;
@@ -332,7 +332,7 @@ public final class NodeLeases implements Leases, HandsOver {
         // The payload waits here for the voters' answers.
         return context.promises()
                 .admit(
-                        Entrance.Kind.REQUEST,
+                        CallLimiter.Kind.REQUEST,
                         body.length,
                         () -> requireHolder(name),
                         reason -> new OverloadedException(

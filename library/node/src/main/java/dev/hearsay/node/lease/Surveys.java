@@ -8,6 +8,7 @@ import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseOutbox.Timer;
+import dev.hearsay.node.presence.SilentMembers;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -127,7 +128,8 @@ final class Surveys {
                 : ". Other voters are named by "
                         + dissenters.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                         + (dissenters.size() > MAX_NAMED ? " and " + (dissenters.size() - MAX_NAMED) + " more" : "")
-                        + ": give all members the same voters, and force-leave those that are gone";
+                        + ": give all members the same voters. If one does not answer, "
+                        + SilentMembers.ifStopped("force-leave it");
         return Optional.of("a lease needs " + voters.majority() + " of " + states.size() + " voters, and " + ready
                 + " can vote: " + reasons + advice);
     }

@@ -5,7 +5,7 @@ import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.state.StateFetches.Mark;
+import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  * that a restart may have lost. And it shows that the cluster lists this voter at its address: after a restart elsewhere,
  * holders send their renewals to the old address until the old process is declared failed.
  *
- * <p>A greeting is a survey, which earlier releases answer too. Its id has a hash of the sender's address. On the loop.
+ * <p>A greeting is a survey. Its id has a hash of the sender's address. On the loop.
  */
 final class VoterArrival {
     /** How long before its first vote a voter greets. Its own start has usually brought the state by then. */

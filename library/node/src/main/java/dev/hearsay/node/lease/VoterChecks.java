@@ -5,6 +5,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Voters;
+import dev.hearsay.node.presence.SilentMembers;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Locality;
@@ -45,11 +46,18 @@ final class VoterChecks {
         Map<Locality, Integer> zones = new TreeMap<>();
         for (String name : own.names()) {
             Member voter = loop.member(name);
-            if (voter == null || !voter.claimed().live()) {
+            if (voter != null && voter.claimed() == MemberState.LEFT) {
                 checkup.problem(
                         "voter_missing",
-                        "the voter '" + name + "' " + (voter == null ? "is no member" : "does not run"),
+                        "the voter '" + name + "' has left",
                         "start it under that name, or correct the voters on all members");
+            } else if (voter == null || !voter.claimed().live()) {
+                checkup.problem(
+                        "voter_missing",
+                        "the voter '" + name + "' " + (voter == null ? "is not in the member list" : "does not answer"),
+                        SilentMembers.ifStopped(
+                                        "start it under that name: two voters with one name can give a lease two holders")
+                                + ". If the name is wrong, correct the voters on all members");
             } else if (own.digestOf(voter.meta()) == 0) {
                 checkup.problem(
                         "voter_outside_group",
@@ -102,7 +110,8 @@ final class VoterChecks {
                                 + " or another maximum term, and at most one of the lists grants leases",
                         member.claimed().live()
                                 ? "give it the same voters, or have it leave"
-                                : "start it with the same voters. If it has stopped for good, remove it with 'hearsay force-leave' or Cluster.forceLeave");
+                                : SilentMembers.ifStopped(
+                                        "start it with the same voters, or remove it with 'hearsay force-leave' or Cluster.forceLeave"));
                 return;
             }
         }

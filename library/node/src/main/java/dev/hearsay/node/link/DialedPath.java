@@ -115,7 +115,7 @@ final class DialedPath extends Path {
             next = leg;
             movingSince = links.loop.nanoTime();
             leg.move = links.nextUse() + " " + id;
-            leg.send(Chunks.RESUME, leg.move);
+            leg.send(ChunkTypes.RESUME, leg.move);
         } else {
             drop(leg, true);
         }
@@ -127,7 +127,7 @@ final class DialedPath extends Path {
             settle();
         } else {
             id = links.self() + "/" + links.loop.wallMillis() + "/" + links.nextUse();
-            leg.send(Chunks.BEGIN, id);
+            leg.send(ChunkTypes.BEGIN, id);
             links.paths.onRelayed(this);
         }
         listener.onWritable();

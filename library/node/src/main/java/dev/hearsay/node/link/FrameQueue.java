@@ -56,9 +56,9 @@ final class FrameQueue {
         byte kind = (byte) frame.kind().ordinal();
         byte[] body = frame.body();
         byte[] prefix = offset > 0
-                ? new byte[] {Chunks.MORE, kind}
+                ? new byte[] {ChunkTypes.MORE, kind}
                 : new BinaryWriter()
-                        .u8(Chunks.FIRST)
+                        .u8(ChunkTypes.FIRST)
                         .u8(kind)
                         .i32(body.length)
                         .bytes(U16, frame.head())

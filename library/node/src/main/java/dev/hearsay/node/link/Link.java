@@ -87,7 +87,7 @@ public final class Link {
     private boolean listedAbsent;
 
     /** Nothing has arrived since the member was declared failed. */
-    private boolean doubted;
+    private boolean silentSinceVerdict;
 
     /** Frames wait until a doubted link has answered or failed, so that they cannot overtake its frames. */
     private boolean awaitsPredecessor;
@@ -280,8 +280,8 @@ public final class Link {
         return number < other.number && member.equals(other.member);
     }
 
-    boolean isDoubted() {
-        return doubted;
+    boolean isSilentSinceVerdict() {
+        return silentSinceVerdict;
     }
 
     boolean isQuiet() {
@@ -303,7 +303,7 @@ public final class Link {
     }
 
     void ping() {
-        control(Chunks.IDLE, PING);
+        control(ChunkTypes.IDLE, PING);
     }
 
     /** Compares the link with the member list. */
@@ -313,7 +313,7 @@ public final class Link {
             if (known != null) {
                 address = known.address();
                 process = ApiConversion.process(known);
-                control(Chunks.WELCOME, Frame.EMPTY);
+                control(ChunkTypes.WELCOME, Frame.EMPTY);
                 enter(Phase.OPEN);
                 links.onAdmitted(this);
             }
@@ -333,7 +333,7 @@ public final class Link {
             listedAbsent = absence(known) != null;
             if (known.claimed() == MemberState.DEAD) {
                 // It may only be paused, so open calls go on until the link itself finds it silent.
-                doubted = true;
+                silentSinceVerdict = true;
                 liveness.probe();
             }
         }
@@ -368,7 +368,7 @@ public final class Link {
 
     /** Proposes to close. */
     void retire() {
-        control(Chunks.IDLE, new BinaryWriter().i64(chunksIn).toArray());
+        control(ChunkTypes.IDLE, new BinaryWriter().i64(chunksIn).toArray());
         enter(Phase.RETIRING);
     }
 
@@ -479,7 +479,7 @@ public final class Link {
     }
 
     private void refuse(String reason) {
-        control(Chunks.REFUSE, reason.getBytes(UTF_8));
+        control(ChunkTypes.REFUSE, reason.getBytes(UTF_8));
         requireNonNull(connection).close();
         goDown(reason);
     }
@@ -488,30 +488,30 @@ public final class Link {
         int type = chunk.u8();
         boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
         liveness.onHeard(true);
-        doubted = false;
+        silentSinceVerdict = false;
         boolean waiting = check != null || liveness.windowFull() || liveness.holdsBack(Frame.Kind.TOPIC);
-        if (type == Chunks.STAY) {
+        if (type == ChunkTypes.STAY) {
             endCheck();
             bypass = null;
         }
-        if (type == Chunks.STAY && liveness.onAnswer()) {
+        if (type == ChunkTypes.STAY && liveness.onAnswer()) {
             if (waiting) {
                 resume();
             }
             return;
         }
-        if (open && (type == Chunks.FIRST || type == Chunks.MORE)) {
+        if (open && (type == ChunkTypes.FIRST || type == ChunkTypes.MORE)) {
             onPiece(type, chunk);
-        } else if (open && type == Chunks.IDLE) {
+        } else if (open && type == ChunkTypes.IDLE) {
             onIdle(chunk.i64());
-        } else if (phase == Phase.AWAITING_HELLO && type == Chunks.HELLO) {
+        } else if (phase == Phase.AWAITING_HELLO && type == ChunkTypes.HELLO) {
             onHello(chunk.text(), chunk.restAsText());
-        } else if ((phase == Phase.AWAITING_WELCOME && type == Chunks.WELCOME)
-                || (phase == Phase.RETIRING && type == Chunks.STAY)) {
+        } else if ((phase == Phase.AWAITING_WELCOME && type == ChunkTypes.WELCOME)
+                || (phase == Phase.RETIRING && type == ChunkTypes.STAY)) {
             onOpened();
-        } else if (phase == Phase.RETIRING && type == Chunks.BYE) {
+        } else if (phase == Phase.RETIRING && type == ChunkTypes.BYE) {
             onRetired();
-        } else if (type == Chunks.REFUSE) {
+        } else if (type == ChunkTypes.REFUSE) {
             fail("it refused the link: " + chunk.restAsText());
         } else {
             fail("it sent an unexpected chunk of type " + type);
@@ -527,7 +527,7 @@ public final class Link {
                 old.check.onOpened(this);
             }
         }
-        if (earlier.stream().anyMatch(Link::isDoubted)) {
+        if (earlier.stream().anyMatch(Link::isSilentSinceVerdict)) {
             awaitsPredecessor = true;
             links.loop.schedule(this::replaceDoubted, PREDECESSOR_NANOS);
         }
@@ -536,7 +536,7 @@ public final class Link {
 
     private void replaceDoubted() {
         links.before(this).stream()
-                .filter(Link::isDoubted)
+                .filter(Link::isSilentSinceVerdict)
                 .forEach(old -> old.fail("it answers only on a new connection"));
         awaitsPredecessor = false;
         if (isOpen()) {
@@ -568,8 +568,8 @@ public final class Link {
             return;
         }
         if (kind >= KINDS.length) {
-            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, type == Chunks.FIRST ? 1 : 0);
-        } else if (type == Chunks.FIRST) {
+            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, type == ChunkTypes.FIRST ? 1 : 0);
+        } else if (type == ChunkTypes.FIRST) {
             assemblers[kind].onFirst(chunk);
         } else {
             assemblers[kind].onMore(chunk);
@@ -593,9 +593,9 @@ public final class Link {
 
     private void onIdle(long received) {
         if (received != chunksOut || needed() || liveness.pinging()) {
-            control(Chunks.STAY, Frame.EMPTY);
+            control(ChunkTypes.STAY, Frame.EMPTY);
         } else {
-            control(Chunks.BYE, Frame.EMPTY);
+            control(ChunkTypes.BYE, Frame.EMPTY);
             close();
         }
     }
@@ -630,7 +630,7 @@ public final class Link {
                 fail("its certificate does not name '" + member + "'");
             } else if (phase == Phase.DIALING) {
                 phase = Phase.AWAITING_WELCOME;
-                control(Chunks.HELLO, Chunks.hello(links.self(), member));
+                control(ChunkTypes.HELLO, ChunkTypes.hello(links.self(), member));
                 links.introductions.watch(Link.this);
             } else if (phase == Phase.OPEN) {
                 resume();

@@ -107,7 +107,7 @@ public final class Links {
         if (absence != null) {
             throw unreachable(member, absence);
         }
-        return link != null && !link.isDoubted() ? link : open(member, addressOf(member), sending);
+        return link != null && !link.isSilentSinceVerdict() ? link : open(member, addressOf(member), sending);
     }
 
     /**
@@ -125,7 +125,7 @@ public final class Links {
 
     private @Nullable Link lastLink(String member) {
         Link link = sending.get(member);
-        return link == null || link.isDoubted() ? insisting.get(member) : link;
+        return link == null || link.isSilentSinceVerdict() ? insisting.get(member) : link;
     }
 
     /**
@@ -302,7 +302,7 @@ public final class Links {
             throw new UnsupportedMemberException(
                     name,
                     "member '" + name + "' cannot take requests: it lacks the capability 'links', "
-                            + "as Serf and earlier versions of Hearsay do. Use a query instead");
+                            + "as Serf does. Use a query instead");
         }
         return member.address();
     }
@@ -379,8 +379,9 @@ public final class Links {
         sending.merge(
                 link.member(),
                 link,
-                (earlier, later) ->
-                        earlier.drained() || earlier.isDoubted() || earlier.absence() != null ? later : earlier);
+                (earlier, later) -> earlier.drained() || earlier.isSilentSinceVerdict() || earlier.absence() != null
+                        ? later
+                        : earlier);
     }
 
     void onWritable(Link link) {

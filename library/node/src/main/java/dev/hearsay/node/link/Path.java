@@ -113,12 +113,12 @@ class Path implements Connection {
             if (earlyBytes > MAX_EARLY_BYTES) {
                 link.fail("it has exceeded the window of a relay");
             }
-        } else if (type == Chunks.END) {
+        } else if (type == ChunkTypes.END) {
             finishMove(leg, textIn(chunk));
-        } else if (type == Chunks.BEGIN && link.awaitsHello() && id.isEmpty() && relay() != null) {
+        } else if (type == ChunkTypes.BEGIN && link.awaitsHello() && id.isEmpty() && relay() != null) {
             id = textIn(chunk);
             links.paths.onRelayed(this);
-        } else if (type == Chunks.RESUME && link.awaitsHello()) {
+        } else if (type == ChunkTypes.RESUME && link.awaitsHello()) {
             leg.move = textIn(chunk);
             handOver(leg, links.paths.find(leg.move.substring(leg.move.indexOf(' ') + 1)));
         } else {
@@ -142,7 +142,7 @@ class Path implements Connection {
     }
 
     private void switchWriting() {
-        requireNonNull(writing).send(Chunks.END, requireNonNull(next).move);
+        requireNonNull(writing).send(ChunkTypes.END, requireNonNull(next).move);
         writing = next;
     }
 

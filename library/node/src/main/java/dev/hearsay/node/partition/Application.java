@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.message.Request;
 import dev.hearsay.node.callback.InterruptibleTask;
-import dev.hearsay.node.partition.HandoverLog.Gauge;
-import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import dev.hearsay.node.partition.HandoffLog.Gauge;
+import dev.hearsay.node.partition.HandoffOutbox.Discard;
 import dev.hearsay.node.runtime.Counters;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns the steps of a handover into calls of the application. Runs on the loop, unless stated otherwise. */
+/** Turns the steps of a handoff into calls of the application. Runs on the loop, unless stated otherwise. */
 final class Application {
-    private static final Logger log = LoggerFactory.getLogger(PartitionHandover.class);
+    private static final Logger log = LoggerFactory.getLogger(PartitionHandoff.class);
 
     /** The pause before a failed {@code onAcquire} is repeated doubles from the first time to the last. Guesses. */
     private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -30,8 +30,8 @@ final class Application {
     private static final long LAST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Host host;
-    private final HandoverSettings settings;
-    private final HandoverLog reports;
+    private final HandoffSettings settings;
+    private final HandoffLog reports;
     private final IntConsumer onLoadEnded;
 
     /** The partitions from their arrival until {@code onRelease} has returned. */
@@ -85,7 +85,7 @@ final class Application {
     }
 
     /** @param onLoadEnded gets each partition whose {@code onAcquire} has returned or failed, on the loop */
-    Application(Host host, HandoverSettings settings, HandoverLog reports, IntConsumer onLoadEnded) {
+    Application(Host host, HandoffSettings settings, HandoffLog reports, IntConsumer onLoadEnded) {
         this.reports = reports;
         this.host = host;
         this.settings = settings;
@@ -103,7 +103,7 @@ final class Application {
 
     // ---- loads
 
-    /** See {@link HandoverOutbox#acquire}. */
+    /** See {@link HandoffOutbox#acquire}. */
     void acquire(int partition, List<byte[]> states) {
         Work held = new Work();
         held.unread = states.isEmpty() ? Slot.NO_STATE : states.get(0);
@@ -347,7 +347,7 @@ final class Application {
         submit(Call.Kind.RELEASE, partition, call, passOnUnread);
     }
 
-    /** Takes over the releases that an earlier handover on this node has begun. */
+    /** Takes over the releases that an earlier handoff on this node has begun. */
     void succeed(Application earlier) {
         work.putAll(earlier.work);
     }

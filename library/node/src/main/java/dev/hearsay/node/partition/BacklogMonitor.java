@@ -10,12 +10,12 @@ final class BacklogMonitor {
     private static final int LASTING_SECONDS = 10;
 
     private final NodeLoop loop;
-    private final HandoverSettings settings;
+    private final HandoffSettings settings;
     private final CallQueue queue;
     private boolean scheduled;
     private int seconds;
 
-    BacklogMonitor(NodeLoop loop, HandoverSettings settings, CallQueue queue) {
+    BacklogMonitor(NodeLoop loop, HandoffSettings settings, CallQueue queue) {
         this.loop = loop;
         this.settings = settings;
         this.queue = queue;

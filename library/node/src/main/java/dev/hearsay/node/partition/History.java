@@ -25,9 +25,9 @@ record History(Lineage lineage, long beganNanos, List<Lineage> settled) {
     /** Returns whether the other copy is an earlier one of this state, or its conflict with this one is settled. */
     boolean replaces(History other) {
         Lineage theirs = other.lineage;
-        return (lineage.origin() == theirs.origin() && lineage.handovers() > theirs.handovers())
+        return (lineage.origin() == theirs.origin() && lineage.handoffs() > theirs.handoffs())
                 || settled.stream()
-                        .anyMatch(each -> each.origin() == theirs.origin() && each.handovers() >= theirs.handovers());
+                        .anyMatch(each -> each.origin() == theirs.origin() && each.handoffs() >= theirs.handoffs());
     }
 
     /** Returns whether the other copy is this one, or replaced by it. */
@@ -48,15 +48,15 @@ record History(Lineage lineage, long beganNanos, List<Lineage> settled) {
         List<History> all = Stream.concat(Stream.of(this), rivals.stream()).toList();
         long origin =
                 all.stream().mapToLong(each -> each.lineage.origin()).min().orElseThrow() - fork;
-        long handovers =
-                all.stream().mapToLong(each -> each.lineage.handovers()).max().orElseThrow();
+        long handoffs =
+                all.stream().mapToLong(each -> each.lineage.handoffs()).max().orElseThrow();
         List<Lineage> replaced = Stream.concat(
                         all.stream().map(History::lineage), all.stream().flatMap(each -> each.settled.stream()))
                 .filter(each -> each.origin() != origin)
                 .distinct()
                 .limit(MAX_SETTLED)
                 .toList();
-        return new History(new Lineage(origin, handovers + 1), beganNanos, replaced);
+        return new History(new Lineage(origin, handoffs + 1), beganNanos, replaced);
     }
 
     History withBeginning(long nanos) {

@@ -15,11 +15,10 @@ import java.util.stream.Stream;
  * Writes and reads {@link Partitions#HOLDS_TAG}. A tag arrives and ends with its member's entry, so no map lags behind the
  * member list, and an ordinary filter selects by it. All names share one tag, because a member's tags have 512 bytes.
  *
- * <p>An owner that is not ready adds a mark to the list, such as {@code !unready}. No escaped name looks like that, so
- * releases up to 0.8 ignore the mark, and count as ready themselves.
+ * <p>An owner that is not ready adds a mark to the list, such as {@code !unready}. No escaped name looks like that.
  */
 final class HoldsTag {
-    // A mark is shorter than the tag of a leave, for which there is room, and which replaces it.
+    // Room is reserved for the longer mark, STARTING.
     private static final String UNREADY = "!unready";
     private static final String STARTING = "!starting";
 

@@ -11,14 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param keyspace the count and key hash of the sender's map. Partition numbers mean the same only if it is equal
  * @param version of the sender's map
  * @param peers in a reply, members that may hold partitions and may be missing from the asker's map
- * @param sender who wrote it, as it may come through a third member. Empty from releases without a failover delay
+ * @param sender who wrote it, as it may come through a third member
  * @param silent in a reply, failed members that may still hold partitions
- * @param settlesConflicts false from releases before 0.4. See {@link EarlierHandovers}
- * @param unmovedNanos in a reply, for how long the sender has given none of the asked partitions away. {@link #UNTOLD}
- *     from releases before 0.5
- * @param allowance in a take, the most bytes of state that the reply may have; 0 for no limit
+ * @param unmovedNanos in a reply, for how long the sender has given none of the asked partitions away
+ * @param allowance in a take, the most bytes of state that the reply may have
  * @param holders the possible holders that the receiver may not know: unresponsive members, and the successors of a
- *     sender that has handed over. Empty from releases before 0.6
+ *     sender that has handed over
  * @param digest in a question, the members of the sender's map, which the reply's peers need not repeat
  */
 record Inventory(
@@ -28,13 +26,10 @@ record Inventory(
         List<String> peers,
         String sender,
         List<String> silent,
-        boolean settlesConflicts,
         long unmovedNanos,
         int allowance,
         List<Holder> holders,
         MemberDigest digest) {
-    static final long UNTOLD = -1;
-
     /**
      * A member that may hold partitions.
      *
@@ -75,10 +70,6 @@ record Inventory(
             return new Item(partition, other, active, given, reserved, loading);
         }
 
-        Item asGiven() {
-            return new Item(partition, history, active, true, reserved, loading);
-        }
-
         /** Returns whether this is a copy from which no other member can have gone on. */
         boolean isSoleCopy() {
             return active || (history.exists() && !given);
@@ -97,7 +88,6 @@ record Inventory(
                 List.of(),
                 sender,
                 List.of(),
-                true,
                 Long.MAX_VALUE,
                 0,
                 List.of(),
@@ -113,84 +103,27 @@ record Inventory(
                 List.of(),
                 from,
                 List.of(),
-                true,
                 Long.MAX_VALUE,
                 0,
                 List.of(),
                 MemberDigest.NONE);
     }
 
-    Inventory withItems(List<Item> others) {
-        return new Inventory(
-                keyspace,
-                version,
-                others,
-                peers,
-                sender,
-                silent,
-                settlesConflicts,
-                unmovedNanos,
-                allowance,
-                holders,
-                digest);
-    }
-
     Inventory withUnmoved(long nanos) {
-        return new Inventory(
-                keyspace, version, items, peers, sender, silent, settlesConflicts, nanos, allowance, holders, digest);
+        return new Inventory(keyspace, version, items, peers, sender, silent, nanos, allowance, holders, digest);
     }
 
     Inventory withAllowance(int bytes) {
-        return new Inventory(
-                keyspace,
-                version,
-                items,
-                peers,
-                sender,
-                silent,
-                settlesConflicts,
-                unmovedNanos,
-                bytes,
-                holders,
-                digest);
+        return new Inventory(keyspace, version, items, peers, sender, silent, unmovedNanos, bytes, holders, digest);
     }
 
     Inventory withHolders(List<Holder> members) {
-        return new Inventory(
-                keyspace,
-                version,
-                items,
-                peers,
-                sender,
-                silent,
-                settlesConflicts,
-                unmovedNanos,
-                allowance,
-                members,
-                digest);
+        return new Inventory(keyspace, version, items, peers, sender, silent, unmovedNanos, allowance, members, digest);
     }
 
     Inventory withDigest(MemberDigest members) {
         return new Inventory(
-                keyspace,
-                version,
-                items,
-                peers,
-                sender,
-                silent,
-                settlesConflicts,
-                unmovedNanos,
-                allowance,
-                holders,
-                members);
-    }
-
-    boolean takesOffers() {
-        return unmovedNanos != UNTOLD;
-    }
-
-    String senderOr(String carrier) {
-        return sender.isEmpty() ? carrier : sender;
+                keyspace, version, items, peers, sender, silent, unmovedNanos, allowance, holders, members);
     }
 
     static int keyspace(PartitionMap map) {

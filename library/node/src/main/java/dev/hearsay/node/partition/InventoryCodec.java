@@ -21,9 +21,8 @@ import java.util.function.Supplier;
  * for malformed bytes, and ignores trailing ones.
  *
  * @param nowNanos this node's monotonic clock
- * @param poolMillis the pool's time. Releases before 0.4 send no ages, so theirs are estimated from the origins
  */
-record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory> {
+record InventoryCodec(long nowNanos) implements Codec<Inventory> {
     private static final int SENDER = 1;
     private static final int HISTORIES = 2;
     private static final int MOVES = 3;
@@ -41,16 +40,9 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
     public byte[] encode(Inventory value) {
         BinaryWriter out = new BinaryWriter().i32(value.keyspace()).i64(value.version());
         out.list(I32, value.items(), item -> writeItem(item, out)).list(I32, value.peers(), out::text);
-        if (!value.sender().isEmpty()) {
-            out.u8(SENDER).text(value.sender()).list(I32, value.silent(), out::text);
-        }
-        if (value.settlesConflicts()) {
-            out.u8(HISTORIES);
-            value.items().stream().map(Item::history).filter(History::exists).forEach(each -> writeHistory(each, out));
-        }
-        if (value.takesOffers()) {
-            out.u8(MOVES).i64(value.unmovedNanos());
-        }
+        out.u8(SENDER).text(value.sender()).list(I32, value.silent(), out::text).u8(HISTORIES);
+        value.items().stream().map(Item::history).filter(History::exists).forEach(each -> writeHistory(each, out));
+        out.u8(MOVES).i64(value.unmovedNanos());
         boolean hasDigest = !value.digest().equals(MemberDigest.NONE);
         if (value.allowance() > 0 || !value.holders().isEmpty() || hasDigest) {
             out.u8(LIMITS).i32(value.allowance()).list(I32, value.holders(), holder -> writeHolder(holder, out));
@@ -81,7 +73,7 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
     }
 
     private static void writeLineage(Lineage lineage, BinaryWriter out) {
-        out.i64(lineage.origin(), lineage.handovers());
+        out.i64(lineage.origin(), lineage.handoffs());
     }
 
     @Override
@@ -91,19 +83,25 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         long version = in.i64();
         List<Item> items = list(in, () -> item(in));
         List<String> peers = list(in, in::text);
-        String sender = begins(SENDER, in) ? in.text() : "";
-        List<String> silent = sender.isEmpty() ? List.of() : list(in, in::text);
-        boolean histories = !sender.isEmpty() && begins(HISTORIES, in);
-        items.replaceAll(item -> histories && item.history().exists() ? withHistory(item, in) : item);
-        long unmoved = histories && begins(MOVES, in) ? Math.max(0, in.i64()) : Inventory.UNTOLD;
-        boolean limits = unmoved != Inventory.UNTOLD && begins(LIMITS, in);
+        String sender = section(SENDER, in).text();
+        List<String> silent = list(in, in::text);
+        section(HISTORIES, in);
+        items.replaceAll(item -> item.history().exists() ? withHistory(item, in) : item);
+        long unmoved = Math.max(0, section(MOVES, in).i64());
+        boolean limits = begins(LIMITS, in);
         int allowance = limits ? Math.max(0, in.i32()) : 0;
         List<Holder> holders = limits ? list(in, () -> holder(in)) : List.of();
         MemberDigest digest = limits && begins(DIGEST, in)
                 ? new MemberDigest(in.list(U16, PartitionSettings.MAX_COUNT, in::i32))
                 : MemberDigest.NONE;
-        return new Inventory(
-                keyspace, version, items, peers, sender, silent, histories, unmoved, allowance, holders, digest);
+        return new Inventory(keyspace, version, items, peers, sender, silent, unmoved, allowance, holders, digest);
+    }
+
+    private static BinaryReader section(int section, BinaryReader in) {
+        if (!begins(section, in)) {
+            throw in.malformed("it lacks the part " + section);
+        }
+        return in;
     }
 
     private static boolean begins(int section, BinaryReader in) {
@@ -118,13 +116,12 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         return new Holder(name, address, nowNanos + Math.max(0, in.i64()));
     }
 
+    /** The rest of its history follows in a later part. */
     private Item item(BinaryReader in) {
         int partition = in.u16();
         Lineage lineage = lineage(in);
         int flags = in.u8();
-        History history = lineage.equals(Lineage.NONE)
-                ? History.NONE
-                : new History(lineage, ago(poolMillis - lineage.origin()), List.of());
+        History history = lineage.equals(Lineage.NONE) ? History.NONE : new History(lineage, nowNanos, List.of());
         return new Item(
                 partition,
                 history,
@@ -135,8 +132,7 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
     }
 
     private Item withHistory(Item item, BinaryReader in) {
-        History history = new History(item.lineage(), ago(in.i64()), list(in, () -> lineage(in)));
-        return new Item(item.partition(), history, item.active(), item.given(), item.reserved(), item.loading());
+        return item.withHistory(new History(item.lineage(), ago(in.i64()), list(in, () -> lineage(in))));
     }
 
     private long ago(long millis) {

@@ -88,7 +88,7 @@ record KeyCall(String key, String name, byte[] payload) {
 
         private byte[] replyTo(String from, Throwable failure) {
             if (failure instanceof Refusal refusal) {
-                // The carrier is refused like any request, which releases up to 0.7 read as a failed handler.
+                // The carrier is refused like any request.
                 throw refusal;
             }
             if (failure instanceof QueuingHandler.PassedOn) {

@@ -15,7 +15,7 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
-import dev.hearsay.node.runtime.Entrance;
+import dev.hearsay.node.runtime.CallLimiter;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +38,7 @@ final class KeyRequests {
     private static final KeyCall.Outcome[] OUTCOMES = KeyCall.Outcome.values();
 
     private final Host host;
-    private final String handover;
+    private final String handoff;
     private final Subject subject;
     private final Supplier<PartitionMap> map;
 
@@ -47,10 +47,10 @@ final class KeyRequests {
 
     private long waitingBytes;
 
-    KeyRequests(Host host, String handover, Supplier<PartitionMap> map) {
+    KeyRequests(Host host, String handoff, Supplier<PartitionMap> map) {
         this.host = host;
-        this.handover = handover;
-        this.subject = new Subject(handover);
+        this.handoff = handoff;
+        this.subject = new Subject(handoff);
         this.map = map;
     }
 
@@ -62,7 +62,7 @@ final class KeyRequests {
         byte[] body = new KeyCall(key, type.name(), bytes).encode();
         return host.context().feature(Interception.class).send(type.name(), headers -> {
             Search<R> search = new Search<>(map.get().partition(key), type, headers, body);
-            if (!host.promises().post(Entrance.Kind.REQUEST, body.length, search::askOwner)) {
+            if (!host.promises().post(CallLimiter.Kind.REQUEST, body.length, search::askOwner)) {
                 search.refuse();
             }
             return search.result;
@@ -111,7 +111,7 @@ final class KeyRequests {
             ended = true;
             result.completeExceptionally(new OverloadedException(
                     host.name(),
-                    this + " was not sent: " + host.promises().entrance().refusal()));
+                    this + " was not sent: " + host.promises().limiter().refusal()));
         }
 
         void askOwner() {
@@ -130,7 +130,7 @@ final class KeyRequests {
             Duration left = Duration.ofNanos(Math.max(1, deadline - host.loop().nanoTime()));
             CompletableFuture<byte[]> sent = host.context()
                     .feature(Requests.class)
-                    .request(member, RequestType.of(KeyCall.REQUEST + handover).withTimeout(left), headers, body);
+                    .request(member, RequestType.of(KeyCall.REQUEST + handoff).withTimeout(left), headers, body);
             attempt = sent;
             // A refusal is handled at once, or the payload would go through the loop's queue again, uncounted.
             var unused = (sent.isDone() ? sent : host.onLoop(sent)).whenComplete((reply, failure) -> {
@@ -176,7 +176,7 @@ final class KeyRequests {
         void onFailure(String member, Throwable failure) {
             if (Routes.absent(failure)) {
                 String lacking =
-                        subject.isEntities() ? subject.toString() : "handover '" + handover + "' that takes requests";
+                        subject.isEntities() ? subject.toString() : "handoff '" + handoff + "' that takes requests";
                 retry(member, "'" + member + "' runs no " + lacking);
             } else if (failure instanceof MemberUnreachableException unreachable && !unreachable.sent()) {
                 retry(member, String.valueOf(failure.getMessage()));

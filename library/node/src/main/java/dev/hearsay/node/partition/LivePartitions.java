@@ -56,7 +56,7 @@ final class LivePartitions implements Partitions {
     private final String name;
     private final @Nullable String service;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
-    private final @Nullable HandoverDriver handover;
+    private final @Nullable HandoffDriver handoff;
     private final KeyRequests requests;
     private final Participation participation;
 
@@ -86,14 +86,14 @@ final class LivePartitions implements Partitions {
             String name,
             @Nullable String service,
             PartitionSettings settings,
-            @Nullable HandoverSettings handover) {
+            @Nullable HandoffSettings handoff) {
         this.host = host;
         this.node = node;
         this.name = name;
         this.service = service;
         this.map = PartitionMap.of(members(), settings);
         this.nextRefresh = host.loop().nanoTime();
-        this.handover = handover == null ? null : new HandoverDriver(host, handover, map, node.counters);
+        this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node.counters);
         this.requests = new KeyRequests(host, name, this::map);
         this.participation = new Participation(host, name);
         this.closedFuture = host.loop().promise();
@@ -114,13 +114,13 @@ final class LivePartitions implements Partitions {
         return service;
     }
 
-    @Nullable HandoverDriver handover() {
-        return handover;
+    @Nullable HandoffDriver handoff() {
+        return handoff;
     }
 
-    /** Returns whether this map is open, and has a handover of that name. Any thread. */
+    /** Returns whether this map is open, and has a handoff of that name. Any thread. */
     boolean handsOver(String other) {
-        return handover != null && !closed && name.equals(other);
+        return handoff != null && !closed && name.equals(other);
     }
 
     Participation participation() {
@@ -132,13 +132,13 @@ final class LivePartitions implements Partitions {
         return handsOver(name) && isAmongHolders();
     }
 
-    private boolean isAmongHolders() {
+    boolean isAmongHolders() {
         return map.settings().among().containsKey(HOLDS_TAG);
     }
 
-    /** Returns whether the map has a handover, and can assign partitions to this member. */
+    /** Returns whether the map has a handoff, and can assign partitions to this member. */
     boolean isExpectedToHold() {
-        return handover != null && map.members().contains(host.name());
+        return handoff != null && map.members().contains(host.name());
     }
 
     private List<ClusterMember> members() {
@@ -160,30 +160,23 @@ final class LivePartitions implements Partitions {
     /** On the loop: completes when the node may leave. */
     CompletableFuture<Void> leave(long budgetNanos) {
         leaving = true;
-        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(budgetNanos, !closed);
+        return handoff == null ? CompletableFuture.completedFuture(null) : handoff.leave(budgetNanos, !closed);
     }
 
     /** On the loop: discards the stranded states if the current map has no heir. Returns whether none is left. */
     boolean finishLeave() {
-        if (handover != null && !scheduled) {
-            handover.discardWithoutHeir();
+        if (handoff != null && !scheduled) {
+            handoff.discardWithoutHeir();
         }
-        return handover == null || !handover.isStranded();
-    }
-
-    /** On the loop: the others cannot be told that this node hands over. */
-    void abandon() {
-        if (handover != null && handover.ending()) {
-            handover.stop();
-        }
+        return handoff == null || !handoff.isStranded();
     }
 
     /** On the loop: completes when the last callbacks have run, or had their time. */
     CompletableFuture<Void> onNodeStopped(long budgetNanos) {
         detach();
-        return handover == null
+        return handoff == null
                 ? CompletableFuture.<Void>completedFuture(null).thenRun(this::end)
-                : handover.onNodeStopped(budgetNanos).thenRun(this::end);
+                : handoff.onNodeStopped(budgetNanos).thenRun(this::end);
     }
 
     private void end() {
@@ -226,15 +219,15 @@ final class LivePartitions implements Partitions {
         if (!lookDue) {
             logLastingWarnings();
         }
-        if (handover != null && !handover.hasEnded()) {
+        if (handoff != null && !handoff.hasEnded()) {
             boolean changed = !leaving && participation.decide(after);
-            handover.follow(after, stage());
+            handoff.follow(after, stage());
             if (changed) {
                 node.onParticipationChanged();
             }
             if (changed && participation.standsBack()) {
                 // Its handlers are likely to fail slowly, and each one would delay the move further.
-                handover.releaseAll();
+                handoff.releaseAll();
             }
         }
     }
@@ -330,7 +323,7 @@ final class LivePartitions implements Partitions {
         onNeeded();
         if (closed || leaving) {
             failLoads(Verdict.REFUSED, "are closed, or their member is shutting down");
-        } else if (handover != null && mine().stream().anyMatch(handover::hasFailedToLoad)) {
+        } else if (handoff != null && mine().stream().anyMatch(handoff::hasFailedToLoad)) {
             failLoads(Verdict.NOT_NOW, "have not all loaded, because onAcquire has thrown an exception: see the log");
         } else if (!isLoaded()) {
             host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
@@ -349,7 +342,7 @@ final class LivePartitions implements Partitions {
     private boolean isLoaded() {
         return node.arrival() == Arrival.Stage.ARRIVED
                 && !scheduled
-                && (handover == null || mine().stream().allMatch(handover::isLoaded));
+                && (handoff == null || mine().stream().allMatch(handoff::isLoaded));
     }
 
     @Override
@@ -364,8 +357,8 @@ final class LivePartitions implements Partitions {
     @Override
     public List<String> warnings() {
         List<String> all = mapWarnings(map);
-        if (handover != null) {
-            all.addAll(handover.warnings());
+        if (handoff != null) {
+            all.addAll(handoff.warnings());
         }
         return List.copyOf(all);
     }
@@ -377,7 +370,7 @@ final class LivePartitions implements Partitions {
         requireNonNull(payload, "payload is null");
         host.context().lifecycle().beginJoin();
         // A key has no owner before the join, which may outlast the request's timeout.
-        host.context().lifecycle().beforeRead();
+        host.context().lifecycle().awaitJoin();
         return closed
                 ? CompletableFuture.failedFuture(
                         new HearsayStateException(Verdict.REFUSED, new Subject(name) + " are closed"))
@@ -399,11 +392,11 @@ final class LivePartitions implements Partitions {
 
     private void handOverAndEnd() {
         leaving = true;
-        if (handover == null) {
+        if (handoff == null) {
             end();
         } else if (!host.loop().stopped()) {
-            node.onClosing(name, handover);
-            var unused = handover.close().thenRun(this::end);
+            node.onClosing(this);
+            var unused = handoff.close().thenRun(this::end);
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
  * differs take about √n words, instead of n for the whole list.
  */
 record MemberDigest(List<Integer> sums) {
-    /** Shows no member. Releases before 0.8 send no digest. */
+    /** Shows no member. */
     static final MemberDigest NONE = new MemberDigest(List.of());
 
     static MemberDigest of(List<String> members) {

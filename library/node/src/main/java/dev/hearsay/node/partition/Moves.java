@@ -44,12 +44,12 @@ final class Moves {
     }
 
     /** Returns how much longer to wait for an offer; 0 if none is expected. */
-    long waitNanos(int partition, HandoverPeers peers, long now) {
+    long waitNanos(int partition, HandoffPeers peers, long now) {
         if (firstSurveyAt != null && firstSurveyAt - now > 0) {
             return firstSurveyAt - now;
         }
         Expected offer = expected.get(partition);
-        return offer == null || !peers.isRunning(offer.member) || peers.is(offer.member, HandoverPeers.State.ABSENT)
+        return offer == null || !peers.isRunning(offer.member) || peers.is(offer.member, HandoffPeers.State.ABSENT)
                 ? 0
                 : Math.max(0, offer.until - now);
     }

@@ -7,7 +7,6 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
 import dev.hearsay.node.feature.Checkup;
@@ -17,8 +16,10 @@ import dev.hearsay.node.feature.Loss;
 import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
+import dev.hearsay.node.feature.TagRoom;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Counters;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,16 +33,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** All partition maps of one node. Runs on the loop, unless stated otherwise. */
 public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
-    private static final Logger log = LoggerFactory.getLogger(NodePartitions.class);
-    private static final String CLOSED_TAG = "hearsay-closed/";
-
-    final Counters<HandoverLog.Count> counters = new Counters<>("hearsay.", HandoverLog.Count.class);
+    final Counters<HandoffLog.Count> counters = new Counters<>("hearsay.", HandoffLog.Count.class);
 
     private final Host host;
     private final Arrival arrival;
@@ -50,17 +45,27 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     /** The maps that follow the members. A closed one stays until it has handed over. */
     private final List<LivePartitions> open = new CopyOnWriteArrayList<>();
 
-    /** The latest handover of each name. It goes on answering after its end, so that a successor leaves no gap. */
-    private final Map<String, HandoverDriver> handovers = new ConcurrentHashMap<>();
+    /** The latest handoff of each name. It goes on answering after its end, so that a successor leaves no gap. */
+    private final Map<String, HandoffDriver> handoffs = new ConcurrentHashMap<>();
 
     /** The names that have request handlers. Guarded by itself. */
     private final Set<String> registered = new TreeSet<>();
 
+    /** The open handoffs for whose tags there is room. Guarded by itself. */
+    private final List<LivePartitions> withRoom = new ArrayList<>();
+
+    /** The names of all handoffs so far that {@link HoldsTag} does not list. Guarded by {@link #withRoom}. */
+    private final Set<String> unlistedNames = new TreeSet<>();
+
+    /** Those of them that are closed. Only their tags keep this member out of those maps. */
     private final Set<String> closedNames = new TreeSet<>();
+
+    /** The closed maps among holders that still hand over, the earliest first. */
+    private final List<LivePartitions> closing = new ArrayList<>();
+
     private boolean withdrawn;
     private CompletableFuture<Void> moved = CompletableFuture.completedFuture(null);
     private long lastCallbacksNanos = Long.MAX_VALUE;
-    private @Nullable Map<String, String> refusedTags;
 
     /** Starts nothing; any thread. */
     public NodePartitions(FeatureContext context) {
@@ -70,9 +75,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         serving.observe(this::onMembersChanged);
     }
 
-    /** Registers what every member does for the handovers of others, even if it has no partitions. Any thread. */
+    /** Registers what every member does for the handoffs of others, even if it has no partitions. Any thread. */
     public static void assist(FeatureContext context, Requests requests) {
-        requests.register(EarlierRelays.RELAY, request -> EarlierRelays.relay(context, request.payload()));
+        requests.register(HandoffRelays.RELAY, request -> HandoffRelays.relay(context, request.payload()));
     }
 
     /** Returns whether the application keeps this node from acquiring partitions. Any thread. */
@@ -87,7 +92,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     /** Returns the tag that takes a member out of the maps with this name. */
     static String closedTag(String name) {
-        return CLOSED_TAG + name;
+        return TagRoom.CLOSED_TAG + name;
     }
 
     /** Returns a builder for one more map; any thread. */
@@ -95,12 +100,12 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         return new PartitionsBuilder(host, this);
     }
 
-    /** Any thread. Throws {@link IllegalStateException} if the handover's name is in use, or does not fit in the tags. */
+    /** Any thread. Throws {@link IllegalStateException} if the handoff's name is in use, or does not fit in the tags. */
     void add(LivePartitions partitions) {
-        HandoverDriver handover = partitions.handover();
+        HandoffDriver handoff = partitions.handoff();
         String name = partitions.name();
         synchronized (registered) {
-            if (handover != null && open.stream().anyMatch(other -> other.handsOver(name))) {
+            if (handoff != null && open.stream().anyMatch(other -> other.handsOver(name))) {
                 Subject subject = new Subject(name);
                 throw new IllegalStateException(
                         subject.isEntities()
@@ -108,14 +113,16 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
                                 : "partitions named '" + name
                                         + "' hand over on this member already: each map must have its own name(...)");
             }
+            if (handoff != null) {
+                reserveTagsFor(partitions);
+            }
             if (partitions.isListedInTag()) {
-                checkRoomInTags(name);
                 host.members().onRetag();
             }
             partitions.followService();
             open.add(partitions);
-            if (handover != null) {
-                host.loop().execute(() -> install(name, handover));
+            if (handoff != null) {
+                host.loop().execute(() -> install(name, handoff));
                 partitions.participation().acquireIfAwaited(partitions::onMembersChanged);
                 if (registered.add(name)) {
                     register(name);
@@ -128,46 +135,58 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         host.loop().execute(partitions::onMembersChanged);
     }
 
-    /** The tag of a leave must fit too, or the member could not hand over. */
-    private void checkRoomInTags(String name) {
-        Map<String, String> tags = new TreeMap<>(host.members().self().tags());
-        Stream<String> listed =
-                open.stream().filter(LivePartitions::isListedInTag).map(LivePartitions::name);
-        HoldsTag.put(tags, Serving.State.READY, Stream.concat(listed, Stream.of(name)));
-        tags.put(Partitions.LEAVING_TAG, "1");
+    private void reserveTagsFor(LivePartitions added) {
         try {
-            var unused = host.context().setup().meta(tags);
+            synchronized (withRoom) {
+                reserveTags(Stream.concat(withRoom.stream(), Stream.of(added)).toList());
+                withRoom.add(added);
+            }
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException(
-                    "this member's tags have no room for the name '" + name + "' in " + Partitions.HOLDS_TAG
-                            + ". Shorten names or tags: with those of a shutdown, " + e.getMessage(),
-                    e);
+                    "this member's tags have no room for the name '" + added.name() + "': " + e.getMessage(), e);
         }
     }
 
-    /** Returns the open maps that have a handover. */
+    /** Reserves room for the most that {@link #updateTags} must say about these maps. */
+    private void reserveTags(List<LivePartitions> maps) {
+        Set<String> listed = new TreeSet<>();
+        Set<String> unlisted = new TreeSet<>(unlistedNames);
+        maps.forEach(each -> (each.isAmongHolders() ? listed : unlisted).add(each.name()));
+        Map<String, String> tags = new TreeMap<>();
+        if (!listed.isEmpty() || !unlisted.isEmpty()) {
+            HoldsTag.put(tags, Serving.State.STARTING, listed.stream());
+            unlisted.forEach(name -> tags.put(closedTag(name), "1"));
+            // This is enough for the tag of a leave, or to move any one name from the list to a tag of its own.
+            tags.put(closedTag(""), "11");
+        }
+        host.context().feature(TagRoom.class).reserve(tags);
+        unlistedNames.addAll(unlisted);
+    }
+
+    /** Returns the open maps that have a handoff. */
     private Stream<LivePartitions> hosted() {
         return open.stream().filter(each -> each.handsOver(each.name()));
     }
 
-    private void install(String name, HandoverDriver handover) {
-        HandoverDriver earlier = handovers.put(name, handover);
+    private void install(String name, HandoffDriver handoff) {
+        HandoffDriver earlier = handoffs.put(name, handoff);
         if (earlier != null) {
-            handover.succeed(earlier);
+            handoff.succeed(earlier);
         }
-        if (closedNames.remove(name)) {
+        boolean wasClosing = closing.removeIf(each -> each.name().equals(name));
+        if (closedNames.remove(name) || wasClosing) {
             updateTags();
         }
     }
 
     private void register(String name) {
-        handle(Routes.INVENTORY, name, HandoverDriver::onInventory);
-        handle(Routes.TAKE, name, HandoverDriver::onTake);
+        handle(Routes.INVENTORY, name, HandoffDriver::onInventory);
+        handle(Routes.TAKE, name, HandoffDriver::onTake);
         handle(
                 KeyCall.REQUEST,
                 name,
-                (handover, request) ->
-                        serving.isStarting() ? onEarlyRequest(name, request) : handover.onRequest(request));
+                (handoff, request) ->
+                        serving.isStarting() ? onEarlyRequest(name, request) : handoff.onRequest(request));
     }
 
     /** A caller that is turned away tries again, until this start has ended or another member has the key. */
@@ -179,18 +198,16 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
                 return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
             }
             hosted().filter(each -> each.name().equals(name)).forEach(LivePartitions::onNeeded);
-            return requireNonNull(handovers.get(name)).onRequest(request);
+            return requireNonNull(handoffs.get(name)).onRequest(request);
         });
     }
 
     private void handle(
-            String prefix,
-            String name,
-            BiFunction<HandoverDriver, Request<byte[]>, CompletableFuture<byte[]>> handler) {
+            String prefix, String name, BiFunction<HandoffDriver, Request<byte[]>, CompletableFuture<byte[]>> handler) {
         host.context()
                 .onRequest(
                         RequestType.of(prefix + name),
-                        request -> handler.apply(requireNonNull(handovers.get(name)), request));
+                        request -> handler.apply(requireNonNull(handoffs.get(name)), request));
     }
 
     Arrival.Stage arrival() {
@@ -198,9 +215,13 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     /** A map has begun to hand over, because the application closed it. */
-    void onClosing(String name, HandoverDriver handover) {
-        if (handover.equals(handovers.get(name))) {
-            closedNames.add(name);
+    void onClosing(LivePartitions partitions) {
+        if (Objects.equals(partitions.handoff(), handoffs.get(partitions.name()))) {
+            if (partitions.isAmongHolders()) {
+                closing.add(partitions);
+            } else {
+                closedNames.add(partitions.name());
+            }
             // Later, because a successor with the same name may be next in the loop's queue.
             host.loop().execute(this::updateTags);
         }
@@ -208,6 +229,14 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     void remove(LivePartitions partitions) {
         open.remove(partitions);
+        synchronized (withRoom) {
+            if (withRoom.remove(partitions)) {
+                reserveTags(withRoom);
+            }
+        }
+        if (closing.remove(partitions)) {
+            host.loop().execute(this::updateTags);
+        }
     }
 
     @Override
@@ -216,10 +245,10 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
             if (event instanceof Event.MemberEvent) {
                 onMembersChanged();
             } else if (event instanceof Event.LocalPause pause) {
-                host.loop().execute(() -> openHandovers().forEach(handover -> handover.onPause(pause.nanos())));
+                host.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onPause(pause.nanos())));
             } else if (event instanceof Event.ReachChanged changed) {
                 boolean alone = changed.reach() == Reach.ALONE;
-                host.loop().execute(() -> openHandovers().forEach(handover -> handover.onAlone(alone)));
+                host.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onAlone(alone)));
             }
         }
     }
@@ -232,11 +261,11 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     @Override
     public void addFigures(Map<String, Object> figures) {
         counters.addTo(figures);
-        Counters<HandoverLog.Gauge> gauges = new Counters<>("hearsay.", HandoverLog.Gauge.class);
+        Counters<HandoffLog.Gauge> gauges = new Counters<>("hearsay.", HandoffLog.Gauge.class);
         for (LivePartitions partitions : open) {
-            HandoverDriver handover = partitions.handover();
-            if (handover != null) {
-                handover.addGauges(gauges, partitions.mine());
+            HandoffDriver handoff = partitions.handoff();
+            if (handoff != null) {
+                handoff.addGauges(gauges, partitions.mine());
             }
         }
         gauges.addTo(figures);
@@ -244,7 +273,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     private void onMembersChanged() {
         open.forEach(LivePartitions::onMembersChanged);
-        if (withdrawn || !closedNames.isEmpty() || state() != Serving.State.READY) {
+        if (withdrawn || !closedNames.isEmpty() || !closing.isEmpty() || state() != Serving.State.READY) {
             // The application may have replaced the tags.
             host.loop().execute(this::updateTags);
         }
@@ -274,8 +303,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         CompletableFuture<Void> result = host.promises().make();
         host.loop().execute(() -> {
             if (!host.loop().stopped()) {
-                withdrawn |= !handovers.isEmpty();
-                var unused = beginHandover(Long.MAX_VALUE)
+                withdrawn |= !handoffs.isEmpty();
+                var unused = beginHandoff(Long.MAX_VALUE)
                         .thenRun(() -> host.promises().complete(result, null));
             }
         });
@@ -294,7 +323,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
             case FINISH_LISTENERS, AWAIT_FRAMEWORK -> Step.until(moved::isDone);
             case LATE_MOVE ->
                 Step.until(() -> open.stream().allMatch(LivePartitions::finishLeave))
-                        .orElse(() -> openHandovers().forEach(HandoverDriver::abandonStranded));
+                        .orElse(() -> openHandoffs().forEach(HandoffDriver::abandonStranded));
             default -> Step.DONE;
         };
         // The application may build its first map even after the move.
@@ -304,25 +333,23 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     private Step move(TimeLeft time) {
-        boolean ownTimeout = openHandovers().anyMatch(HandoverDriver::hasExplicitTimeout);
-        moved = beginHandover(ownTimeout ? time.lateNanos() : time.nanos());
+        boolean ownTimeout = openHandoffs().anyMatch(HandoffDriver::hasExplicitTimeout);
+        moved = beginHandoff(ownTimeout ? time.lateNanos() : time.nanos());
         return Step.until(moved::isDone)
                 .lateIf(() -> ownTimeout)
-                .orElse(() -> openHandovers().forEach(HandoverDriver::timeOut));
+                .orElse(() -> openHandoffs().forEach(HandoffDriver::timeOut));
     }
 
     private int lostSince(long discardedBefore) {
         return (int) (discarded() - discardedBefore)
-                + handovers.values().stream()
-                        .mapToInt(HandoverDriver::unsettled)
-                        .sum();
+                + handoffs.values().stream().mapToInt(HandoffDriver::unsettled).sum();
     }
 
     private long discarded() {
-        return counters.get(HandoverLog.Count.PARTITION_STATES_DISCARDED);
+        return counters.get(HandoffLog.Count.PARTITION_STATES_DISCARDED);
     }
 
-    private CompletableFuture<Void> beginHandover(long budgetNanos) {
+    private CompletableFuture<Void> beginHandoff(long budgetNanos) {
         CompletableFuture<Void> handedOver = all(partitions -> partitions.leave(budgetNanos));
         // An owner that holds nothing yet must leave the map too, or requests to its keys would wait for its exit.
         withdrawn |= !handedOver.isDone() || open.stream().anyMatch(LivePartitions::isExpectedToHold);
@@ -330,8 +357,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         return handedOver;
     }
 
-    private Stream<HandoverDriver> openHandovers() {
-        return open.stream().map(LivePartitions::handover).filter(Objects::nonNull);
+    private Stream<HandoffDriver> openHandoffs() {
+        return open.stream().map(LivePartitions::handoff).filter(Objects::nonNull);
     }
 
     private CompletableFuture<Void> all(Function<LivePartitions, CompletableFuture<Void>> step) {
@@ -341,38 +368,42 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     /** Takes this node into and out of maps by tags. The status "leaving" would not do: it ends by itself, and joiners miss it. */
     private void updateTags() {
         ClusterMember self = host.members().self();
+        if (host.loop().stopped() || self.restarting() || !self.status().live()) {
+            return;
+        }
+        // The closed maps that find no room yet stay in the list, until earlier ones have handed over.
+        int announced = closing.size();
+        while (announced > 1 && !host.context().setup().metadata().fits(tags(self, announced))) {
+            announced--;
+        }
+        Map<String, String> tags = tags(self, announced);
+        if (!tags.equals(self.tags())) {
+            TagRoom room = host.context().feature(TagRoom.class);
+            host.loop().turn((node, now, out) -> node.updateMeta(room.encode(tags, node), now, out));
+        }
+    }
+
+    /** @param announced how many of the {@link #closing} maps get a tag */
+    private Map<String, String> tags(ClusterMember self, int announced) {
         Map<String, String> tags = new TreeMap<>(self.tags());
-        tags.keySet().removeIf(tag -> tag.startsWith(CLOSED_TAG));
-        Stream<String> listed = hosted().filter(
-                        each -> each.isListedInTag() && !each.participation().standsBack())
-                .map(LivePartitions::name);
+        tags.keySet().removeIf(tag -> tag.startsWith(TagRoom.CLOSED_TAG));
+        Stream<String> listed = Stream.concat(
+                        hosted().filter(LivePartitions::isListedInTag),
+                        closing.stream().skip(announced))
+                .filter(each -> !each.participation().standsBack())
+                .map(LivePartitions::name)
+                .distinct();
         HoldsTag.put(tags, withdrawn ? Serving.State.READY : state(), listed);
         if (withdrawn) {
             tags.put(Partitions.LEAVING_TAG, "1");
         } else {
             closedNames.forEach(name -> tags.put(closedTag(name), "1"));
+            closing.stream().limit(announced).forEach(each -> tags.put(closedTag(each.name()), "1"));
             hosted().filter(each ->
                             !each.isListedInTag() && each.participation().standsBack())
                     .forEach(each -> tags.put(closedTag(each.name()), "1"));
         }
-        boolean gone =
-                host.loop().stopped() || self.restarting() || !self.status().live();
-        if (gone || tags.equals(self.tags()) || tags.equals(refusedTags)) {
-            return;
-        }
-        try {
-            Bytes meta = host.context().setup().meta(tags);
-            host.loop()
-                    .turn((node, now, out) ->
-                            node.updateMeta(host.context().setup().withProcess(meta, node), now, out));
-        } catch (IllegalArgumentException e) {
-            refusedTags = tags;
-            log.warn(
-                    "{}: cannot enter a map of partitions, or hand its partitions over, because the tag that says so does not fit: {}",
-                    host.name(),
-                    e.getMessage());
-            open.forEach(LivePartitions::abandon);
-        }
+        return tags;
     }
 
     /** Closes all maps, and completes when their last callbacks have run or had their time. */

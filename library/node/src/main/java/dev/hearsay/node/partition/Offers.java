@@ -1,9 +1,9 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
-import dev.hearsay.node.partition.HandoverOutbox.Discard;
-import dev.hearsay.node.partition.HandoverOutbox.Question;
-import dev.hearsay.node.partition.HandoverOutbox.Timer;
+import dev.hearsay.node.partition.HandoffOutbox.Discard;
+import dev.hearsay.node.partition.HandoffOutbox.Question;
+import dev.hearsay.node.partition.HandoffOutbox.Timer;
 import dev.hearsay.node.partition.Inventory.Item;
 import dev.hearsay.node.partition.Slot.State;
 import java.util.ArrayList;
@@ -21,18 +21,20 @@ final class Offers {
 
     private final String self;
     private final Slots slots;
+    private final Moves moves;
     private final Questions questions;
-    private final HandoverClock clock;
-    private final HandoverOutbox out;
+    private final HandoffClock clock;
+    private final HandoffOutbox out;
 
     /** Once a leave has timed out: when each state that was sent counts as lost, unless its owner shows it. */
     private final Map<Integer, Long> receiptsDue = new TreeMap<>();
 
     private boolean awaitsReceipts;
 
-    Offers(String self, Slots slots, Questions questions, HandoverClock clock, HandoverOutbox out) {
+    Offers(String self, Slots slots, Moves moves, Questions questions, HandoffClock clock, HandoffOutbox out) {
         this.self = self;
         this.slots = slots;
+        this.moves = moves;
         this.questions = questions;
         this.clock = clock;
         this.out = out;
@@ -55,9 +57,12 @@ final class Offers {
             Slot slot = slots.find(theirs.partition()).orElse(null);
             if (slot != null
                     && !map.owns(self, slot.partition)
-                    && theirs.active()
                     && theirs.reserved()
-                    && theirs.history().replaces(slot.item().history())) {
+                    && makesNeedless(theirs, slot.item())) {
+                if (!theirs.active()) {
+                    // A survey that has asked the owner before it parked the copy must not conclude that there is none.
+                    moves.onGiven(slot.partition, clock.nanos());
+                }
                 releaseOrDrop(slot, slot.item().given() ? null : Discard.CONFLICT);
             }
         }
@@ -73,6 +78,13 @@ final class Offers {
         }
     }
 
+    /** Returns whether the owner works on a later copy, or has parked this one. */
+    private static boolean makesNeedless(Item theirs, Item ours) {
+        return theirs.active()
+                ? theirs.history().replaces(ours.history())
+                : theirs.given() && ours.given() && theirs.history().covers(ours.history());
+    }
+
     private void releaseOrDrop(Slot slot, @Nullable Discard why) {
         slot.release(out);
         if (slot.is(State.RELEASED)) {
@@ -82,7 +94,7 @@ final class Offers {
         }
     }
 
-    /** Discards the copies of a stopped handover, and asks the owners for the receipts that are still awaited. */
+    /** Discards the copies of a stopped handoff, and asks the owners for the receipts that are still awaited. */
     void askForReceipts(@Nullable Discard why, PartitionMap map) {
         giveUpAll(why);
         offer(slots.all().stream().filter(Slot::hasSentState).toList(), map);
@@ -92,7 +104,7 @@ final class Offers {
         List.copyOf(slots.all()).forEach(slot -> giveUp(slot, why));
     }
 
-    /** Says whether a stopped handover waits a moment for the owners to confirm the states that it has sent. */
+    /** Says whether a stopped handoff waits a moment for the owners to confirm the states that it has sent. */
     void awaitReceipts(boolean awaits) {
         awaitsReceipts = awaits;
     }
@@ -103,7 +115,7 @@ final class Offers {
         if (awaitsReceipts
                 && slot.hasSentState()
                 && receiptsDue.computeIfAbsent(slot.partition, any -> now + RECEIPT_NANOS) - now > 0) {
-            clock.wakeIn(Timer.Kind.RECEIPT, HandoverClock.FIRST_RETRY_NANOS);
+            clock.wakeIn(Timer.Kind.RECEIPT, HandoffClock.FIRST_RETRY_NANOS);
         } else {
             releaseOrDrop(slot, why);
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether this member takes part in one map with a handover: <b>it stands back while the map has a member in a
+ * Decides whether this member takes part in one map with a handoff: <b>it stands back while the map has a member in a
  * better {@link State}</b>. Only entities tell unready from ready, because other partitions may have data to lose.
  *
  * <p>Each member decides for itself, and says so in tags that every release understands. So all members compute the same
@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * otherwise.
  */
 final class Participation {
-    /** Long enough for a handover, and short enough for the requests that are turned away meanwhile: half of their timeout. */
+    /** Long enough for a handoff, and short enough for the requests that are turned away meanwhile: half of their timeout. */
     private static final long VISIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Host host;

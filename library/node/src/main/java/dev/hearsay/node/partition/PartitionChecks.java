@@ -13,7 +13,7 @@ final class PartitionChecks {
     private PartitionChecks() {}
 
     static void examine(List<LivePartitions> maps, Checkup checkup) {
-        // Maps without a handover need no name, so a member may have several with one key.
+        // Maps without a handoff need no name, so a member may have several with one key.
         Map<String, Set<String>> settings = new TreeMap<>();
         for (LivePartitions each : maps) {
             settings.computeIfAbsent(key(each), absent -> new TreeSet<>())
@@ -27,17 +27,17 @@ final class PartitionChecks {
         if (partitions.map().members().isEmpty()) {
             checkup.problem("partitions_unserved", key(partitions) + " have no owner", "check among and amongService");
         }
-        HandoverDriver handover = partitions.handover();
-        if (handover == null) {
+        HandoffDriver handoff = partitions.handoff();
+        if (handoff == null) {
             return;
         }
-        handover.warnings()
+        handoff.warnings()
                 .forEach(warning -> checkup.problem(
-                        "partitions_unserved", warning, "run the handover on all members that the map selects"));
-        if (!handover.obstacle().isEmpty()) {
+                        "partitions_unserved", warning, "run the handoff on all members that the map selects"));
+        if (!handoff.obstacle().isEmpty()) {
             checkup.problem(
                     "partitions_stalled",
-                    "the handover of " + key(partitions) + " waits: " + handover.obstacle(),
+                    "the handoff of " + key(partitions) + " waits: " + handoff.obstacle(),
                     "compare the map's settings with that member's, and read its log");
         }
     }

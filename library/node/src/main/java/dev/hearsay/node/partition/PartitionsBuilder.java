@@ -224,8 +224,8 @@ final class PartitionsBuilder implements Partitions.Builder {
             throw new IllegalArgumentException(
                     "loadConcurrency is " + loadConcurrency + ": must be at most concurrency, which is " + concurrency);
         }
-        HandoverSettings handover = handsOver
-                ? new HandoverSettings(
+        HandoffSettings handoff = handsOver
+                ? new HandoffSettings(
                         name,
                         onAcquire,
                         onRelease,
@@ -239,7 +239,7 @@ final class PartitionsBuilder implements Partitions.Builder {
                         loadConcurrency != null ? loadConcurrency : Math.max(1, concurrency / 2))
                 : null;
         PartitionSettings selection = amongHolders ? HoldsTag.select(settings, name) : settings;
-        LivePartitions partitions = new LivePartitions(host, node, name, service, selection, handover);
+        LivePartitions partitions = new LivePartitions(host, node, name, service, selection, handoff);
         node.add(partitions);
         return partitions;
     }

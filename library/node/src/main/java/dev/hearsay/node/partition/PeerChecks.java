@@ -1,29 +1,29 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
-import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
-import dev.hearsay.node.partition.HandoverOutbox.Timer;
-import dev.hearsay.node.partition.HandoverPeers.State;
+import dev.hearsay.node.partition.HandoffOutbox.Question.Purpose;
+import dev.hearsay.node.partition.HandoffOutbox.Timer;
+import dev.hearsay.node.partition.HandoffPeers.State;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps {@link HandoverPeers} true: tries the peers that are silent, unconfirmed or unseen, or have another map. */
+/** Keeps {@link HandoffPeers} true: tries the peers that are silent, unconfirmed or unseen, or have another map. */
 final class PeerChecks {
-    /** How often such peers are tried. An idle handover only looks at its clock, and less often. */
+    /** How often such peers are tried. An idle handoff only looks at its clock, and less often. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** How many unseen holders are tried at each check. One that answers introduces the others. */
     private static final int MAX_CONTACTS = 4;
 
-    private final HandoverPeers peers;
+    private final HandoffPeers peers;
     private final Questions questions;
-    private final HandoverClock clock;
-    private final HandoverOutbox out;
+    private final HandoffClock clock;
+    private final HandoffOutbox out;
     private final Disputes disputes;
     private int nextRelay;
 
     /** @param firstRelay differs between members, so that they do not all ask the same one */
-    PeerChecks(HandoverPeers peers, Questions questions, HandoverClock clock, HandoverOutbox out, int firstRelay) {
+    PeerChecks(HandoffPeers peers, Questions questions, HandoffClock clock, HandoffOutbox out, int firstRelay) {
         this.peers = peers;
         this.questions = questions;
         this.clock = clock;
@@ -44,7 +44,7 @@ final class PeerChecks {
             peers.unseenAddresses(now).stream().limit(MAX_CONTACTS).forEach(out::contact);
         }
         boolean greeted = greet(surveying);
-        checkWithin(greeted || awaitsMember ? CHECK_NANOS : HandoverClock.PATIENCE_NANOS);
+        checkWithin(greeted || awaitsMember ? CHECK_NANOS : HandoffClock.PATIENCE_NANOS);
     }
 
     void checkSoon() {
@@ -68,10 +68,10 @@ final class PeerChecks {
     }
 
     /**
-     * Asks the peers that are not known to run the handover. Returns whether there are any.
+     * Asks the peers that are not known to run the handoff. Returns whether there are any.
      *
      * @param disputed whether to add those that have just shown another map, which a survey that waits for a paused member
-     *     would not ask again. In a deploy that is nearly every peer, so a handover that waits for nothing leaves them alone
+     *     would not ask again. In a deploy that is nearly every peer, so a handoff that waits for nothing leaves them alone
      */
     boolean greet(boolean disputed) {
         List<String> unknown = peers.running().stream()
@@ -97,7 +97,7 @@ final class PeerChecks {
 
     void reportAbsentOwners(PartitionMap map) {
         out.absentOwners(
-                peers.inSince(State.ABSENT, clock.nanos() - HandoverClock.PATIENCE_NANOS).stream()
+                peers.inSince(State.ABSENT, clock.nanos() - HandoffClock.PATIENCE_NANOS).stream()
                         .filter(peers::inMap)
                         .toList(),
                 map);

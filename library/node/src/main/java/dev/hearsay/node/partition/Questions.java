@@ -1,7 +1,7 @@
 package dev.hearsay.node.partition;
 
-import dev.hearsay.node.partition.HandoverOutbox.Question;
-import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
+import dev.hearsay.node.partition.HandoffOutbox.Question;
+import dev.hearsay.node.partition.HandoffOutbox.Question.Purpose;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.util.ArrayDeque;
 import java.util.Deque;

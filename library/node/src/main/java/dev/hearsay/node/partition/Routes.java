@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A handover's requests: their names, timeouts and turns. Runs on the loop, and completes there. */
+/** A handoff's requests: their names, timeouts and turns. Runs on the loop, and completes there. */
 final class Routes {
     static final String INVENTORY = "hearsay.partitions.inventory/";
     static final String TAKE = "hearsay.partitions.take/";
@@ -33,7 +33,7 @@ final class Routes {
         this.host = host;
     }
 
-    /** Returns whether a request failed because the member runs no such handover. */
+    /** Returns whether a request failed because the member runs no such handoff. */
     static boolean absent(Throwable failure) {
         Throwable cause = Promises.cause(failure);
         return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;

@@ -1,12 +1,17 @@
 package dev.hearsay.node.partition;
 
-import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.node.partition.HandoffOutbox.Discard;
 import dev.hearsay.node.partition.Inventory.Item;
 import dev.hearsay.node.partition.Transfers.Transfer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +24,15 @@ import org.jspecify.annotations.Nullable;
  *   any of these three TAKING             this node is the owner, and a peer offers the sole copy
  *   TAKING             ACTIVE             all copies are released and have arrived: onAcquire
  *   TAKING             RELEASED           the same, but this node is no longer the owner, and passes the state on
+ *   ASKING             TAKING             a silent member may hold it, and a leaving one has the latest known copy
+ *   TAKING             RELEASED           that copy has arrived, and is parked here until the silence ends
  *   ASKING, TAKING     NONE or RELEASED   a peer has refused or not answered, or the map has changed and no sole copy is on its way
  *   ACTIVE             DRAINING           another member takes it, another may have held it too, or the work ends: onRelease
  *   DRAINING           RELEASED           onRelease has returned
- *   RELEASED           NONE               the owner works on a copy that replaces this one, or the handover has stopped
+ *   RELEASED           NONE               the owner works on a later copy or has parked this one, or the handoff has stopped
  * </pre>
  *
- * {@code src/test/spin/handover.pml} is a model of these transitions.
+ * {@code src/test/spin/handoff.pml} is a model of these transitions.
  */
 final class Slot {
     static final byte[] NO_STATE = new byte[0];
@@ -68,6 +75,12 @@ final class Slot {
 
     /** Whether peers have shown copies that are in conflict. Only a survey brings them together. */
     private boolean contested;
+
+    /** While TAKING, whether the copy is only parked. */
+    private boolean parks;
+
+    /** Whether the owner has stopped its work only to merge a rival copy. It needs no more consent to go on than before. */
+    private boolean merges;
 
     Slot(int partition) {
         this.partition = partition;
@@ -176,6 +189,11 @@ final class Slot {
                                 .isPresent());
     }
 
+    /** Returns whether this node only interrupts its work for a merge, and nobody has asked for its copy meanwhile. */
+    boolean resumes() {
+        return merges && taker == null && hasCopy();
+    }
+
     private static boolean isReplaced(Copy copy, List<Copy> all) {
         return all.stream().anyMatch(other -> other.item.history().replaces(copy.item.history()));
     }
@@ -190,20 +208,8 @@ final class Slot {
     /** Chooses the copies that count, and puts the transfers that bring them into {@link #transfers}. */
     void take() {
         move(State.TAKING, State.ASKING);
-        List<Copy> all = new ArrayList<>(answers);
-        all.add(new Copy("", item()));
-        // A member may have left since it sent its copy.
-        transfers.stream()
-                .filter(Transfer::hasArrived)
-                .map(each -> each.copy)
-                .filter(copy -> answers.stream().noneMatch(answer -> answer.member.equals(copy.member)))
-                .forEach(all::add);
-        rivals = all.stream()
-                .filter(copy -> copy.item.history().exists())
-                .filter(copy -> (copy.item.active() && answers.contains(copy)) || !isReplaced(copy, all))
-                .sorted((one, other) -> Long.signum(
-                        one.item.history().beganNanos() - other.item.history().beganNanos()))
-                .toList();
+        parks = false;
+        rivals = latestCopies();
         List<Transfer> needed = rivals.stream()
                 .filter(copy -> !copy.member.isEmpty())
                 .map(copy -> transfer(copy).orElseGet(() -> new Transfer(copy)))
@@ -214,6 +220,52 @@ final class Slot {
             each.offered = false;
             each.served = rivals.size() == 1 && rivals.get(0).item.isServed();
         }
+    }
+
+    /**
+     * Takes the latest copy without working on it, if a leaving member has given that copy away. The taker may have lost
+     * power, and the leaver cannot wait for the failover delay. Returns whether there is such a copy.
+     */
+    boolean park(Predicate<String> stays) {
+        List<Copy> latest = latestCopies();
+        if (latest.size() != 1 || !latest.get(0).item.given()) {
+            return false;
+        }
+        String holder = latest.get(0).member;
+        if (holder.isEmpty() || stays.test(holder)) {
+            return false;
+        }
+        take();
+        parks = true;
+        return true;
+    }
+
+    private List<Copy> latestCopies() {
+        List<Copy> all = new ArrayList<>(answers);
+        all.add(new Copy("", item()));
+        // A member may have left since it sent its copy.
+        transfers.stream()
+                .filter(Transfer::hasArrived)
+                .map(each -> each.copy)
+                .filter(copy -> answers.stream().noneMatch(answer -> answer.member.equals(copy.member)))
+                .forEach(all::add);
+        // A parked copy and its source are one. This node's own comes first, and then one that is on its way.
+        Set<Lineage> given = new HashSet<>();
+        List<Copy> distinct = all.stream()
+                .sorted(Comparator.comparing((Copy copy) -> !copy.member.isEmpty())
+                        .thenComparing(copy -> transfer(copy).isEmpty()))
+                .filter(copy -> !isGiven(copy) || given.add(copy.item.lineage()))
+                .toList();
+        return all.stream()
+                .filter(copy -> copy.item.history().exists() && distinct.contains(copy))
+                .filter(copy -> (copy.item.active() && answers.contains(copy)) || !isReplaced(copy, all))
+                .sorted((one, other) -> Long.signum(
+                        one.item.history().beganNanos() - other.item.history().beganNanos()))
+                .toList();
+    }
+
+    private boolean isGiven(Copy copy) {
+        return copy.item.given() || transfer(copy).filter(Transfer::hasArrived).isPresent();
     }
 
     /** Returns, for each holder of a younger state, the item that makes it stop. */
@@ -232,12 +284,20 @@ final class Slot {
     }
 
     /**
-     * Begins the work if all copies have arrived, and returns whether it did.
+     * Begins the work or parks the copy if all copies have arrived, and returns whether the work began.
      *
      * @param salt above 0 and peculiar to this node, so that two members do not choose the same origin
      */
-    boolean acquireIfComplete(HandoverClock.Time now, int salt, HandoverOutbox out) {
+    boolean acquireIfComplete(HandoffClock.Time now, int salt, HandoffOutbox out) {
         if (!is(State.TAKING) || !transfers.stream().allMatch(Transfer::hasArrived)) {
+            return false;
+        }
+        if (parks) {
+            // The copy stays as it is, and counts as given. So the silent member's copy still replaces it.
+            Copy source = rivals.get(0);
+            history = source.item.history();
+            endTaking(State.RELEASED, requireNonNull(transfers.get(0).bytes));
+            taker = source.member;
             return false;
         }
         boolean ownCounts = rivals.stream().anyMatch(copy -> copy.member.isEmpty());
@@ -268,6 +328,7 @@ final class Slot {
         released = bytes;
         taker = null;
         contested = false;
+        merges = false;
         rivals = List.of();
         answers.clear();
         transfers.clear();
@@ -277,10 +338,11 @@ final class Slot {
      * Ends the owner's work if the shown copy is in conflict, so that a survey brings both together. Even the winning
      * copy is acquired again, because the other holder may have written to a database.
      */
-    void meet(Item theirs, HandoverOutbox out) {
+    void meet(Item theirs, HandoffOutbox out) {
         History other = theirs.history();
         if (other.exists() && !history.replaces(other)) {
             release(out);
+            merges = true;
         }
     }
 
@@ -295,14 +357,15 @@ final class Slot {
     // ---- as the holder
 
     /** Ends the work, if there is any. */
-    void release(HandoverOutbox out) {
+    void release(HandoffOutbox out) {
+        merges = false;
         if (is(State.ACTIVE)) {
             state = State.DRAINING;
             out.release(partition);
         }
     }
 
-    void onReleased(byte[] bytes, HandoverOutbox out) {
+    void onReleased(byte[] bytes, HandoffOutbox out) {
         move(State.RELEASED, State.DRAINING);
         released = bytes;
         for (int i = 0; i < takes.size(); i++) {
@@ -312,7 +375,7 @@ final class Slot {
     }
 
     /** Answers a take as soon as the work has ended. Returns false to refuse it. */
-    boolean give(long request, String member, Item wanted, HandoverOutbox out) {
+    boolean give(long request, String member, Item wanted, HandoffOutbox out) {
         // Whoever saw the sole copy must look again if another member has taken it since. An offer is good only once.
         boolean overtaken = taker != null && (wanted.reserved() || (wanted.isSoleCopy() && !taker.equals(member)));
         if (overtaken || is(State.TAKING) || !hasCopy() || !history.lineage().equals(wanted.lineage())) {
@@ -329,7 +392,7 @@ final class Slot {
     }
 
     /** Forgets the released copy. The reason is null if the state lives on elsewhere. */
-    void drop(@Nullable Discard why, HandoverOutbox out) {
+    void drop(@Nullable Discard why, HandoffOutbox out) {
         move(State.NONE, State.RELEASED);
         if (why != null) {
             out.discarded(partition, released, why);
@@ -339,7 +402,7 @@ final class Slot {
         taker = null;
     }
 
-    /** Returns a slot with the same draining or released copy, for the next handover on this node. */
+    /** Returns a slot with the same draining or released copy, for the next handoff on this node. */
     Slot inherit() {
         Slot heir = new Slot(partition);
         heir.state = state;

@@ -12,14 +12,14 @@ import java.util.TreeSet;
 /** The partitions that this node owns or has a copy of. */
 final class Slots {
     private final int salt;
-    private final HandoverOutbox out;
+    private final HandoffOutbox out;
     private final Map<Integer, Slot> slots = new TreeMap<>();
 
     /** The acquired partitions whose {@code onAcquire} has yet to end. */
     private final Set<Integer> loading = new TreeSet<>();
 
     /** @param salt see {@link Slot#acquireIfComplete} */
-    Slots(int salt, HandoverOutbox out) {
+    Slots(int salt, HandoffOutbox out) {
         this.salt = salt;
         this.out = out;
     }
@@ -56,7 +56,7 @@ final class Slots {
         return slot != null && slot.is(State.ACTIVE);
     }
 
-    void acquireIfComplete(Slot slot, HandoverClock.Time now) {
+    void acquireIfComplete(Slot slot, HandoffClock.Time now) {
         if (slot.acquireIfComplete(now, salt, out)) {
             loading.add(slot.partition);
         }
@@ -74,7 +74,7 @@ final class Slots {
         slots.values().forEach(slot -> slot.release(out));
     }
 
-    /** Takes over the copies of an earlier handover on this node. */
+    /** Takes over the copies of an earlier handoff on this node. */
     void inherit(Slots earlier) {
         earlier.slots.values().forEach(Slot::cancel);
         earlier.slots.forEach((partition, slot) -> slots.put(partition, slot.inherit()));

@@ -1,6 +1,6 @@
 package dev.hearsay.node.partition;
 
-import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
+import dev.hearsay.node.partition.HandoffOutbox.Question.Purpose;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -61,12 +61,12 @@ final class Survey {
     }
 
     /**
-     * Passes each partition that may be taken to the consumer, as TAKING, and ends the attempt for the others.
+     * Passes each partition that may be taken or parked to the consumer, as TAKING, and ends the attempt for the others.
      *
      * @param arrived whether this member has met its whole cluster
      */
-    void conclude(boolean arrived, HandoverPeers peers, Questions questions, HandoverClock clock, Consumer<Slot> take) {
-        boolean knowsAll = arrived && peers.in(HandoverPeers.State.SILENT).isEmpty();
+    void conclude(boolean arrived, HandoffPeers peers, Questions questions, HandoffClock clock, Consumer<Slot> take) {
+        boolean knowsAll = arrived && peers.in(HandoffPeers.State.SILENT).isEmpty();
         outOfReach.addAll(peers.unseenHolders(clock.nanos()));
         if (peers.mayHaveMissedSuccessor(clock.nanos())) {
             outOfReach.add("members that joined during this member's outage");
@@ -74,15 +74,19 @@ final class Survey {
         Map<String, List<Item>> yields = new TreeMap<>();
         for (Slot slot : slots.values()) {
             String obstacle = obstacle(slot);
-            if (obstacle == null && (slot.foundHolder() || (knowsAll && outOfReach.isEmpty()))) {
+            if (obstacle == null && (slot.foundHolder() || slot.resumes() || (knowsAll && outOfReach.isEmpty()))) {
                 slot.take();
                 slot.yields()
                         .forEach(copy -> yields.computeIfAbsent(copy.member(), member -> new ArrayList<>())
                                 .add(copy.item()));
                 take.accept(slot);
             } else {
-                slot.cancel();
-                // An arrival and the end of a silence restart the handover by themselves.
+                if (obstacle == null && slot.park(peers::inMap)) {
+                    take.accept(slot);
+                } else {
+                    slot.cancel();
+                }
+                // An arrival and the end of a silence restart the handoff by themselves.
                 if (obstacle != null || knowsAll) {
                     clock.retry(
                             obstacle != null
@@ -111,7 +115,7 @@ final class Survey {
     }
 
     /** Asks all peers, and then those that the answers have added. Returns whether the survey is over. */
-    boolean advance(HandoverPeers peers, Questions questions, long now) {
+    boolean advance(HandoffPeers peers, Questions questions, long now) {
         if (unanswered > 0 || failure != null) {
             return unanswered == 0;
         }

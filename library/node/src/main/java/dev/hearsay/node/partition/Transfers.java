@@ -174,12 +174,11 @@ final class Transfers {
         return reserved == 0 || reserved + bytes <= limit;
     }
 
-    /** @param expectedBytes the size to expect of the source's next states */
-    void onArrived(Transfer transfer, byte[] state, int expectedBytes, long now) {
+    void onArrived(Transfer transfer, byte[] state, long now) {
         transfer.bytes = state;
         Source source = sourceOf(transfer);
         source.arrivals.add(now);
-        long wanted = Math.max((long) HEADROOM * expectedBytes, Math.max(MIN_ALLOWANCE, source.allowance / 2));
+        long wanted = Math.max((long) HEADROOM * state.length, Math.max(MIN_ALLOWANCE, source.allowance / 2));
         source.allowance = (int) Math.min(wanted, Partitions.MAX_STATE_BYTES);
     }
 

@@ -1,11 +1,13 @@
 package dev.hearsay.node.presence;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.presence.Absence.Loss;
-import dev.hearsay.node.presence.Absence.Sign;
+import dev.hearsay.node.presence.Absence.State;
 import dev.hearsay.wire.Trailer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,30 +17,34 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which silent members are missing, replaced or in doubt. It has no clock and no member list: {@code live} is
- * the number of live members, and {@code now} the time in nanoseconds.
+ * The members that miss pings. It has no clock and no member list, and {@code AbsencesTest} has its cases as a table.
  *
- * <p>A failed member is <i>missing</i> until the cluster has its former size again, and <i>replaced</i> once that size has
- * lasted for 30 s. Members that fall silent within a margin of each other, without having announced a stop, are one
- * <i>loss</i>. A loss is <i>in doubt</i> while its missing and suspected members are at least half of the cluster that
- * it began in. If nobody answers at all, so is a loss that is still going on. A member that is given up counts towards neither size.
+ * <pre>
+ *   from                to          when
+ *   none                SUSPECTED   it is suspected
+ *   none, SUSPECTED     FAILED      it is declared failed, or an older member says so
+ *   FAILED              DROPPED     a complete list has omitted it for a minute, or an older member says so
+ *   any                 none        it answers again, has left, or is forgotten
+ * </pre>
+ *
+ * Members that fall silent within a margin of each other, without having announced a stop, are one
+ * <i>loss</i>. A loss is <i>in doubt</i> while it has at least half of the cluster that it began in. If nobody answers at all, so is a loss that
+ * is still going on. A member that has left, is dropped or is forgotten counts on neither side.
  */
 final class Absences {
-    /** How long before a failure a rollout may have started the replacement: a start and a grace period. A guess. */
-    private static final long SURGE_NANOS = 300_000_000_000L;
+    /** Outlasts two DNS caches in a row, such as CoreDNS's and a node's, which keep an answer for up to 30 s each. */
+    private static final long OMITTED_NANOS = 60_000_000_000L;
 
     private final long marginNanos;
 
     /** Bounded by the member list, and by {@link Absentee#MAX_COUNT} for those that only older members have named. */
     private final Map<String, Absence> byName = new TreeMap<>();
 
-    /** When a member last joined while none was missing. */
-    private @Nullable Long grownAt;
-
     Absences(long marginNanos) {
         this.marginNanos = marginNanos;
     }
 
+    /** @param live how many members are live after the events */
     void onEvents(List<Event.MemberEvent> events, int live, long now) {
         int before = live
                 + (int) events.stream()
@@ -46,78 +52,87 @@ final class Absences {
                         .count();
         for (Event.MemberEvent event : events) {
             Member member = event.member();
-            if (event instanceof Event.MemberJoined && missing().isEmpty()) {
-                grownAt = now;
-            }
             if (event instanceof Event.MemberReaped || member.state() == MemberState.LEFT) {
-                giveUp(member.name());
+                forget(member.name());
             } else if (event instanceof Event.MemberJoined || member.state() == MemberState.ALIVE) {
-                byName.remove(member.name());
+                if (byName.remove(member.name()) == null && event instanceof Event.MemberJoined) {
+                    closeLosses(live, now);
+                }
             } else if (event instanceof Event.MemberSuspected) {
-                onSilent(member, Sign.SUSPECTED, before, now);
+                onSilent(member, State.SUSPECTED, before, now);
             } else if (event instanceof Event.MemberFailed || event instanceof Event.MemberDamped) {
-                onSilent(member, Sign.FAILED, before, now);
+                onSilent(member, State.FAILED, before, now);
             }
         }
-        count(live, now);
     }
 
-    /** Compares the cluster's size with the former ones. */
-    void count(int live, long now) {
-        int suspects =
-                names(each -> each.isSuspected() || each.isJustReported(now)).size();
-        byName.replaceAll((name, absence) -> absence.among(live, suspects, now));
+    private void onSilent(Member member, State state, int liveBefore, long now) {
+        boolean explained = member.claimed() == MemberState.ALIVE
+                || Trailer.decode(member.meta()).restartSeconds() > 0
+                || (Trailer.shutdown(member.meta()) & (Trailer.DRAINING | Trailer.STOPPING)) != 0;
+        Loss loss = explained ? null : requireNonNullElse(openLoss(now), new Loss(now, liveBefore));
+        byName.put(member.name(), new Absence(member.address(), state, now + marginNanos, loss, null));
     }
 
-    private void onSilent(Member member, Sign sign, int liveBefore, long now) {
-        boolean restarts = Trailer.decode(member.meta()).restartSeconds() > 0;
-        boolean stops = (Trailer.shutdown(member.meta()) & (Trailer.DRAINING | Trailer.STOPPING)) != 0;
-        // A rollout starts the replacement first. Without an announced stop, that looks like a scale-up and a failure.
-        boolean rolledOut = sign == Sign.FAILED && stops && !restarts && grownAt != null && now - grownAt < SURGE_NANOS;
-        Absence absence = Absence.after(
-                byName.get(member.name()), sign, member.address(), rolledOut ? 0 : formerSize(liveBefore), now);
-        boolean explained = stops || restarts || member.claimed() == MemberState.ALIVE;
-        Loss open = openLoss(now);
-        byName.put(member.name(), absence.in(explained ? null : open == null ? new Loss(now, liveBefore) : open));
-    }
-
-    /** Notes what another member says of a silent one. A {@link #count} must follow. */
-    void onTold(String name, Sign sign, Address address, int formerSize, long now) {
-        byName.put(name, Absence.after(byName.get(name), sign, address, formerSize, now));
+    /** Takes an older member's word that a member has failed. */
+    void onTold(String name, Address address, long now) {
+        byName.putIfAbsent(name, new Absence(address, State.FAILED, now + marginNanos, null, null));
     }
 
     /** Makes these members one loss, which another member has in doubt. */
     void adoptLoss(List<String> names, int size) {
         // The loss may have had further members, of which nobody tells.
         Loss loss = new Loss(0, Math.min(size, 2 * names.size()));
-        names.forEach(name -> byName.computeIfPresent(name, (key, absence) -> absence.in(loss)));
-    }
-
-    void giveUp(String name) {
-        Absence gone = byName.remove(name);
-        if (gone != null) {
-            byName.replaceAll((other, absence) -> absence.without(gone));
+        for (String name : names) {
+            byName.computeIfPresent(name, (key, each) -> each.state() == State.DROPPED ? each : each.in(loss));
         }
     }
 
-    @Nullable Absence find(String name) {
-        return byName.get(name);
+    /**
+     * Takes an answer of a complete list, and returns the members that it drops.
+     *
+     * @param concerns whether this list is the one that has had an address
+     * @param lists whether the answer still has the address for its failed member
+     */
+    List<String> onList(Predicate<Address> concerns, Predicate<Address> lists, long now) {
+        byName.replaceAll((name, each) -> each.state() == State.FAILED && concerns.test(each.address())
+                ? each.omittedSince(lists.test(each.address()) ? null : requireNonNullElse(each.omittedAt(), now))
+                : each);
+        List<String> dropped = names(each ->
+                concerns.test(each.address()) && each.omittedAt() != null && now - each.omittedAt() >= OMITTED_NANOS);
+        dropped.forEach(name -> drop(name, now));
+        return dropped;
     }
 
-    List<String> missing() {
-        return names(Absence::isMissing);
+    void drop(String name, long now) {
+        Absence gone = forget(name);
+        if (gone != null) {
+            byName.put(name, new Absence(gone.address(), State.DROPPED, now, null, null));
+        }
     }
 
-    /** Returns the cluster's size before the first of the missing members failed. */
-    int formerSize(int live) {
-        return byName.values().stream()
-                .filter(Absence::isMissing)
-                .mapToInt(Absence::formerSize)
-                .reduce(live, Math::max);
+    /** Returns the absence that has ended, or null. */
+    @Nullable Absence forget(String name) {
+        Absence gone = byName.remove(name);
+        Loss loss = gone == null ? null : gone.loss();
+        if (loss != null) {
+            Loss rest = new Loss(loss.began(), loss.size() - 1);
+            byName.replaceAll((other, each) -> loss.equals(each.loss()) ? each.in(rest) : each);
+        }
+        return gone;
     }
 
-    List<String> suspects() {
-        return names(Absence::isSuspected);
+    boolean is(String name, State state) {
+        Absence absence = byName.get(name);
+        return absence != null && absence.state() == state;
+    }
+
+    List<String> in(State state) {
+        return names(each -> each.state() == state);
+    }
+
+    List<Address> addresses() {
+        return byName.values().stream().map(Absence::address).toList();
     }
 
     private List<String> names(Predicate<Absence> which) {
@@ -129,20 +144,28 @@ final class Absences {
     /** Returns the loss that a further silence would belong to, or null. Verdicts come one by one. */
     @Nullable Loss openLoss(long now) {
         return byName.values().stream()
-                .filter(each -> each.isLost() && (each.isSuspected() || now - each.since() <= marginNanos))
+                .filter(each -> each.loss() != null && (each.state() == State.SUSPECTED || each.openUntil() - now >= 0))
                 .findFirst()
                 .map(Absence::loss)
                 .orElse(null);
     }
 
+    /** A rollout that kills its members restores the cluster's size between them, so they do not fall silent together. */
+    private void closeLosses(int live, long now) {
+        byName.replaceAll(
+                (name, each) -> each.loss() != null && live >= each.loss().size() ? each.closedAt(now) : each);
+    }
+
     /** Returns the members of the losses in doubt, each with the size of the cluster that its loss began in. */
     Map<String, Integer> inDoubt(boolean nobodyAnswers, long now) {
         Map<Loss, Integer> lost = new LinkedHashMap<>();
-        byName.values().stream().filter(Absence::isLost).forEach(each -> lost.merge(each.loss(), 1, Integer::sum));
+        byName.values().stream()
+                .filter(each -> each.loss() != null)
+                .forEach(each -> lost.merge(each.loss(), 1, Integer::sum));
         Loss unanswered = nobodyAnswers ? openLoss(now) : null;
         Map<String, Integer> doubted = new TreeMap<>();
         byName.forEach((name, absence) -> {
-            Loss loss = absence.isLost() ? absence.loss() : null;
+            Loss loss = absence.loss();
             if (loss != null && (2 * lost.getOrDefault(loss, 0) >= loss.size() || loss.equals(unanswered))) {
                 doubted.put(name, loss.size());
             }

@@ -17,24 +17,29 @@ import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
 
 /**
- * A silent member that may still run, as an older member describes it to a newcomer. library/wire/design/wire-format.md has the encoding.
+ * A member that misses pings, as an older member describes it to a newcomer. library/wire/design/wire-format.md has the encoding.
  *
- * @param size how many live members the cluster needs for the absentee to count as replaced
+ * @param dropped whether a complete list has dropped it, so that it has ended
  * @param seconds how long the receiver remembers the absentee
  * @param lossSize if the sender has the absentee in doubt, the size of the cluster that its loss began in; otherwise 0
  * @param meta the metadata of an absentee in doubt; otherwise empty
  */
-record Absentee(String name, Address address, int size, int seconds, int lossSize, Bytes meta) {
+record Absentee(String name, Address address, boolean dropped, int seconds, int lossSize, Bytes meta) {
     static final RequestType<byte[], byte[]> REQUEST = RequestType.of("hearsay.absentees");
 
-    /** Carries the failed members that the sender counts as replaced. Releases before 0.8 would expect those back. */
+    /** Only 0.9.0 sends it, for failed members that a head count has replaced. They are as silent as the others. */
     static final RequestType<byte[], byte[]> REPLACED = RequestType.of("hearsay.absentees.replaced");
 
     /** The count has one byte. Further absentees are left out, because one is enough to report a loss. */
     static final int MAX_COUNT = 255;
 
-    Absentee(String name, Address address, int size, int seconds) {
-        this(name, address, size, seconds, 0, Bytes.EMPTY);
+    /** 0.9.0 reads this field as the cluster's size at which the absentee counts as replaced: at once, or never. */
+    private static final int DROPPED = -1;
+
+    private static final int SILENT = Integer.MAX_VALUE;
+
+    Absentee(String name, Address address, boolean dropped, int seconds) {
+        this(name, address, dropped, seconds, 0, Bytes.EMPTY);
     }
 
     ClusterMember toMember() {
@@ -53,20 +58,24 @@ record Absentee(String name, Address address, int size, int seconds, int lossSiz
     }
 
     private void write(BinaryWriter out) {
-        out.text(name).bytes(U8, address.ip()).u16(address.port()).i32(size).i32(seconds);
+        out.text(name)
+                .bytes(U8, address.ip())
+                .u16(address.port())
+                .i32(dropped ? DROPPED : SILENT)
+                .i32(seconds);
     }
 
     /** Decodes a list and ignores what follows it, or throws {@link IllegalArgumentException}. */
     static List<Absentee> decode(byte[] bytes) {
         BinaryReader in = new BinaryReader("the list of absentees", bytes);
-        List<Absentee> all =
-                in.list(U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), in.i32(), in.i32()));
+        List<Absentee> all = in.list(
+                U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), in.i32() == DROPPED, in.i32()));
         return in.hasMore() && in.u8() == all.size()
                 ? all.stream().map(each -> each.readDoubt(in)).toList()
                 : all;
     }
 
     private Absentee readDoubt(BinaryReader in) {
-        return new Absentee(name, address, size, seconds, in.i32(), Bytes.adopt(in.bytes(U16)));
+        return new Absentee(name, address, dropped, seconds, in.i32(), Bytes.adopt(in.bytes(U16)));
     }
 }

@@ -10,21 +10,17 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.join.Joins;
-import dev.hearsay.node.join.SeedOutcome;
-import dev.hearsay.node.presence.Absence.Sign;
+import dev.hearsay.node.presence.Absence.State;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +31,6 @@ final class Absentees {
 
     private final FeatureContext context;
     private final NodeLoop loop;
-    private final Joins joins;
     private final Absences absences;
 
     /** At most {@link Absentee#MAX_COUNT}. */
@@ -44,10 +39,9 @@ final class Absentees {
     /** @param until when this member forgets the silent one */
     private record Unlisted(Absentee told, long until) {}
 
-    Absentees(FeatureContext context, Joins joins, Absences absences) {
+    Absentees(FeatureContext context, Absences absences) {
         this.context = context;
         this.loop = context.loop();
-        this.joins = joins;
         this.absences = absences;
     }
 
@@ -55,18 +49,10 @@ final class Absentees {
         unlisted.remove(name);
     }
 
-    /** Takes the silent members that another member has named, and expects or counts as replaced. */
-    void learn(List<Absentee> absentees, boolean replaced) {
+    /** Takes the absentees that another member has named. This member judges those that it lists by itself. */
+    void learn(List<Absentee> absentees) {
         forgetOutdated();
-        for (Absentee absentee : absentees) {
-            Member member = loop.member(absentee.name());
-            if (member == null) {
-                remember(absentee, replaced);
-            } else if (member.claimed().live() && absentee.size() > 0) {
-                absences.onTold(member.name(), Sign.REPORTED, member.address(), absentee.size(), loop.nanoTime());
-            }
-        }
-        absences.count(loop.snapshot().live(), loop.nanoTime());
+        absentees.stream().filter(each -> loop.member(each.name()) == null).forEach(this::remember);
         Map<Integer, List<String>> losses = new TreeMap<>();
         for (Absentee each : absentees) {
             if (each.lossSize() > 0) {
@@ -77,11 +63,10 @@ final class Absentees {
         losses.forEach((size, names) -> absences.adoptLoss(names, size));
     }
 
-    /** An expected member takes precedence over replaced ones, also if there is no room for both. */
-    private void remember(Absentee absentee, boolean replaced) {
-        if (!replaced) {
-            boolean full = unlisted.size() >= Absentee.MAX_COUNT;
-            forget(name -> (full || name.equals(absentee.name())) && isToldReplaced(absences.find(name)));
+    /** A silent member takes precedence over dropped ones if there is no room for both. */
+    private void remember(Absentee absentee) {
+        if (!absentee.dropped() && unlisted.size() >= Absentee.MAX_COUNT) {
+            forget(name -> absences.is(name, State.DROPPED));
         }
         long now = loop.nanoTime();
         long left = Math.max(0, SECONDS.toNanos(absentee.seconds()));
@@ -91,15 +76,18 @@ final class Absentees {
             unlisted.put(absentee.name(), new Unlisted(told, now + Math.max(known.until - now, left)));
         } else if (unlisted.size() < Absentee.MAX_COUNT) {
             unlisted.put(absentee.name(), new Unlisted(absentee, now + left));
-            Sign sign = replaced ? Sign.REPLACED : Sign.FAILED;
-            absences.onTold(absentee.name(), sign, absentee.address(), absentee.size(), now);
-            if (!replaced) {
+            absences.onTold(absentee.name(), absentee.address(), now);
+            if (!absentee.dropped()) {
                 log.info(
                         "member '{}' learns that '{}' at {} is silent and may still run",
                         context.name(),
                         absentee.name().replaceAll("\\p{Cc}+", " "),
                         absentee.address());
             }
+        }
+        Absentee kept = unlisted(absentee.name());
+        if (absentee.dropped() && kept != null && kept.address().equals(absentee.address())) {
+            absences.drop(absentee.name(), now);
         }
     }
 
@@ -108,14 +96,13 @@ final class Absentees {
         if (!unlisted.isEmpty()) {
             forget(name -> loop.nanoTime() - requireNonNull(unlisted.get(name)).until >= 0);
             loop.turn((node, now, out) -> forget(node::hasUnlistedLeft));
-            absences.count(loop.snapshot().live(), loop.nanoTime());
         }
     }
 
     private void forget(Predicate<String> which) {
         for (String name : unlisted.keySet().stream().filter(which).toList()) {
             unlisted.remove(name);
-            absences.giveUp(name);
+            absences.forget(name);
         }
     }
 
@@ -133,45 +120,7 @@ final class Absentees {
         return since;
     }
 
-    /** Returns whether the member has failed, and the cluster does not expect the member back. */
-    boolean isReplaced(String name) {
-        Member member = loop.member(name);
-        Absence absence = absences.find(name);
-        return absence != null
-                && (member == null || member.claimed() == MemberState.DEAD)
-                && absence.isReplaced(loop.nanoTime())
-                && !seedsMayLeadTo(absence);
-    }
-
-    /** New members only look like replacements if the seeds lead to the failed member, or to one that has started beside it. */
-    private boolean seedsMayLeadTo(Absence absence) {
-        List<SeedOutcome> seeds = joins.outcomes();
-        List<Member> members = loop.snapshot().members();
-        String address = absence.address().toString();
-        boolean isSeed = seeds.stream().anyMatch(seed -> seed.result().address().equals(address))
-                && members.stream()
-                        .noneMatch(other -> other.address().equals(absence.address())
-                                && (other.claimed().live() || other.since() - absence.since() > 0));
-        // A newcomer does not list members that have left either, so an unknown seed says nothing against its elders.
-        if (isSeed || isToldReplaced(absence)) {
-            return isSeed;
-        }
-        Set<String> silent = new TreeSet<>();
-        seeds.stream()
-                .filter(seed ->
-                        seed.kind().unanswered() && !seed.result().address().isEmpty())
-                .forEach(seed -> silent.add(seed.result().address()));
-        if (!silent.isEmpty()) {
-            members.forEach(member -> silent.remove(member.address().toString()));
-        }
-        return !silent.isEmpty() || SeedOutcome.has(seeds, SeedAnswer.LOOKUP_FAILED);
-    }
-
-    private static boolean isToldReplaced(@Nullable Absence absence) {
-        return absence != null && absence.sign() == Sign.REPLACED;
-    }
-
-    /** Returns them all, whether or not they are {@linkplain #isReplaced replaced}. */
+    /** Returns them all, whether or not they have ended. */
     List<Absentee> all() {
         forgetOutdated();
         Map<String, Integer> doubted = absences.inDoubt(false, loop.nanoTime());
@@ -187,9 +136,15 @@ final class Absentees {
         return absentees;
     }
 
+    /** Returns whether there is one that no complete list has dropped. */
     boolean any() {
         forgetOutdated();
-        return !unlisted.isEmpty() || loop.snapshot().members().stream().anyMatch(Absentees::isAbsent);
+        return Stream.concat(
+                        unlisted.keySet().stream(),
+                        loop.snapshot().members().stream()
+                                .filter(Absentees::isAbsent)
+                                .map(Member::name))
+                .anyMatch(name -> !absences.is(name, State.DROPPED));
     }
 
     private static boolean isAbsent(Member member) {
@@ -199,13 +154,9 @@ final class Absentees {
 
     private Absentee describe(String name, Address address, Bytes meta, long until, Map<String, Integer> doubted) {
         long now = loop.nanoTime();
-        // Null for a member that was already listed as failed at this member's start.
-        Absence absence = absences.find(name);
-        int size = absence == null
-                ? absences.formerSize(loop.snapshot().live())
-                : absence.isReplaced(now) ? 0 : absence.formerSize();
         int seconds = (int) Math.min(NANOSECONDS.toSeconds(until - now), Integer.MAX_VALUE);
         int lossSize = doubted.getOrDefault(name, 0);
-        return new Absentee(name, address, size, seconds, lossSize, lossSize > 0 ? meta : Bytes.EMPTY);
+        return new Absentee(
+                name, address, absences.is(name, State.DROPPED), seconds, lossSize, lossSize > 0 ? meta : Bytes.EMPTY);
     }
 }

@@ -4,19 +4,15 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
-import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
@@ -30,27 +26,28 @@ final class Briefings {
 
     private final FeatureContext context;
     private final Absentees absentees;
+    private final Restarts restarts;
 
-    /** The live processes that this member has had to tell, by name. A quick restart only changes the process. */
-    private final Map<String, ProcessId> told = new TreeMap<>();
+    /** The live members that this member has had to tell. */
+    private final Set<String> told = new TreeSet<>();
 
     /** Those of them that were told during a loss, which may come into doubt only later. */
     private final Set<String> toldEarly = new TreeSet<>();
 
-    Briefings(FeatureContext context, Absentees absentees) {
+    Briefings(FeatureContext context, Absentees absentees, Restarts restarts) {
+        this.restarts = restarts;
         this.context = context;
         this.absentees = absentees;
     }
 
-    void onEvent(Event.MemberEvent event, boolean duringLoss) {
+    void onEvent(Event.MemberEvent event, boolean restarted, boolean duringLoss) {
         Member member = event.member();
         if (!member.state().live() || event instanceof Event.MemberReaped) {
             told.remove(member.name());
             toldEarly.remove(member.name());
         } else if (!member.name().equals(context.name()) && isChosenFor(member)) {
-            ProcessId process = ApiConversion.process(member);
-            ProcessId before = told.put(member.name(), process);
-            if ((before == null || process.restartedSince(before)) && stays(member)) {
+            restarts.watch(member);
+            if ((told.add(member.name()) || restarted) && stays(member)) {
                 tellLater(List.of(member.name()));
                 if (duringLoss) {
                     toldEarly.add(member.name());
@@ -59,11 +56,16 @@ final class Briefings {
         }
     }
 
-    void onDoubt() {
+    void onPossibleSplit() {
         if (!toldEarly.isEmpty()) {
             tellLater(List.copyOf(toldEarly));
             toldEarly.clear();
         }
+    }
+
+    /** A newcomer cannot judge a member that its own list has never had. */
+    void onDropped() {
+        tellLater(List.copyOf(told));
     }
 
     private void tellLater(List<String> members) {
@@ -97,17 +99,15 @@ final class Briefings {
     }
 
     private CompletableFuture<Void> tell(List<String> members, Duration timeout) {
-        List<Absentee> all = absentees.all();
+        // A long list is cut at its end.
+        List<Absentee> all = absentees.all().stream()
+                .sorted(Comparator.comparing(Absentee::dropped))
+                .toList();
         List<CompletableFuture<?>> replies = new ArrayList<>();
-        for (boolean replaced : List.of(false, true)) {
-            List<Absentee> some = all.stream()
-                    .filter(each -> absentees.isReplaced(each.name()) == replaced)
-                    .toList();
-            if (!some.isEmpty()) {
-                var request = (replaced ? Absentee.REPLACED : Absentee.REQUEST).withTimeout(timeout);
-                byte[] payload = Absentee.encode(some);
-                members.forEach(member -> replies.add(Promises.outcome(context.request(member, request, payload))));
-            }
+        if (!all.isEmpty()) {
+            var request = Absentee.REQUEST.withTimeout(timeout);
+            byte[] payload = Absentee.encode(all);
+            members.forEach(member -> replies.add(Promises.outcome(context.request(member, request, payload))));
         }
         return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
                 .exceptionally(failure -> null);

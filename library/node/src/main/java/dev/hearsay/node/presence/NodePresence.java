@@ -34,16 +34,23 @@ public final class NodePresence implements Feature, UnlistedMembers {
     private static final class Dials {
         long lastAt;
         boolean refused;
+
+        /** Whether a refusal came while the member missed pings. A firewall or a dead proxy refuses connections too. */
+        boolean ended;
     }
 
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Absences absences;
     private final Absentees absentees;
+    private final CompleteLists lists;
     private final Briefings briefings;
-    private final Doubts doubts;
+    private final SplitWatch doubts;
     private final Map<String, Dials> dials = new TreeMap<>();
-    private final List<Consumer<String>> subscribers = new CopyOnWriteArrayList<>();
+    private final Restarts restarts = new Restarts();
+    private final List<Consumer<String>> refusalSubscribers = new CopyOnWriteArrayList<>();
+    private final List<Consumer<String>> endSubscribers = new CopyOnWriteArrayList<>();
+    private final List<Consumer<String>> restartSubscribers = new CopyOnWriteArrayList<>();
     private final List<Runnable> doubtSubscribers = new CopyOnWriteArrayList<>();
     private volatile long missingCount;
     private volatile Map<String, Long> unlistedSince = Collections.emptyMap();
@@ -54,17 +61,18 @@ public final class NodePresence implements Feature, UnlistedMembers {
         this.loop = context.loop();
         long margin = MARGIN_PERIODS * context.setup().config().protocolPeriodNanos();
         this.absences = new Absences(margin);
-        this.absentees = new Absentees(context, joins, absences);
-        this.briefings = new Briefings(context, absentees);
-        this.doubts = new Doubts(loop, absences, absentees, margin, () -> doubtSubscribers.forEach(Runnable::run));
-        onDoubt(briefings::onDoubt);
+        this.absentees = new Absentees(context, absences);
+        this.lists = new CompleteLists(absences);
+        this.briefings = new Briefings(context, absentees, restarts);
+        this.doubts = new SplitWatch(loop, absences, absentees, margin, () -> doubtSubscribers.forEach(Runnable::run));
+        onPossibleSplit(briefings::onPossibleSplit);
+        joins.onCompleteList(this::onList);
     }
 
     /** Returns a member's state. */
     public Presence of(String name) {
-        Member member = loop.member(name);
-        // A refusal alone proves nothing, because a firewall or a dead proxy refuses connections too.
-        boolean ended = refuses(name) && (member == null || member.claimed() != MemberState.ALIVE);
+        Dials known = dials.get(name);
+        boolean ended = (known != null && known.ended) || isDropped(name);
         return ended ? Presence.ENDED : listed(name);
     }
 
@@ -80,16 +88,24 @@ public final class NodePresence implements Feature, UnlistedMembers {
         return known != null && known.refused;
     }
 
-    /** Returns whether a member has failed, and the cluster does not expect the member back. */
-    public boolean isReplaced(String name) {
-        return absentees.isReplaced(name);
+    /** Returns whether a member has failed, and a complete list no longer has it. */
+    public boolean isDropped(String name) {
+        Member member = loop.member(name);
+        return absences.is(name, Absence.State.DROPPED)
+                && (member == null || !member.claimed().live());
     }
 
-    /** Returns the members, listed or not, that share state, miss pings, and have neither ended nor been replaced. */
+    /** Returns whether another process has the name of this one. */
+    public boolean hasRestarted(Member former) {
+        Member listed = loop.member(former.name());
+        return listed != null && Restarts.isBetween(former, listed);
+    }
+
+    /** Returns the members, listed or not, that share state, miss pings, and have not ended. */
     public List<String> absentees() {
         return absentees.all().stream()
                 .map(Absentee::name)
-                .filter(name -> of(name) != Presence.ENDED && !isReplaced(name))
+                .filter(name -> of(name) != Presence.ENDED)
                 .toList();
     }
 
@@ -105,31 +121,31 @@ public final class NodePresence implements Feature, UnlistedMembers {
         return since == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, loop.nanoTime() - since));
     }
 
-    /** Returns whether a member that shares state misses pings, even one that is unlisted or counts as replaced. */
+    /** Returns whether a member that shares state misses pings, even one that is unlisted or refuses connections. */
     public boolean missesAnyone() {
         return absentees.any();
     }
 
-    /** Returns the listed members since whose failure the cluster has not regained its size. */
-    public List<String> missing() {
-        return absences.missing().stream()
+    /** Returns the listed members that have failed, and that no complete list has dropped. */
+    private List<String> missing() {
+        return absences.in(Absence.State.FAILED).stream()
                 .filter(name -> loop.member(name) != null)
                 .toList();
     }
 
     /** Returns what this member cannot tell at present. Any thread. */
-    public Doubt doubt() {
+    public PossibleSplit possibleSplit() {
         return doubts.present();
     }
 
-    /** Runs the action on the loop after each change of the {@link #doubt}. Any thread may subscribe. */
-    public void onDoubt(Runnable action) {
+    /** Runs the action on the loop after each change of the {@link #possibleSplit}. Any thread may subscribe. */
+    public void onPossibleSplit(Runnable action) {
         doubtSubscribers.add(action);
     }
 
     /**
-     * Dials a member's last address, unless the previous dial is more recent than the pause. A refusal goes to all
-     * subscribers, and has the failure detector probe a member that is still listed as alive. Silence shows nothing.
+     * Dials a member's last address, unless the previous dial is more recent than the pause. If the member has ended,
+     * {@link #onEnded} tells. A refusal has the failure detector probe a member that is still listed as alive.
      */
     public void dial(String name, long pauseNanos) {
         Member member = loop.member(name);
@@ -141,30 +157,77 @@ public final class NodePresence implements Feature, UnlistedMembers {
         }
         Dials current = dials.computeIfAbsent(name, any -> new Dials());
         current.lastAt = loop.nanoTime();
-        context.links().probe(name, address, () -> {
+        Runnable refused = () -> {
             if (dials.get(name) == current) {
-                current.refused = true;
-                onRefused(name);
+                onRefused(name, current);
             }
-        });
+        };
+        if (isDropped(name)) {
+            loop.execute(() -> tellEnded(name));
+        } else if (address.equals(loop.snapshot().self().address()) && !name.equals(context.name())) {
+            // This process would accept the connection, so the other one no longer listens.
+            loop.execute(refused);
+        } else {
+            context.links().probe(name, address, refused);
+        }
     }
 
-    private void onRefused(String name) {
+    private void onRefused(String name, Dials current) {
         Member member = loop.member(name);
-        if (member != null && member.claimed() == MemberState.ALIVE) {
+        current.refused = true;
+        current.ended = member == null || member.claimed() != MemberState.ALIVE;
+        if (!current.ended) {
             loop.turn((node, now, out) -> node.probe(name, now, out));
         }
-        subscribers.forEach(subscriber -> subscriber.accept(name));
+        refusalSubscribers.forEach(subscriber -> subscriber.accept(name));
+        tellEnded(name);
+    }
+
+    private void onList(String list, List<Address> answer) {
+        absentees.forgetOutdated();
+        List<String> dropped = lists.onAnswer(
+                list, answer, loop.snapshot().self(), loop.snapshot().members(), loop.nanoTime());
+        if (!dropped.isEmpty()) {
+            missingCount = missing().size();
+            doubts.review();
+            briefings.onDropped();
+            dropped.forEach(this::tellEnded);
+        }
+    }
+
+    private void tellEnded(String name) {
+        if (of(name) == Presence.ENDED) {
+            endSubscribers.forEach(subscriber -> subscriber.accept(name));
+        }
+    }
+
+    /** Tells the subscriber the name after each refused dial. That is no evidence of an end. Any thread may subscribe. */
+    public void onRefusal(Consumer<String> subscriber) {
+        refusalSubscribers.add(subscriber);
     }
 
     /**
-     * Tells the subscriber the name after each refused dial, whoever has asked for that dial. Any thread may subscribe.
+     * Tells the subscriber the name whenever a dial or a complete list shows that a member has ended, whoever has asked for
+     * that dial. The member list tells of a leave. Any thread may subscribe.
      *
      * @return ends the subscription
      */
-    public Runnable onRefusal(Consumer<String> subscriber) {
-        subscribers.add(subscriber);
-        return () -> subscribers.remove(subscriber);
+    public Runnable onEnded(Consumer<String> subscriber) {
+        endSubscribers.add(subscriber);
+        return () -> endSubscribers.remove(subscriber);
+    }
+
+    /** Tells the subscriber the name when a {@linkplain #watch watched} member has a new process. Any thread may subscribe. */
+    public void onRestarted(Consumer<String> subscriber) {
+        restartSubscribers.add(subscriber);
+    }
+
+    /** Watches a listed member for restarts, until the member list forgets it. */
+    public void watch(String name) {
+        Member member = loop.member(name);
+        if (member != null) {
+            restarts.watch(member);
+        }
     }
 
     /**
@@ -184,14 +247,14 @@ public final class NodePresence implements Feature, UnlistedMembers {
     /** Registers the handlers by which this member learns who is absent. Any thread. */
     public void answer(
             BiConsumer<RequestType<byte[], byte[]>, RequestHandler<byte[], CompletionStage<byte[]>>> register) {
-        register.accept(Absentee.REQUEST, request -> learn(request.payload(), false));
-        register.accept(Absentee.REPLACED, request -> learn(request.payload(), true));
+        register.accept(Absentee.REQUEST, request -> learn(request.payload()));
+        register.accept(Absentee.REPLACED, request -> learn(request.payload()));
     }
 
-    private CompletableFuture<byte[]> learn(byte[] payload, boolean replaced) {
+    private CompletableFuture<byte[]> learn(byte[] payload) {
         List<Absentee> told = Absentee.decode(payload);
         loop.command(() -> {
-            absentees.learn(told, replaced);
+            absentees.learn(told);
             doubts.review();
             unlistedSince = absentees.unlistedSince();
         });
@@ -207,9 +270,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
             } else if (event instanceof Event.MemberEvent change) {
                 changes.add(change);
                 absentees.onListed(change.member().name());
-                if (change instanceof Event.MemberReaped || change.member().claimed() == MemberState.ALIVE) {
-                    dials.remove(change.member().name());
-                }
+                reviewDials(change);
             }
         }
         if (!changes.isEmpty()) {
@@ -217,10 +278,26 @@ public final class NodePresence implements Feature, UnlistedMembers {
             missingCount = missing().size();
             unlistedSince = absentees.unlistedSince();
             boolean duringLoss = absences.openLoss(loop.nanoTime()) != null;
-            changes.forEach(change -> briefings.onEvent(change, duringLoss));
+            for (Event.MemberEvent change : changes) {
+                boolean restarted = restarts.onEvent(change);
+                briefings.onEvent(change, restarted, duringLoss);
+                if (restarted) {
+                    restartSubscribers.forEach(
+                            subscriber -> subscriber.accept(change.member().name()));
+                }
+            }
         }
         if (!changes.isEmpty() || events.stream().anyMatch(Event.ReachChanged.class::isInstance)) {
             doubts.review();
+        }
+    }
+
+    private void reviewDials(Event.MemberEvent change) {
+        String name = change.member().name();
+        if (change instanceof Event.MemberReaped || change.member().claimed() == MemberState.ALIVE) {
+            dials.remove(name);
+        } else if (refuses(name) && of(name) != Presence.ENDED) {
+            loop.execute(() -> dial(name, 0));
         }
     }
 

@@ -15,10 +15,10 @@ public enum Presence {
     RESTARTING,
     /** Is declared failed, and may be paused or cut off. */
     SILENT,
-    /** Has left, or misses pings while its machine refuses connections. */
+    /** Has left, misses pings while its machine refuses connections, or has failed and is dropped by a complete list. */
     ENDED;
 
-    /** Returns what the member list alone shows. {@link NodePresence#of} adds the results of dials. */
+    /** Returns what the member list alone shows. {@link NodePresence#of} adds dials and complete lists. */
     public static Presence of(ClusterMember member) {
         if (member.status() == Status.LEFT) {
             return ENDED;
@@ -33,6 +33,11 @@ public enum Presence {
                 || member.tags().containsKey(Partitions.LEAVING_TAG)
                 || (Trailer.shutdown(member.meta()) & Trailer.STOPPING) != 0;
         return stopping ? STOPPING : RUNNING;
+    }
+
+    /** Returns whether the member takes part. A restarting one does until its verdict. */
+    public boolean isLive() {
+        return answers() || this == RESTARTING;
     }
 
     /** Returns whether the member can be asked. */

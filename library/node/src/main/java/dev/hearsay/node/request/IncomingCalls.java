@@ -170,7 +170,7 @@ final class IncomingCalls {
     }
 
     private void dispatch(Call<?, ?> call) {
-        // The node's own requests, such as those of a handover, must not wait for the application's threads.
+        // The node's own requests, such as those of a handoff, must not wait for the application's threads.
         Executor executor = call.handler.untilLeave() ? callbacks.handlers() : links.loop::execute;
         Sequence sequence = call.sequence;
         if (sequence != null) {

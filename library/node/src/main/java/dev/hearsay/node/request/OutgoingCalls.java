@@ -14,7 +14,7 @@ import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
-import dev.hearsay.node.runtime.Entrance;
+import dev.hearsay.node.runtime.CallLimiter;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.Arrays;
@@ -65,7 +65,7 @@ final class OutgoingCalls {
         String bound = inFlight.acquire(member, body.length);
         if (bound == null) {
             call.counted.set(true);
-            bound = post(call) ? null : promises.entrance().refusal();
+            bound = post(call) ? null : promises.limiter().refusal();
         }
         if (bound != null) {
             call.release();
@@ -80,7 +80,7 @@ final class OutgoingCalls {
             loop.execute(call);
             return true;
         }
-        return promises.post(Entrance.Kind.REQUEST, call.frame.body().length, call);
+        return promises.post(CallLimiter.Kind.REQUEST, call.frame.body().length, call);
     }
 
     void onAnswer(Link link, CallHead head, byte[] body) {

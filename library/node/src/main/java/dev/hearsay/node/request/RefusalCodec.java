@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.api.message.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** A refusal, as the body of the answer "handler failed": the code, a space and the reason. Releases up to 0.7 skip that body. */
+/** A refusal, as the body of the answer "handler failed": the code, a space and the reason. */
 final class RefusalCodec {
     private RefusalCodec() {}
 

@@ -28,7 +28,7 @@ public final class Requests implements HandsOver, Links.Receiver {
 
     static final String QUEUE_FULL = "the link's queue has reached maxBytesInFlight or maxBufferedBytes";
 
-    /** The body of the refusal of a member that leaves. Earlier releases read only its type, "overloaded". */
+    /** The body of the refusal of a member that leaves. Its type is "overloaded". */
     static final byte[] LEAVING = {1};
 
     private final Links links;

@@ -26,12 +26,17 @@ import java.util.stream.Stream;
 
 /** A node's figures at one moment, copied cheaply on its loop. {@link #byName} names them only when somebody asks. */
 public final class Figures {
-    private static final List<String> TRAFFIC_NAMES = Stream.of(Traffic.Kind.values())
-            .map(kind -> "hearsay." + kind.key())
-            .toList();
-    private static final List<String> COUNTER_NAMES = Stream.of(Counter.values())
-            .map(counter -> "hearsay." + counter.name().toLowerCase(Locale.ROOT))
-            .toList();
+    /** Made when somebody first asks. */
+    private static final class Names {
+        static final List<String> TRAFFIC = Stream.of(Traffic.Kind.values())
+                .map(kind -> "hearsay." + kind.key())
+                .toList();
+        static final List<String> COUNTERS = Stream.of(Counter.values())
+                .map(counter -> "hearsay." + counter.name().toLowerCase(Locale.ROOT))
+                .toList();
+
+        private Names() {}
+    }
 
     private final Vitals vitals;
     private final Counters counters;
@@ -136,7 +141,7 @@ public final class Figures {
             Map<String, Long> kept,
             Map<String, Long> shared) {
         Figures figures = snapshot.figures();
-        Map<String, Object> stats = new LinkedHashMap<>(4 * COUNTER_NAMES.size());
+        Map<String, Object> stats = new LinkedHashMap<>(4 * Names.COUNTERS.size());
         Vitals vitals = figures.vitals;
         put(stats, "coordinate_resets", vitals.coordinateResets());
         stats.put("encrypted", wire.keyring() != null);
@@ -179,10 +184,10 @@ public final class Figures {
         put(stats, "hearsay.state_fetching", figures.state.fetching() ? 1 : 0);
         shared.forEach((key, value) -> put(stats, "hearsay." + key, value));
         for (Traffic.Kind kind : Traffic.Kind.values()) {
-            put(stats, TRAFFIC_NAMES.get(kind.ordinal()), figures.traffic.get(kind));
+            put(stats, Names.TRAFFIC.get(kind.ordinal()), figures.traffic.get(kind));
         }
         for (Counter counter : Counter.values()) {
-            put(stats, COUNTER_NAMES.get(counter.ordinal()), figures.get(counter));
+            put(stats, Names.COUNTERS.get(counter.ordinal()), figures.get(counter));
         }
         for (DropReason reason : DropReason.values()) {
             long dropped = figures.drops.get(reason);

@@ -15,10 +15,10 @@ public final class HeapBudget {
     private static final int PARTS = 24;
     private static final int LENT_PARTS = 4;
 
-    private static final int ENTRANCE_PARTS = 3;
+    private static final int LIMITER_PARTS = 3;
 
-    /** A larger heap gives the entrance no more room. The loop needs seconds to work off that much. */
-    private static final long MAX_ENTRANCE_BYTES = 2L << 30;
+    /** A larger heap gives the call limiter no more room. The loop needs seconds to work off that much. */
+    private static final long MAX_LIMITER_BYTES = 2L << 30;
 
     /** Beyond this, further writes fail as unconfirmed in any heap. */
     public static final long MAX_UNCONFIRMED_BYTES = 64 << 20;
@@ -95,8 +95,8 @@ public final class HeapBudget {
     }
 
     /** Returns the share of the calls that wait for the loop, which comes on top of the buffers' shares. */
-    long entranceBytes() {
-        return Math.min(heapBytes / PARTS * ENTRANCE_PARTS, MAX_ENTRANCE_BYTES);
+    long limiterBytes() {
+        return Math.min(heapBytes / PARTS * LIMITER_PARTS, MAX_LIMITER_BYTES);
     }
 
     /** Returns how much may wait for confirmation if no other buffer borrows. */

@@ -25,7 +25,7 @@ public record Locality(String region, String zone) implements Comparable<Localit
         return tags.getOrDefault(key, "").strip().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the locality that a member's topics follow. Releases before 0.4 follow none, and announce no process id. */
+    /** Returns the locality that a member's topics follow. A member of 0.9.0 whose tags leave no room for its process id follows none. */
     public static Locality announced(Bytes meta) {
         return Trailer.process(meta) != 0 ? of(Tags.decode(meta)) : UNKNOWN;
     }

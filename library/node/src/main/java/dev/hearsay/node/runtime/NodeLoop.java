@@ -1,12 +1,15 @@
 package dev.hearsay.node.runtime;
 
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Vitals;
+import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.wire.WireConfig;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -106,7 +109,7 @@ public interface NodeLoop {
     void say(Event event);
 
     /** Joins through one address; returns the number of the join, for {@link #abandonJoin}. */
-    long join(Address seed, boolean replay, Consumer<PendingJoins.Outcome> onDone);
+    long join(Address seed, Call call, boolean replay, Consumer<PendingJoins.Outcome> onDone);
 
     /** Joins as {@link #join} does, but only if whoever answers belongs to this cluster. */
     long rejoin(Address address, boolean replay, Consumer<PendingJoins.Outcome> onDone);
@@ -132,6 +135,9 @@ public interface NodeLoop {
     default void afterHandshakes(Runnable action) {
         action.run();
     }
+
+    /** Any thread: throws {@link IllegalArgumentException} if this member may not use one of these seeds or sources. */
+    default void checkSeeds(Collection<String> seeds, Collection<? extends SeedSource> sources) {}
 
     /** Returns whether the machine has no network but loopback. */
     default boolean isOffline() {

@@ -1,5 +1,11 @@
 package dev.hearsay.node.serf;
 
+import static dev.hearsay.wire.KeyMessages.INSTALL;
+import static dev.hearsay.wire.KeyMessages.LIST;
+import static dev.hearsay.wire.KeyMessages.REMOVE;
+import static dev.hearsay.wire.KeyMessages.USE;
+import static java.util.Collections.emptyMap;
+import static java.util.Collections.singletonMap;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.ClusterMember;
@@ -22,6 +28,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.KeyMessages;
 import dev.hearsay.wire.Keyring;
+import dev.hearsay.wire.WireConfig;
 import dev.hearsay.wire.WireException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,16 +46,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Both sides of Serf's key manager: asks all members to change their keys, and changes this node's keys when asked.
  *
+ * <p>A member does neither unless it encrypts all that it sends, and refuses all that is not encrypted.
+ *
  * <p>Requests are carried out one at a time, in order, on the library's threads. Saving keys may be too slow for the
  * loop, and the application's executor may be busy while another member waits for the answer.
  */
 final class ClusterKeys implements Keys {
     private static final Logger log = LoggerFactory.getLogger(ClusterKeys.class);
-
-    private static final String INSTALL = Replies.INTERNAL + "install-key";
-    private static final String USE = Replies.INTERNAL + "use-key";
-    private static final String REMOVE = Replies.INTERNAL + "remove-key";
-    private static final String LIST = Replies.INTERNAL + "list-keys";
 
     /** The bytes of an answer that are not for keys: its frame, with a long name. */
     private static final int FRAME_BYTES = 320;
@@ -56,6 +60,9 @@ final class ClusterKeys implements Keys {
     private static final String NO_KEYS = "Keyring is empty (encryption not enabled)";
 
     private static final String NO_KEYRING = "No keyring to modify (encryption not enabled)";
+
+    private static final String PLAIN_TEXT =
+            "it still allows plain text: turn encrypt_verify_incoming and encrypt_verify_outgoing on first";
 
     private static final String SILENT = "it did not answer: repeat the command when it is back";
 
@@ -105,18 +112,32 @@ final class ClusterKeys implements Keys {
     }
 
     private CompletableFuture<KeyResult> ask(String name, Bytes payload) {
+        CompletableFuture<KeyResult> result = context.promises().make();
+        String refusal = refusal(name, driver.wire());
+        if (refusal != null) {
+            KeyResult refused = new KeyResult(1, 1, 1, singletonMap(context.name(), refusal), emptyMap(), emptyMap());
+            context.promises().post(result, 0, () -> context.promises().complete(result, refused));
+            return result;
+        }
         int members = driver.snapshot().live();
         List<String> asked = context.members().all().stream()
                 .filter(member -> member.status().live())
                 .map(ClusterMember::name)
                 .toList();
-        CompletableFuture<KeyResult> result = context.promises().make();
         serf.ask(
                 new Question(name, payload, List.of(), false, 0, 0),
                 QueryListener.SILENT,
                 result,
                 all -> context.promises().complete(result, sumUp(members, asked, all)));
         return result;
+    }
+
+    /** Returns why a member with these settings neither asks nor answers that query; null if it does. */
+    private static @Nullable String refusal(String query, WireConfig wire) {
+        if (wire.keyring() == null) {
+            return query.equals(LIST) ? NO_KEYS : NO_KEYRING;
+        }
+        return wire.verifyIncoming() && wire.verifyOutgoing() ? null : PLAIN_TEXT;
     }
 
     private static KeyResult sumUp(int members, List<String> asked, QueryResult result) {
@@ -173,9 +194,10 @@ final class ClusterKeys implements Keys {
     }
 
     private KeyMessages.Answer answer(IncomingQuery query) throws WireException, IOException {
-        Keyring keyring = driver.wire().keyring();
-        if (keyring == null) {
-            return failed(query.name().equals(LIST) ? NO_KEYS : NO_KEYRING);
+        WireConfig wire = driver.wire();
+        String refusal = refusal(query.name(), wire);
+        if (refusal != null) {
+            return failed(refusal);
         }
         switch (query.name()) {
             case INSTALL -> {
@@ -191,7 +213,7 @@ final class ClusterKeys implements Keys {
                 change(ring -> ring.remove(key));
             }
             case LIST -> {
-                return list(keyring);
+                return list(requireNonNull(wire.keyring()));
             }
             default -> {
                 return failed("Unknown query '" + query.name() + "'");

@@ -13,7 +13,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
-import dev.hearsay.node.presence.Doubt;
+import dev.hearsay.node.presence.PossibleSplit;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.LogLimit;
@@ -79,7 +79,7 @@ public final class Catalog {
     private final Map<String, Listing> failedListings = new TreeMap<>();
 
     /** The doubt that the listings were made with. */
-    private Doubt doubt = Doubt.NONE;
+    private PossibleSplit doubt = PossibleSplit.NONE;
 
     /** The folded names of the services of each damped member, which runs them although they are not listed. */
     private final Map<String, Set<String>> unlisted = new ConcurrentHashMap<>();
@@ -202,7 +202,7 @@ public final class Catalog {
     }
 
     /** Publishes what has changed. */
-    public void refresh(NavigableMap<EntryId, Entry> entries, Doubt present) {
+    public void refresh(NavigableMap<EntryId, Entry> entries, PossibleSplit present) {
         boolean doubtChanged = !present.equals(doubt);
         if (stale.isEmpty() && !doubtChanged) {
             return;

@@ -1,14 +1,15 @@
 package dev.hearsay.node.service;
 
-import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Verdict;
+import dev.hearsay.node.feature.NoDataYet;
+import dev.hearsay.node.presence.SilentMembers;
 import java.util.Collection;
 
 /**
  * A look-up has no answer, because the agent cannot tell what the other members offer. See
- * {@link NodeServices#expectFormerMembers}.
+ * {@link NodeServices#requireKnown}.
  */
-public final class CatalogUnknown extends HearsayStateException {
+public final class CatalogUnknown extends NoDataYet {
     static final String CAUSE = "the agent has not reached its cluster, or half of it, since its start";
 
     private static final int NAMED = 5;
@@ -19,7 +20,7 @@ public final class CatalogUnknown extends HearsayStateException {
     }
 
     static String remedy(Collection<String> awaited) {
-        return "check its network. If its former members are gone for good, force-leave each: "
+        return SilentMembers.ifStopped("force-leave it") + ": "
                 + String.join(", ", awaited.stream().limit(NAMED).toList())
                 + (awaited.size() > NAMED ? " and " + (awaited.size() - NAMED) + " more" : "");
     }

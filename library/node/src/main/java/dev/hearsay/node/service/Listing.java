@@ -3,7 +3,7 @@ package dev.hearsay.node.service;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.core.Prng;
-import dev.hearsay.node.presence.Doubt;
+import dev.hearsay.node.presence.PossibleSplit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,7 +52,7 @@ public final class Listing {
     }
 
     /** Returns this listing beside the service's instances on failed members, if there are any. */
-    Listing beside(@Nullable Listing failed, Doubt doubt, String self) {
+    Listing beside(@Nullable Listing failed, PossibleSplit doubt, String self) {
         Listing live = outage == null ? this : new Listing(instances, position, null);
         return failed == null ? live : new Listing(instances, position, new Outage(live, failed, doubt, self));
     }

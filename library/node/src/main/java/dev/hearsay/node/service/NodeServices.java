@@ -19,11 +19,11 @@ import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.NoDataYet;
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
-import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.presence.NodePresence;
-import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.presence.PossibleSplit;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Locality;
@@ -42,7 +42,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
@@ -50,7 +49,6 @@ public final class NodeServices implements Services, HandsOver {
     private final FeatureContext context;
     private final Catalog catalog;
     private final NodePresence presence;
-    private final FormerCompany former;
     private volatile boolean hasRefused;
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
@@ -61,7 +59,6 @@ public final class NodeServices implements Services, HandsOver {
     public NodeServices(FeatureContext context, CheckRunner runner) {
         this.context = context;
         this.presence = context.feature(NodePresence.class);
-        this.former = new FormerCompany(context);
         this.preference = new PreferenceTracker(context);
         this.catalog = new Catalog(
                 context.loop(),
@@ -79,7 +76,7 @@ public final class NodeServices implements Services, HandsOver {
         this.draws = new AtomicLong(
                 Prng.mix(context.name().hashCode() ^ context.loop().nanoTime()));
         // A doubt ends at a timer, outside of any turn.
-        presence.onDoubt(() -> context.loop().command(this::onTurnEnd));
+        presence.onPossibleSplit(() -> context.loop().command(this::onTurnEnd));
     }
 
     private void tellFollowers(Set<String> names) {
@@ -115,18 +112,15 @@ public final class NodeServices implements Services, HandsOver {
                 catalog.memberChanged(about.member().name(), context.entries());
                 if (about.member().name().equals(context.name())) {
                     preference.checkTag();
-                } else if (about instanceof Event.MemberReaped) {
-                    former.onReaped(about.member().name());
                 }
             }
         }
-        former.seekCatalog();
         onTurnEnd();
     }
 
     @Override
     public void onTurnEnd() {
-        catalog.refresh(context.entries(), presence.doubt());
+        catalog.refresh(context.entries(), presence.possibleSplit());
         registry.confirm(context.name());
         if (hasRefused && awaited().isEmpty()) {
             hasRefused = false;
@@ -154,19 +148,19 @@ public final class NodeServices implements Services, HandsOver {
         return HandsOver.super.stop();
     }
 
-    /** Like {@link #allInstances}, but never waits for a deferred join. Any thread. */
+    /** Like {@link #allInstances}, but also answers while the member joins. Any thread. */
     public List<ServiceInstance> knownInstances(String name) {
         return catalog.listing(name).all();
     }
 
     private Listing listing(String name) {
-        context.lifecycle().beforeRead();
+        context.lifecycle().reads().check();
         return catalog.listing(requireNonNull(name, "name is null"));
     }
 
     @Override
     public List<String> names() {
-        context.lifecycle().beforeRead();
+        context.lifecycle().reads().check();
         return catalog.names();
     }
 
@@ -182,12 +176,20 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public List<ServiceInstance> instancesOn(String member) {
-        return catalog.instancesOn(requireNonNull(member, "member is null"));
+        checkReadOf(member);
+        return catalog.instancesOn(member);
+    }
+
+    /** A member always knows its own services. */
+    private void checkReadOf(String member) {
+        if (!requireNonNull(member, "member is null").equals(context.name())) {
+            context.lifecycle().reads().check();
+        }
     }
 
     /** Like {@link #names}, with the services that only failed members have. Any thread. */
     public List<String> namesWithFailed() {
-        requireCatalog();
+        context.lifecycle().reads().check();
         return catalog.names(Listing::withFailed);
     }
 
@@ -204,7 +206,7 @@ public final class NodeServices implements Services, HandsOver {
 
     /**
      * Like {@link #instancesWithFailed}, for a client that routes calls. If no healthy instance is wanted, the
-     * instances of members whose failure is in {@link Doubt} have their last known status. Any thread.
+     * instances of members whose failure is in {@link PossibleSplit} have their last known status. Any thread.
      *
      * @param wanted the client's selection, which the caller still has to apply
      */
@@ -217,40 +219,11 @@ public final class NodeServices implements Services, HandsOver {
         return catalog.lastKnownOn(member);
     }
 
-    /**
-     * Notes that this member had company before its restart, and so lacks a catalog until it has the state of a member that
-     * {@linkplain FormerCompany knows better}, or the supplier names nobody. Meanwhile {@link #namesWithFailed} throws {@link CatalogUnknown}, and so do
-     * {@link #instancesWithFailed} and {@link #discover} if they find nothing. Any thread calls this and the supplier.
-     *
-     * @param wasInDoubt tests whether this member had one of them in {@link Doubt} before its restart
-     * @param onCatalog runs on the loop once that state is here
-     */
-    public void expectFormerMembers(Supplier<List<String>> names, Predicate<String> wasInDoubt, Runnable onCatalog) {
-        former.expect(names, wasInDoubt, onCatalog);
-    }
-
-    /** Registers the handler that tells a restarted member whether this one has a catalog. Any thread. */
-    public static void answer(FeatureContext context, Requests requests) {
-        requests.register(FormerCompany.HAS_CATALOG, request -> {
-            NodeServices services = context.started(NodeServices.class);
-            FormerCompany own = services == null ? new FormerCompany(context) : services.former;
-            boolean has = own.knowsBetter(request.payload());
-            return CompletableFuture.completedFuture(new byte[] {(byte) (has ? 1 : 0)});
-        });
-    }
-
     /** Returns the members that may run, and whose services this member does not know. */
     private List<String> awaited() {
-        Stream<String> unread = presence.doubt().unlisted().keySet().stream().filter(name -> !catalog.hasFailed(name));
-        return Stream.concat(former.awaited().stream(), unread).toList();
-    }
-
-    /**
-     * Throws {@link CatalogUnknown} while this member lacks a catalog. One that has fetched its side's catalog lists it
-     * despite a {@link Doubt}, because a refusal would also hide the services that run. Any thread.
-     */
-    public void requireCatalog() {
-        refuseWhileAwaiting(former.awaited());
+        return presence.possibleSplit().unlisted().keySet().stream()
+                .filter(name -> !catalog.hasFailed(name))
+                .toList();
     }
 
     private void refuseWhileAwaiting(List<String> names) {
@@ -277,16 +250,14 @@ public final class NodeServices implements Services, HandsOver {
 
     /** Returns whether this member has lost all others, and several at once. Any thread. */
     public boolean isCutOffFromSeveral() {
-        Doubt doubt = presence.doubt();
+        PossibleSplit doubt = presence.possibleSplit();
         return doubt.alone() && doubt.fromSeveral();
     }
 
     @Override
     public List<CheckState> memberChecks(String member) {
-        return context.members()
-                .find(requireNonNull(member, "member is null"))
-                .map(catalog::checks)
-                .orElse(List.of());
+        checkReadOf(member);
+        return context.members().find(member).map(catalog::checks).orElse(List.of());
     }
 
     @Override
@@ -304,7 +275,7 @@ public final class NodeServices implements Services, HandsOver {
     @Override
     public void examine(Checkup checkup) {
         LoopbackChecks.examine(context.members(), this, checkup);
-        if (preference.current() != null) {
+        if (preference.current() != null && context.lifecycle().reads().isOpen()) {
             ZoneChecks.examine(context.members().self(), this, checkup);
         }
     }
@@ -333,7 +304,12 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public CompletableFuture<Optional<ServiceInstance>> nearest(String name) {
-        List<ServiceInstance> instances = instances(name);
+        List<ServiceInstance> instances;
+        try {
+            instances = instances(name);
+        } catch (NoDataYet notYet) {
+            return CompletableFuture.failedFuture(notYet);
+        }
         Locality own = preference.own();
         Comparator<ServiceInstance> byLocality =
                 Comparator.comparingInt(instance -> own.distance(Locality.of(instance.memberTags())));
@@ -475,19 +451,30 @@ public final class NodeServices implements Services, HandsOver {
     private final class Watch {
         private final @Nullable String only;
         private final ListenerQueue<String> queue;
+        private final Runnable retry = this::wake;
         private Set<String> pending = new TreeSet<>();
         private boolean changed;
 
         Watch(@Nullable String only, Consumer<? super Set<String>> listener) {
             this.only = only;
-            this.queue = new ListenerQueue<>(
-                    cause -> take().ifPresent(listener), 1, context.callbacks(), () -> watches.remove(this));
+            this.queue =
+                    new ListenerQueue<>(cause -> deliver(listener), 1, context.callbacks(), () -> watches.remove(this));
         }
 
         void offer(Set<String> names) {
             if (only == null || names.contains(only)) {
                 add(only == null ? names : Collections.singleton(only));
-                queue.offer("a change of services");
+                wake();
+            }
+        }
+
+        private void wake() {
+            queue.offer("a change of services");
+        }
+
+        private void deliver(Consumer<? super Set<String>> listener) {
+            if (!context.lifecycle().reads().postpones(retry)) {
+                take().ifPresent(listener);
             }
         }
 

@@ -2,7 +2,7 @@ package dev.hearsay.node.service;
 
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.ServiceInstance;
-import dev.hearsay.node.presence.Doubt;
+import dev.hearsay.node.presence.PossibleSplit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One service that has instances on failed members, at one moment. The first reader makes the listings. Any thread.
  *
- * <p>Those instances are critical. But if the node {@linkplain Doubt doubts} a failure, and a look-up finds no
+ * <p>Those instances are critical. But if the node {@linkplain PossibleSplit doubts} a failure, and a look-up finds no
  * healthy instance, the look-up gets the instances as they were last known. A node that is alone counts only its own
  * instances as healthy, so that calls do not gather on the member that fails last.
  */
 final class Outage {
     private final Listing live;
     private final Listing failed;
-    private final Doubt doubt;
+    private final PossibleSplit doubt;
     private final String self;
 
     private volatile @Nullable Listing usable;
@@ -26,7 +26,7 @@ final class Outage {
     private @Nullable Listing withLastKnown;
 
     /** {@code failed} has the instances as they were before their members failed. */
-    Outage(Listing live, Listing failed, Doubt doubt, String self) {
+    Outage(Listing live, Listing failed, PossibleSplit doubt, String self) {
         this.live = live;
         this.failed = failed;
         this.doubt = doubt;

@@ -1,17 +1,15 @@
 package dev.hearsay.node.shutdown;
 
-import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.presence.Presence;
 import java.util.Set;
 
 /** What a stopping member knows at one moment. {@link Succession} decides from nothing else. */
 record Evidence(Own own, Search search, Others others) {
     /**
-     * @param plain whether this is a close without a leave
      * @param stored whether a state file keeps the data
      * @param lostElsewhere whether another step has lost partition states or messages
      */
-    record Own(boolean plain, boolean restarts, Data data, boolean stored, boolean lostElsewhere) {}
+    record Own(boolean restarts, Data data, boolean stored, boolean lostElsewhere) {}
 
     /**
      * @param nanos the time since the handoff began, or since the last offer began or ended
@@ -22,10 +20,11 @@ record Evidence(Own own, Search search, Others others) {
 
     /**
      * @param states those of the members that matter to shared state and may still run
-     * @param absent whether such a member misses pings, and {@linkplain Doubt#mayReturnSoon may soon answer again}
+     * @param absent whether such a member misses pings
+     * @param current whether one does, and each that may stay has shown this member's data since its last change
      * @param missed whether this member may never have met its cluster
      */
-    record Others(Set<Presence> states, boolean absent, boolean missed) {}
+    record Others(Set<Presence> states, boolean absent, boolean current, boolean missed) {}
 
     /** The most valuable thing in the shared state that no successor has confirmed. */
     enum Data {

@@ -1,7 +1,6 @@
 package dev.hearsay.node.shutdown;
 
 import dev.hearsay.node.feature.Stage;
-import dev.hearsay.node.shutdown.Plan.Span;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -14,17 +13,13 @@ final class Intent {
     volatile long timeout;
     volatile long budget;
     volatile long drain = UNSET;
-    volatile boolean drainsByDefault;
 
     // The calls that begin a shutdown set these, on the loop.
     long workTimeout = UNSET;
-    Span leaveOnClose = Span.UNLIMITED;
-    boolean byFramework;
     boolean restarts;
-    boolean saidGoodbye;
 
-    /** Whether a plain close skips the drain, the wait for callbacks and the goodbye. */
-    boolean plain;
+    /** Whether the goodbye has been said, or none is wanted. */
+    boolean goodbyeIsOver;
 
     /** The last stage that a caller has asked for. Beyond that stage, steps wait for a framework until their deadline. */
     Stage requested = Stage.DRAIN;

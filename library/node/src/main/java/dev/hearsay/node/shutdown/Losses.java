@@ -7,6 +7,7 @@ import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.Loss;
 import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.presence.SilentMembers;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.Trailer;
 import java.util.HashSet;
@@ -112,9 +113,10 @@ public final class Losses implements Feature {
     private void logSilent(List<String> members) {
         if (!members.isEmpty()) {
             log.info(
-                    "member '{}' does not count as the last member, because {} may still run. Run 'hearsay force-leave NAME' for crashed members before you stop a whole cluster",
+                    "member '{}' does not count as the last member, because {} may still run. Before you stop a whole cluster, {}",
                     context.name(),
-                    members.toString().replaceAll("\\p{Cc}+", " "));
+                    members.toString().replaceAll("\\p{Cc}+", " "),
+                    SilentMembers.ifStopped("run 'hearsay force-leave NAME'"));
         }
     }
 

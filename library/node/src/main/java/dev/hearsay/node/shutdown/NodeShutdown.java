@@ -6,6 +6,7 @@ import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.LeaveBudget;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.RunningWork;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,10 +37,10 @@ import java.util.stream.Stream;
  *   drain                    FINISH_LISTENERS
  *   handOff                  REPORT
  *   leave, announceRestart   GONE
- *   close                    CLOSE. It is plain, unless closeGracefully or leaveOnClose was set
+ *   close                    CLOSE
  * </pre>
  */
-public final class NodeShutdown implements GracefulLeave, Feature {
+public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final RunningWork work;
@@ -51,8 +51,10 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     private final Stages stages;
     private final AtomicBoolean closing = new AtomicBoolean();
 
-    private volatile boolean closesGracefully;
-    private volatile long leaveOnCloseNanos;
+    /** Whether the member closes without a goodbye, after which calls have no effect. */
+    private boolean silent;
+
+    private boolean goodbyeHasBegun;
 
     /** Starts nothing. {@code onLeave} runs on the loop just before a leave message. */
     public NodeShutdown(FeatureContext context, Supplier<Stream<HandsOver>> features, Runnable onLeave) {
@@ -90,20 +92,51 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         return result;
     }
 
-    /** Ends the node, once. */
+    /** Leaves, unless another goodbye has begun, and ends the node. Only the first close has an effect. */
     public void close() {
+        close(() -> request(Stage.REPORT, () -> {
+            if (!goodbyeHasBegun) {
+                sayGoodbye();
+            }
+        }));
+    }
+
+    /** Like {@link #close}, but neither begins a goodbye nor waits for one. For an agent, which chooses its own. */
+    public void closeWithoutGoodbye() {
+        close(() -> {
+            silent = true;
+            intent.goodbyeIsOver = true;
+            sequence.dropWaiters();
+        });
+    }
+
+    private void close(Runnable first) {
         if (closing.getAndSet(true)) {
             work.markCaller();
-        } else {
-            command(closesGracefully || leaveOnCloseNanos > 0 ? this::leaveAndStop : this::stopWithoutLeave);
+            return;
         }
+        command(() -> {
+            first.run();
+            request(Stage.CLOSE, () -> {
+                context.promises().refuseCalls();
+                loop.execute(() -> loop.stop(null));
+            });
+        });
+    }
+
+    /** Ends the node without any stage, so the others see a crash. For a start that has failed, and for tests. */
+    public void halt() {
+        closing.set(true);
+        loop.command(() -> {
+            context.promises().refuseCalls();
+            loop.stop(null);
+        });
     }
 
     @Override
     public CompletableFuture<Void> begin(WhenLate whenLate) {
         requireNonNull(whenLate, "whenLate is null");
         return call(Stage.DRAIN, () -> {
-            intent.byFramework = true;
             if (whenLate == WhenLate.HAND_OVER) {
                 sequence.runThrough(Stage.FINISH_LISTENERS, () -> {});
             } else if (whenLate == WhenLate.LEAVE) {
@@ -148,12 +181,12 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         return result;
     }
 
-    /** Any thread. Calls after a plain close have no effect. */
+    /** Any thread. */
     private void command(Runnable action) {
         work.markCaller();
-        context.promises().entrance().onShutdown();
+        context.promises().limiter().onShutdown();
         loop.command(() -> {
-            if (!intent.plain) {
+            if (!silent) {
                 action.run();
             }
         });
@@ -167,36 +200,11 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         sequence.runThrough(last, then);
     }
 
-    /** A graceful call joins a wait for work that is under way. A plain close ends that wait, and so needs its own. */
+    /** A call joins a wait for work that is under way. */
     private boolean mayHaveNewWork() {
-        if (!sequence.hasBegun(Stage.FINISH_LISTENERS) || sequence.hasBegun(Stage.LAST_WRITES)) {
-            return false;
-        }
-        return intent.plain || (sequence.hasEnded(Stage.FINISH_LISTENERS) && !sequence.awaitsNewWork());
-    }
-
-    private void leaveAndStop() {
-        if (leaveOnCloseNanos > 0) {
-            long now = sequence.elapsed();
-            intent.leaveOnClose = new Plan.Span(now, now + leaveOnCloseNanos);
-        }
-        if (!sequence.hasBegun(Stage.GOODBYE)) {
-            request(Stage.REPORT, this::sayGoodbye);
-        }
-        request(Stage.CLOSE, () -> {
-            context.promises().refuseCalls();
-            loop.execute(() -> loop.stop(null));
-        });
-    }
-
-    /** With nothing to finish, the member stops within this call, ahead of the application's next call. */
-    private void stopWithoutLeave() {
-        intent.plain = true;
-        sequence.hurry();
-        request(Stage.CLOSE, () -> {
-            context.promises().refuseCalls();
-            loop.stop(null);
-        });
+        return sequence.hasEnded(Stage.FINISH_LISTENERS)
+                && !sequence.hasBegun(Stage.LAST_WRITES)
+                && !sequence.awaitsNewWork();
     }
 
     /** Updates the report after the last callbacks of the stopped node. */
@@ -214,6 +222,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
     // ---- goodbyes
 
     private void sayGoodbye() {
+        goodbyeHasBegun = true;
         onLeave.run();
         if (context.isNameTaken()) {
             // A leave message has only a name, so the others would remove that name's holder.
@@ -229,6 +238,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
                 node.updateMeta(Trailer.announceRestart(node.self().meta(), seconds), now, out);
         loop.redialStalled();
         if (context.promises().attempt(result, announce)) {
+            goodbyeHasBegun = true;
             loop.publish();
             request(Stage.GONE, () -> context.promises().complete(result, null));
         }
@@ -236,7 +246,7 @@ public final class NodeShutdown implements GracefulLeave, Feature {
 
     /** On the loop: the goodbye has been said. */
     public void onLeft() {
-        intent.saidGoodbye = true;
+        intent.goodbyeIsOver = true;
         sequence.wake();
     }
 
@@ -260,7 +270,6 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         return (time.toDays() > 0 ? Duration.ofDays(1) : time).toNanos();
     }
 
-    @Deprecated
     @Override
     public void budget(Duration time) {
         intent.budget = toNanos("time", time);
@@ -276,22 +285,9 @@ public final class NodeShutdown implements GracefulLeave, Feature {
         intent.drain = toNanos("time", time);
     }
 
-    public void drainByDefault() {
-        intent.drainsByDefault = true;
-    }
-
-    public void leaveOnClose(Duration time) {
-        leaveOnCloseNanos = toNanos("leaveOnClose", time);
-    }
-
-    public void closeGracefully() {
-        drainByDefault();
-        closesGracefully = true;
-    }
-
-    /** Returns how long a caller of {@link #close} should wait for the leave. The default deadlines can be postponed. */
-    public long goodbyeNanos() {
-        return closesGracefully && leaveOnCloseNanos == 0 ? TimeUnit.DAYS.toNanos(1) : leaveOnCloseNanos;
+    /** Returns the timeout, or its default. */
+    public long timeoutNanos() {
+        return intent.timeout > 0 ? intent.timeout : Plan.DEFAULT.end();
     }
 
     /** Returns a number that grows as long as the shutdown is running its steps. */

@@ -24,8 +24,9 @@ import dev.hearsay.node.feature.Step;
  *
  * @param span from the end of the drain period to the timeout
  * @param isDefault whether the application has set no timeout
+ * @param budget from the end of the drain period to that of the leave budget. The earlier deadline applies
  */
-record Plan(Span span, boolean isDefault, OlderLimits older) {
+record Plan(Span span, boolean isDefault, Span budget) {
     /** Stands in the table for the drain period, which ends by itself. */
     static final int NO_DEADLINE = -1;
 
@@ -35,7 +36,7 @@ record Plan(Span span, boolean isDefault, OlderLimits older) {
     /** Fits a supervisor that kills after 30 s, as Kubernetes does. */
     static final Span DEFAULT = new Span(0, 25_000_000_000L);
 
-    /** The drain period of {@code open()} and Spring. The default timeout includes this much. */
+    /** The drain period of a member with callers. The default timeout includes this much. */
     private static final long DEFAULT_DRAIN_NANOS = 2_000_000_000;
 
     /** Reserved for the leave message, or a quarter of the time if that is less. On a LAN the leave message takes 0.3 s. */
@@ -64,10 +65,9 @@ record Plan(Span span, boolean isDefault, OlderLimits older) {
 
     /** Returns the drain period, which leaves half of each limit to the later stages. */
     static long drainPeriod(Intent intent, boolean hasCallers) {
-        long byDefault = intent.drainsByDefault && hasCallers ? DEFAULT_DRAIN_NANOS : 0;
+        long byDefault = hasCallers ? DEFAULT_DRAIN_NANOS : 0;
         long wanted = intent.drain == Intent.UNSET ? byDefault : intent.drain;
-        return Math.min(
-                intent.timeout > 0 ? Math.min(wanted, intent.timeout / 2) : wanted, OlderLimits.longestDrain(intent));
+        return intent.timeout > 0 ? Math.min(wanted, intent.timeout / 2) : wanted;
     }
 
     /**
@@ -75,18 +75,18 @@ record Plan(Span span, boolean isDefault, OlderLimits older) {
      * @param delay by how much earlier steps have overrun the default deadlines
      */
     static Plan of(Intent intent, long drained, long delay) {
-        OlderLimits older = OlderLimits.of(intent, drained);
+        Span budget = intent.budget > 0 ? new Span(drained, drained + intent.budget) : Span.UNLIMITED;
         if (intent.timeout > 0) {
-            return new Plan(new Span(drained, intent.timeout), false, older);
-        } else if (OlderLimits.replaceDefault(intent)) {
-            return new Plan(Span.UNLIMITED, false, older);
+            return new Plan(new Span(drained, intent.timeout), false, budget);
+        } else if (intent.budget > 0) {
+            return new Plan(Span.UNLIMITED, false, budget);
         }
         long end = DEFAULT.end + Math.max(0, drained - DEFAULT_DRAIN_NANOS);
-        return new Plan(new Span(drained + delay, end + delay), true, older);
+        return new Plan(new Span(drained + delay, end + delay), true, budget);
     }
 
     long deadline(Stage stage, boolean mayEndLate) {
-        return Math.min(isDefault && mayEndLate ? Long.MAX_VALUE : span.deadline(stage), older.deadline(stage));
+        return Math.min(isDefault && mayEndLate ? Long.MAX_VALUE : span.deadline(stage), budget.deadline(stage));
     }
 
     /** Returns by how much a stage that ends at that time postpones the default deadlines. */
@@ -94,9 +94,9 @@ record Plan(Span span, boolean isDefault, OlderLimits older) {
         return isDefault ? Math.max(0, endedAt - span.deadline(stage)) : 0;
     }
 
-    /** Returns this plan without the default and the older limits. */
+    /** Returns this plan without the default and the budget. */
     Plan onlyTimeout() {
-        return new Plan(isDefault ? Span.UNLIMITED : span, false, OlderLimits.NONE);
+        return new Plan(isDefault ? Span.UNLIMITED : span, false, Span.UNLIMITED);
     }
 
     /** A publish gets a quarter of the partitions' time while they move, and then half of what they have left over. */

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -32,7 +31,6 @@ final class Sequence {
     private final List<Waiter> waiters = new ArrayList<>();
     private final Map<Loss, IntSupplier> losses = new ConcurrentHashMap<>();
     private final AtomicLong polls = new AtomicLong();
-    private Executor betweenStages;
     private Runnable cancelPoll = () -> {};
 
     private @Nullable Stage current;
@@ -58,7 +56,6 @@ final class Sequence {
         this.loop = loop;
         this.intent = intent;
         this.onBegin = onBegin;
-        this.betweenStages = loop::command;
     }
 
     // ---- what callers ask for
@@ -70,14 +67,13 @@ final class Sequence {
         if (current == null) {
             beginNextStage();
         }
-        betweenStages.execute(this::advance);
+        wake();
     }
 
-    /** Drops the earlier callers, and lets nothing else run on the loop between two stages. */
-    void hurry() {
+    /** Drops the actions of earlier callers. */
+    void dropWaiters() {
         elapsed();
         waiters.clear();
-        betweenStages = Runnable::run;
     }
 
     void addToStage(List<Step> steps) {
@@ -121,7 +117,7 @@ final class Sequence {
             if (stageEnded) {
                 beginNextStage();
             }
-            betweenStages.execute(this::advance);
+            wake();
         }
     }
 

@@ -6,7 +6,6 @@ import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.node.callback.RunningWork;
-import dev.hearsay.node.callback.RunningWork.Kind;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.feature.Loss;
@@ -15,7 +14,6 @@ import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.wire.Trailer;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,9 +25,6 @@ import org.slf4j.LoggerFactory;
  * The table of a shutdown, and its actions. Each stage begins once, in the table's order. Its action returns the steps that
  * the stage waits for. On the loop.
  *
- * <p>A plain close that comes during a graceful shutdown ends the waits that are {@link #unlessClosed}, and the remaining
- * stages follow the plain column.
- *
  * <p>One wait has no row, because a caller sets it off: {@link #finishNewWork}.
  */
 final class Stages {
@@ -38,31 +33,25 @@ final class Stages {
     /** How long a leave without a timeout waits for a job that may hold a lock. Kubernetes and Spring allow as much. */
     private static final long LOCKED_JOB_NANOS = 30_000_000_000L;
 
-    /** How long a plain close waits for replies to the member's own requests, which may be long polls. */
-    private static final long REPLY_NANOS = 3_000_000_000L;
-
-    /**
-     * @param second the stage's deadline in a shutdown of 25 s without a drain period. The {@link Plan} scales it
-     * @param plain what a plain close does instead of {@code graceful}
-     */
-    private record Row(int second, Function<Stages, List<Step>> graceful, Function<Stages, List<Step>> plain) {}
+    /** @param second the stage's deadline in a shutdown of 25 s without a drain period. The {@link Plan} scales it */
+    private record Row(int second, Function<Stages, List<Step>> action) {}
 
     /** Work has the 10 s of a request's default timeout, and partitions the 20 s of their default {@code leaveTimeout}. */
     private static Row row(Stage stage) {
         return switch (stage) {
-            case DRAIN -> new Row(Plan.NO_DEADLINE, Stages::drain, Stages::warnLinks);
-            case STOP_SERVERS -> new Row(10, Stages::stopServers, Stages::stopServers);
-            case FINISH_WORK -> new Row(10, Stages::finishWork, Stages::refuseWork);
-            case MOVE_PARTITIONS -> new Row(20, Stages::movePartitions, Stages::movePartitions);
-            case FINISH_LISTENERS -> new Row(21, Stages::finishListeners, Stages::finishOwnCalls);
-            case AWAIT_FRAMEWORK -> new Row(22, Stages::awaitFramework, Stages::skip);
-            case LAST_WRITES -> new Row(22, Stages::writeLast, Stages::letFeaturesWrite);
-            case HAND_OFF -> new Row(24, Stages::handOff, Stages::handOff);
-            case LATE_MOVE -> new Row(24, Stages::moveLate, Stages::moveLate);
-            case REPORT -> new Row(24, Stages::report, Stages::report);
-            case GOODBYE -> new Row(25, Stages::awaitGoodbye, Stages::skip);
-            case GONE -> new Row(25, Stages::depart, Stages::depart);
-            case CLOSE -> new Row(25, Stages::closeAfterLeave, Stages::closeInTime);
+            case DRAIN -> new Row(Plan.NO_DEADLINE, Stages::drain);
+            case STOP_SERVERS -> new Row(10, Stages::stopServers);
+            case FINISH_WORK -> new Row(10, Stages::finishWork);
+            case MOVE_PARTITIONS -> new Row(20, Stages::movePartitions);
+            case FINISH_LISTENERS -> new Row(21, Stages::finishListeners);
+            case AWAIT_FRAMEWORK -> new Row(22, Stages::awaitFramework);
+            case LAST_WRITES -> new Row(22, Stages::writeLast);
+            case HAND_OFF -> new Row(24, Stages::handOff);
+            case LATE_MOVE -> new Row(24, Stages::moveLate);
+            case REPORT -> new Row(24, Stages::report);
+            case GOODBYE -> new Row(25, Stages::awaitGoodbye);
+            case GONE -> new Row(25, Stages::depart);
+            case CLOSE -> new Row(25, Stages::close);
         };
     }
 
@@ -72,7 +61,7 @@ final class Stages {
     private final Sequence sequence;
     private final Servers servers;
     private final RunningWork work;
-    private @Nullable Handoff handoff;
+    private @Nullable StateHandoffStep handoff;
     private long workClosedAt;
 
     Stages(
@@ -94,7 +83,7 @@ final class Stages {
     }
 
     List<Step> begin(Stage stage) {
-        return (intent.plain ? row(stage).plain() : row(stage).graceful()).apply(this);
+        return row(stage).action().apply(this);
     }
 
     /**
@@ -104,7 +93,7 @@ final class Stages {
      */
     List<Step> finishNewWork() {
         List<Step> ofFeatures = beginFeatures(Stage.AWAIT_FRAMEWORK, timeLeft(Stage.FINISH_LISTENERS));
-        return and(ofFeatures, intent.plain ? awaitOwnCalls() : awaitAllWork());
+        return and(ofFeatures, awaitAllWork());
     }
 
     // ---- the actions, in the table's order
@@ -121,13 +110,8 @@ final class Stages {
         } else if (Plan.drainPeriod(intent, hasCallers) > 0) {
             announce(Trailer.STOPPING);
         }
-        Step period = unlessClosed(() -> sequence.elapsed() >= Plan.drainPeriod(intent, hasCallers));
+        Step period = Step.until(() -> sequence.elapsed() >= Plan.drainPeriod(intent, hasCallers));
         return and(ofFeatures, List.of(period));
-    }
-
-    private List<Step> warnLinks() {
-        context.links().onStopping();
-        return List.of();
     }
 
     /** A framework stops its own server, and then asks for the next stage. */
@@ -141,20 +125,16 @@ final class Stages {
 
     /** Work that misses this deadline goes on, and has until that of {@link Stage#FINISH_LISTENERS}. */
     private List<Step> finishWork() {
-        closeWork();
+        workClosedAt = sequence.elapsed();
+        work.close();
         List<Step> ofFeatures = beginFeatures(Stage.FINISH_WORK);
         AwaitedWork awaited = new AwaitedWork(context, sequence, work.snapshot(), () -> intent.workTimeout);
-        Step finished = unlessClosed(awaited::poll)
+        Step finished = Step.until(awaited::poll)
                 .lateIf(this::hasWorkTimeout)
                 .orElse(() -> log.info(
                         "member '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
                         context.name()));
         return and(ofFeatures, List.of(finished));
-    }
-
-    private List<Step> refuseWork() {
-        closeWork();
-        return List.of();
     }
 
     private List<Step> movePartitions() {
@@ -164,10 +144,6 @@ final class Stages {
     /** Follows the move, because a partition's holder needs topics to the end. */
     private List<Step> finishListeners() {
         return and(beginFeatures(Stage.FINISH_LISTENERS), awaitAllWork());
-    }
-
-    private List<Step> finishOwnCalls() {
-        return and(beginFeatures(Stage.FINISH_LISTENERS), awaitOwnCalls());
     }
 
     /** Ends at once unless a framework has asked only for earlier stages. */
@@ -189,18 +165,14 @@ final class Stages {
         }
         // The writes so far are in the loop's queue, ahead of this command.
         context.loop().command(() -> {
-            sequence.addToStage(letFeaturesWrite());
+            sequence.addToStage(beginFeatures(Stage.LAST_WRITES));
             context.lifecycle().depart(Phase.HANDING_OFF);
         });
         return List.of(Step.until(() -> context.lifecycle().phase() != Phase.DRAINING));
     }
 
-    private List<Step> letFeaturesWrite() {
-        return beginFeatures(Stage.LAST_WRITES);
-    }
-
     private List<Step> handOff() {
-        handoff = new Handoff(context, intent, sequence, () -> announce(Trailer.DRAINING));
+        handoff = new StateHandoffStep(context, intent, sequence, () -> announce(Trailer.DRAINING));
         return List.of(handoff.begin());
     }
 
@@ -219,7 +191,7 @@ final class Stages {
 
     /** {@link NodeShutdown} has begun the caller's goodbye: a leave message, or the announcement of a restart. */
     private List<Step> awaitGoodbye() {
-        return List.of(unlessClosed(() -> intent.saidGoodbye)
+        return List.of(Step.until(() -> intent.goodbyeIsOver)
                 .lateIf(() -> context.setup().config().leaveTimeoutNanos()
                         > Config.lan().leaveTimeoutNanos()));
     }
@@ -231,49 +203,20 @@ final class Stages {
     }
 
     /** The last callbacks may overrun every limit but the shutdown timeout. */
-    private List<Step> closeAfterLeave() {
+    private List<Step> close() {
         return beginFeatures(Stage.CLOSE, sequence.plan().onlyTimeout().timeLeft(Stage.CLOSE, sequence.elapsed()));
-    }
-
-    private List<Step> closeInTime() {
-        return beginFeatures(Stage.CLOSE);
-    }
-
-    private List<Step> skip() {
-        return List.of();
     }
 
     // ---- the application's work
 
-    private void closeWork() {
-        workClosedAt = sequence.elapsed();
-        work.close();
-    }
-
+    /** Waits for what runs at this moment, including the member's own requests. */
     private List<Step> awaitAllWork() {
-        RunningWork.Snapshot running = runningWork();
+        context.promises().trackRequests(work);
+        RunningWork.Snapshot running = work.snapshot();
         AwaitedWork all = new AwaitedWork(context, sequence, running, () -> intent.workTimeout);
-        return List.of(unlessClosed(all::poll)
+        return List.of(Step.until(all::poll)
                 .lateIf(() -> hasWorkTimeout() || awaitsLockedJob(running))
                 .orElse(all::abandon));
-    }
-
-    /** Does not wait for handlers, listeners and jobs. */
-    private List<Step> awaitOwnCalls() {
-        RunningWork.Snapshot running = runningWork();
-        AwaitedWork writes =
-                new AwaitedWork(context, sequence, running.only(Kind.PUBLISHER, Kind.WRITE), () -> Intent.UNSET);
-        AwaitedWork replies =
-                new AwaitedWork(context, sequence, running.only(Kind.REQUEST, Kind.SERVER), () -> REPLY_NANOS);
-        return List.of(
-                Step.until(writes::poll).orElse(writes::abandon),
-                Step.until(replies::poll).orElse(replies::abandon));
-    }
-
-    /** Returns what runs at this moment, including the member's own requests. */
-    private RunningWork.Snapshot runningWork() {
-        context.promises().trackRequests(work);
-        return work.snapshot();
     }
 
     private boolean hasWorkTimeout() {
@@ -289,11 +232,6 @@ final class Stages {
     }
 
     // ---- what the actions share
-
-    /** Returns a wait that a plain close ends, if that call comes in the middle of the stage. */
-    private Step unlessClosed(BooleanSupplier isDone) {
-        return Step.until(() -> intent.plain || isDone.getAsBoolean());
-    }
 
     private List<Step> beginFeatures(Stage stage) {
         return beginFeatures(stage, timeLeft(stage));

@@ -9,8 +9,8 @@ import dev.hearsay.node.shutdown.Evidence.Search;
  * What a stopping member does next about its data, as a pure function of the {@link Evidence}.
  *
  * <p>Another member counts as stopped only on evidence: that member has said so, or its process has ended. A silent
- * member may be hung or cut off, so the handoff waits for that member, and then reports a loss. A state file changes
- * only that report: the member cannot know whether its file will ever be opened again.
+ * member may be hung or cut off, so the handoff waits for that member until the deadline. It then reports a loss if that
+ * member may lack something. A state file changes only that report: the member cannot know whether its file will ever be opened again.
  */
 enum Succession {
     /** The core offers the state to the members that it lists. */
@@ -37,11 +37,6 @@ enum Succession {
     /** How long others have to say that they are stopping too. */
     static final long NOTICE_NANOS = 1_000_000_000;
 
-    /** Even confirmed writes need a successor, because the members that have confirmed them may be gone. */
-    static boolean isNeeded(Evidence known) {
-        return !known.own().plain() || !hasNothingToLose(known);
-    }
-
     private static boolean hasNothingToLose(Evidence known) {
         return known.own().data() == Data.NONE && !known.own().lostElsewhere();
     }
@@ -52,14 +47,9 @@ enum Succession {
         return switch (search.offer()) {
             case NOT_MADE -> search.joining() && search.nanos() < (hasData ? JOIN_NANOS : REPLY_NANOS) ? WAIT : OFFER;
             case TRANSFERRING -> WAIT;
-            case UNANSWERED -> search.nanos() < SEARCH_AFTER_NANOS ? WAIT : withoutAnswer(known);
+            case UNANSWERED -> search.nanos() < SEARCH_AFTER_NANOS ? WAIT : SEARCH;
             case ENDED -> hasData ? afterFailedOffer(known) : conclude(known);
         };
-    }
-
-    /** Members that close one after the other look like crashes, so a plain close does not wait for their return. */
-    private static Succession withoutAnswer(Evidence known) {
-        return known.own().plain() && known.search().seedsAsked() && othersHaveStopped(known) ? atEnd(known) : SEARCH;
     }
 
     private static Succession afterFailedOffer(Evidence known) {
@@ -84,7 +74,9 @@ enum Succession {
             return LAST_MEMBER;
         }
         return known.own().lostElsewhere()
-                        || (leavesStateBehind(known) && !known.own().stored())
+                        || (leavesStateBehind(known)
+                                && !known.own().stored()
+                                && !known.others().current())
                 ? LOST
                 : DONE;
     }

@@ -17,6 +17,7 @@ import dev.hearsay.core.state.Views;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.node.state.view.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -120,6 +121,7 @@ final class LiveFacts {
         private final Keys keys;
         private final Consumer<List<MemberFact>> listener;
         private final ListenerQueue<String> queue;
+        private final Runnable retry = this::wake;
         private @Nullable List<MemberFact> delivered;
         private volatile boolean paused;
 
@@ -147,7 +149,7 @@ final class LiveFacts {
         }
 
         private void deliver() {
-            if (paused) {
+            if (paused || context.lifecycle().reads().postpones(retry)) {
                 return;
             }
             stale = false;

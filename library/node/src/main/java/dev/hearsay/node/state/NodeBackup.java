@@ -15,6 +15,9 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.state.backup.BackupNotNow;
+import dev.hearsay.node.state.backup.BackupWriter;
+import dev.hearsay.node.state.backup.StateImport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -63,6 +66,9 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     @Override
     public long exportTo(OutputStream out) throws IOException {
         requireNonNull(out, "out is null");
+        if (!forced) {
+            context.lifecycle().reads().check();
+        }
         checkReady();
         if (!forced && isCutOff()) {
             throw new BackupNotNow(
@@ -91,6 +97,8 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         if (context.closed()) {
             return CompletableFuture.failedFuture(context.promises().closedFailure(""));
         }
+        // What an import keeps and replaces depends on the existing data.
+        context.lifecycle().reads().check();
         if (!importing.compareAndSet(false, true)) {
             throw new BackupNotNow("another import is running on this member: try again when it has ended");
         }

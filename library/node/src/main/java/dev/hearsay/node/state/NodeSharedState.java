@@ -2,9 +2,12 @@ package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.Propagation;
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateListener;
+import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
@@ -16,12 +19,29 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.exchange.StateHandoff;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.HeapBudget;
+import dev.hearsay.node.state.confirm.ConfirmQueue;
+import dev.hearsay.node.state.confirm.Confirmation;
+import dev.hearsay.node.state.confirm.Confirmations;
+import dev.hearsay.node.state.store.StateLog;
+import dev.hearsay.node.state.store.StateOrigin;
+import dev.hearsay.node.state.store.StateStore;
+import dev.hearsay.node.state.store.StoredEntries;
+import dev.hearsay.node.state.transfer.DelayHistogram;
+import dev.hearsay.node.state.transfer.LocalReplica;
+import dev.hearsay.node.state.transfer.RecentEntries;
+import dev.hearsay.node.state.transfer.ReplicationWatch;
+import dev.hearsay.node.state.transfer.SyncProgress;
+import dev.hearsay.node.state.transfer.Tickets;
+import dev.hearsay.node.state.view.EntriesView;
+import dev.hearsay.node.state.view.PublishedEntries;
+import dev.hearsay.node.state.watch.StateWatchers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,17 +58,15 @@ import org.jspecify.annotations.Nullable;
  * A node's shared state, behind the {@link NodeState} that its application sees. Reads use the entries that the last turn has published. A write
  * goes to the core on the loop, and completes when the store has it.
  */
-public final class NodeSharedState implements Feature {
+public final class NodeSharedState implements Feature, LocalReplica, LocalState {
     private final FeatureContext context;
     private final HeapBudget budget;
     private final StateConfig config;
     private final WritePace pace;
-    private final StateWriter writer;
     private final PublishedEntries entries = new PublishedEntries();
     private final StateWatchers watchers;
     private final LiveFacts liveFacts;
     private final UnreadableValues unreadable;
-    private final RegisterUpdates updates;
     private final StoredEntries stored;
     private final SyncProgress sync;
     private final StateLog stateLog;
@@ -58,6 +76,11 @@ public final class NodeSharedState implements Feature {
     private final DelayHistogram delays = new DelayHistogram();
     private final RecentEntries recent;
     private final @Nullable StateStore store;
+
+    /** Made on first use, like the next, because many members never write. */
+    private @Nullable StateWriter writer;
+
+    private @Nullable RegisterUpdates updates;
 
     /** On the loop, like the fields below. */
     @SuppressWarnings("NullAway.Init") // Since begin().
@@ -95,9 +118,7 @@ public final class NodeSharedState implements Feature {
         this.watchers = new StateWatchers(context);
         this.liveFacts = new LiveFacts(context, this);
         this.unreadable = new UnreadableValues(context);
-        this.updates = new RegisterUpdates(context);
         this.pace = new WritePace(config.maxBacklogBytes());
-        this.writer = new StateWriter(context, store, pace);
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
         this.stored = new StoredEntries(store, stateLog);
         this.sync = new SyncProgress(context, then -> tickets().take(then));
@@ -109,21 +130,23 @@ public final class NodeSharedState implements Feature {
         stored.setAsideWith(saver);
     }
 
+    /** Lets the member merge whole with any cluster, however old its file is. For members that meet only now and then. */
+    public void mergeWithAnyCluster() {
+        context.loop().command(() -> core.lineage().end());
+    }
+
     /** Lets the member confirm the writes and cooldowns of other members, and keep their tickets. */
     public static void answer(FeatureContext context, Requests requests) {
-        Supplier<EntryExchange> exchange =
-                () -> context.feature(NodeSharedState.class).confirmations().exchange;
-        requests.register(EntryExchange.REQUEST, request -> exchange.get().onRequest(request.payload()));
-        requests.register(
-                EarlierCooldowns.REQUEST, request -> exchange.get().earlier.onRequest(request.payload()));
+        Confirmations.answer(
+                requests, () -> context.feature(NodeSharedState.class).confirmations());
         Tickets.answer(requests, () -> context.feature(NodeSharedState.class).tickets());
     }
 
     // ---- on the loop
 
-    Confirmations confirmations() {
+    public Confirmations confirmations() {
         if (confirmations == null) {
-            confirmations = new Confirmations(context, new EntryExchange(context, this, store));
+            confirmations = new Confirmations(context, this, store);
         }
         return confirmations;
     }
@@ -145,9 +168,6 @@ public final class NodeSharedState implements Feature {
     @Override
     public void onEvents(List<Event> events) {
         liveFacts.onEvents();
-        if (tickets != null) {
-            tickets.onEvents();
-        }
     }
 
     /** Restores the stored entries, before the node starts. */
@@ -172,7 +192,7 @@ public final class NodeSharedState implements Feature {
             watchers.onProgress(progress);
         } else if (event instanceof Event.StateSynced synced) {
             sync.onSynced();
-            stored.onSynced(synced.stamp());
+            stored.onSynced(synced.stamp(), core);
         } else if (event instanceof Event.StateCompared compared) {
             sync.onCompared(compared);
         } else if (event instanceof Event.StateClockApart apart) {
@@ -225,17 +245,17 @@ public final class NodeSharedState implements Feature {
         }
     }
 
-    /** Returns what this member may have beyond the ready members, while it starts. */
-    RecentEntries recentEntries() {
+    @Override
+    public RecentEntries recentEntries() {
         return recent;
     }
 
-    /** Returns whether no fetch is under way, and no chunk has arrived for so long. */
+    @Override
     public boolean isFetchIdleFor(long nanos) {
         return !core.vitals().fetching() && sync.isQuietFor(nanos);
     }
 
-    /** Returns whether the node has some chunks of its first state, and lacks others. Any thread. */
+    @Override
     public boolean isInFirstFetch() {
         return sync.isInFirstFetch();
     }
@@ -308,12 +328,13 @@ public final class NodeSharedState implements Feature {
         }
     }
 
-    /** Returns all entries, with the changes of this turn. */
+    @Override
     public NavigableMap<EntryId, Entry> entries() {
         return core.entries();
     }
 
-    SharedState core() {
+    @Override
+    public SharedState core() {
         return core;
     }
 
@@ -325,14 +346,14 @@ public final class NodeSharedState implements Feature {
         }
     }
 
-    /** Returns whether this node has caught up with another member, or has none to catch up with. */
+    @Override
     public boolean hasCaughtUp() {
         return sync.hasSynced() || !core.hasPartners();
     }
 
     // ---- on any thread
 
-    /** Returns the cluster's time, in milliseconds since 1970. */
+    @Override
     public long poolMillis() {
         return clock.millis();
     }
@@ -343,12 +364,22 @@ public final class NodeSharedState implements Feature {
     }
 
     /** Returns the writer whose writes wait for the confirmation. */
-    StateWriter writer(Confirmation confirmation) {
-        return writer.confirming((written, outcome) -> confirmQueue().add(confirmation, written, outcome));
+    public StateWriter writer(Confirmation confirmation) {
+        return writer().confirming((written, outcome) -> confirmQueue().add(confirmation, written, outcome));
     }
 
-    /** Never waits for a deferred join: the cache, for one, reads while its member is starting. */
-    EntriesView snapshot() {
+    @Override
+    public boolean isReadable() {
+        return context.lifecycle().reads().isOpen();
+    }
+
+    @Override
+    public Subscription watch(StateListener listener) {
+        return watchers.addEarly(listener);
+    }
+
+    @Override
+    public EntriesView snapshot() {
         return entries.view(poolMillis(), factMillis());
     }
 
@@ -357,16 +388,22 @@ public final class NodeSharedState implements Feature {
         return entries.published();
     }
 
-    /** Returns the published value under an id; null if there is none. It reads the clock only for a value that expires. */
-    @Nullable Bytes value(EntryId id) {
-        context.lifecycle().beforeRead();
+    /** Returns a value to the application. */
+    @Nullable Bytes read(EntryId id) {
+        context.lifecycle().reads().check();
+        return value(id);
+    }
+
+    /** Reads the clock only for a value that expires. */
+    @Override
+    public @Nullable Bytes value(EntryId id) {
         Entry entry = published().get(id);
         return entry != null && entry.holds(entry.expires() == 0 ? 0 : poolMillis()) ? entry.value() : null;
     }
 
     /** Returns the published versions of a register's values. */
     List<Entry> versions(String register) {
-        context.lifecycle().beforeRead();
+        context.lifecycle().reads().check();
         long now = poolMillis();
         return Views.collection(published(), StateKind.REGISTER, register).stream()
                 .filter(version -> version.holds(now))
@@ -375,13 +412,36 @@ public final class NodeSharedState implements Feature {
 
     /** Returns the published values at this moment. */
     EntriesView view() {
-        context.lifecycle().beforeRead();
+        context.lifecycle().reads().check();
         return snapshot();
     }
 
     List<MemberFact> liveFacts(LiveFacts.Keys keys) {
-        context.lifecycle().beforeRead();
+        context.lifecycle().reads().check();
         return liveFacts.read(keys);
+    }
+
+    /** Completes the result with the answer when the first step has succeeded, and the member has its cluster's data. */
+    <T extends @Nullable Object> CompletableFuture<T> onceReadable(
+            CompletableFuture<?> first, CompletableFuture<T> result, Supplier<T> answer) {
+        var unused = Promises.outcome(first)
+                .whenComplete((done, failure) -> context.loop().command(() -> {
+                    if (failure != null) {
+                        context.promises().fail(result, Promises.cause(failure));
+                    } else {
+                        context.lifecycle().when(() -> isReadable() || result.isDone(), () -> {
+                            if (!result.isDone()) {
+                                context.promises().complete(result, answer.get());
+                            }
+                        });
+                    }
+                }));
+        return result;
+    }
+
+    /** Like the other, for a write. If the member closes first, the failure says that the write may have been applied. */
+    <T> CompletableFuture<T> onceReadable(CompletableFuture<?> write, Supplier<T> answer) {
+        return onceReadable(write, context.promises().makeForWrite(), answer);
     }
 
     /** See {@link State#caughtUp()}. */
@@ -398,7 +458,8 @@ public final class NodeSharedState implements Feature {
         return delays.snapshot();
     }
 
-    StateConfig config() {
+    @Override
+    public StateConfig config() {
         return config;
     }
 
@@ -407,7 +468,7 @@ public final class NodeSharedState implements Feature {
         Map<String, Long> figures = new LinkedHashMap<>();
         figures.put("state_listener_dropped", watchers.skipped());
         figures.put("state_decode_failures", unreadable.count());
-        writer.addFigures(figures);
+        writer().addFigures(figures);
         figures.put("state_max_entries", (long) config.maxEntries());
         figures.put("state_max_bytes", config.maxBytes());
         clock.addFigures(figures);
@@ -434,7 +495,10 @@ public final class NodeSharedState implements Feature {
         return unreadable;
     }
 
-    RegisterUpdates updates() {
+    synchronized RegisterUpdates updates() {
+        if (updates == null) {
+            updates = new RegisterUpdates(context);
+        }
         return updates;
     }
 
@@ -446,7 +510,10 @@ public final class NodeSharedState implements Feature {
         return stateLog;
     }
 
-    StateWriter writer() {
+    public synchronized StateWriter writer() {
+        if (writer == null) {
+            writer = new StateWriter(context, store, pace);
+        }
         return writer;
     }
 }

@@ -24,7 +24,9 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.runtime.Entrance;
+import dev.hearsay.node.runtime.CallLimiter;
+import dev.hearsay.node.state.confirm.Confirmation;
+import dev.hearsay.node.state.confirm.Quorum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The shared state as an application sees it. A copy with a quorum makes its writes wait for other members. Any thread. */
 public final class NodeState implements State, Feature {
@@ -132,7 +135,7 @@ public final class NodeState implements State, Feature {
 
     @Override
     public StateView snapshot() {
-        return state.snapshot();
+        return state.view();
     }
 
     @Override
@@ -159,19 +162,27 @@ public final class NodeState implements State, Feature {
 
     @Override
     public CompletableFuture<Void> caughtUp() {
-        return admit(state::caughtUp);
+        return admit(() -> untilReadable(state.caughtUp()));
     }
 
     @Override
     public CompletableFuture<Void> caughtUp(String member) {
         requireNonNull(member, "member is null");
-        return admit(() -> state.caughtUp(member));
+        return admit(() -> untilReadable(state.caughtUp(member)));
+    }
+
+    /** The caller reads next, and a member has caught up a moment before it is ready. */
+    private CompletableFuture<Void> untilReadable(CompletableFuture<Void> caughtUp) {
+        return state.isReadable()
+                ? caughtUp
+                : state.<@Nullable Void>onceReadable(
+                        caughtUp, context.promises().make(failure -> caughtUp.cancel(false)), () -> null);
     }
 
     /** Only the application's waits can be refused. The node's own fetches must go on during a flood. */
     private CompletableFuture<Void> admit(Supplier<CompletableFuture<Void>> wait) {
         return context.promises()
-                .admit(Entrance.Kind.WAIT, 0, wait, reason -> new HearsayStateException(Verdict.NOT_NOW, reason));
+                .admit(CallLimiter.Kind.WAIT, 0, wait, reason -> new HearsayStateException(Verdict.NOT_NOW, reason));
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.hearsay.node.state;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.runtime.Entrance;
+import dev.hearsay.node.runtime.CallLimiter;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,8 +68,8 @@ final class RegisterUpdates {
         Promises promises = context.promises();
         CompletableFuture<V> promise = promises.make();
         CompletableFuture<Void> visible = new CompletableFuture<>();
-        if (!promises.admitUntil(visible, Entrance.Kind.UPDATE, 0)) {
-            promises.reported(CALL, promise).completeExceptionally(StateWriter.overrun(promises.entrance()));
+        if (!promises.admitUntil(visible, CallLimiter.Kind.UPDATE, 0)) {
+            promises.reported(CALL, promise).completeExceptionally(StateWriter.overrun(promises.limiter()));
             return promise;
         }
         RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);

@@ -20,6 +20,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.node.state.view.KeyText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,7 +41,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The typed views of shared state. They read what the node has published, and post writes to its loop. */
-final class SharedTypes {
+public final class SharedTypes {
     private SharedTypes() {}
 
     /** A shared map with values of a type. */
@@ -61,7 +62,7 @@ final class SharedTypes {
         @SuppressWarnings("unchecked") // The values of Codec.TEXT are strings.
         public @Nullable V get(String key) {
             requireNonNull(key, "key is null");
-            Bytes value = state.value(EntryId.first(StateKind.MAP, name, KeyText.bytes(key)));
+            Bytes value = state.read(EntryId.first(StateKind.MAP, name, KeyText.bytes(key)));
             if (value == null) {
                 return null;
             }
@@ -145,7 +146,9 @@ final class SharedTypes {
         @Override
         public CompletableFuture<Boolean> remove(String key) {
             requireNonNull(key, "key is null");
-            return writer.write(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key)), StateWriter::any);
+            return writer.write(
+                    writer.needingData(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key))),
+                    StateWriter::any);
         }
 
         @Override
@@ -214,7 +217,8 @@ final class SharedTypes {
         @Override
         public CompletableFuture<Boolean> remove(E element) {
             Bytes content = encode(codec, "element", element);
-            return writer.write(() -> new Write.SetRemove(KeyText.name(name), content), StateWriter::any);
+            return writer.write(
+                    writer.needingData(() -> new Write.SetRemove(KeyText.name(name), content)), StateWriter::any);
         }
 
         @Override
@@ -243,9 +247,12 @@ final class SharedTypes {
         @Override
         public CompletableFuture<Long> add(long amount, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
-            return writer.write(
+            boolean early = !state.isReadable();
+            CompletableFuture<Long> added = writer.write(
                     () -> new Write.CounterAdd(KeyText.name(name), amount, millis(timeToLive)),
                     (entries, shared, now) -> Views.counter(shared.entries(), name, shared.wallMillis(now)));
+            // An early addition counts, but its total has to wait for the other members' shares.
+            return early ? state.onceReadable(added, this::value) : added;
         }
 
         @Override
@@ -299,7 +306,7 @@ final class SharedTypes {
             requireNonNull(context, "context is null");
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return inOrder(() -> replacement(RegisterContext.decode(context), content, timeToLive));
+            return inOrder(writer.needingData(() -> replacement(RegisterContext.decode(context), content, timeToLive)));
         }
 
         @Override
@@ -330,7 +337,7 @@ final class SharedTypes {
 
         @Override
         public CompletableFuture<Void> clear() {
-            return inOrder(() -> new Write.RegisterClear(KeyText.name(name)));
+            return inOrder(writer.needingData(() -> new Write.RegisterClear(KeyText.name(name))));
         }
 
         private CompletableFuture<Void> inOrder(Supplier<Write> write) {
@@ -413,7 +420,7 @@ final class SharedTypes {
      *
      * @throws IllegalArgumentException if the time is too long
      */
-    static long millis(Duration timeToLive) {
+    public static long millis(Duration timeToLive) {
         try {
             long millis = timeToLive.toMillis();
             if (timeToLive.isNegative()) {

@@ -21,10 +21,14 @@ import dev.hearsay.core.state.merge.DeltaMutator;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NoDataYet;
 import dev.hearsay.node.feature.ReservedFacts;
 import dev.hearsay.node.runtime.BufferPool;
-import dev.hearsay.node.runtime.Entrance;
+import dev.hearsay.node.runtime.CallLimiter;
 import dev.hearsay.node.runtime.HeapBudget;
+import dev.hearsay.node.state.confirm.Confirmations;
+import dev.hearsay.node.state.store.StateStore;
+import dev.hearsay.node.state.view.KeyText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Takes the application's writes to the core. Each completes when the store has it, the {@link WritePace} allows, and, if
  * this writer has a {@link Confirmer}, other members have confirmed it.
  */
-final class StateWriter {
+public final class StateWriter {
     /** A slice of many puts is one turn of the loop, and takes as much of the backlog as a long value. */
     private static final int SLICE_BYTES = 64 << 10;
 
@@ -52,7 +56,7 @@ final class StateWriter {
      * @param <T> the result
      */
     @FunctionalInterface
-    interface Result<T> {
+    public interface Result<T> {
         /** Returns the result, given the entries that were written. */
         @Nullable T of(List<Entry> entries, SharedState state, long now);
     }
@@ -127,7 +131,7 @@ final class StateWriter {
         return bytes;
     }
 
-    static @Nullable Void nothing(List<Entry> entries, SharedState state, long now) {
+    public static @Nullable Void nothing(List<Entry> entries, SharedState state, long now) {
         return null;
     }
 
@@ -137,11 +141,11 @@ final class StateWriter {
     }
 
     /**
-     * Posts a write to the loop. Any thread, which the {@link Entrance} may slow.
+     * Posts a write to the loop. Any thread, which the {@link CallLimiter} may slow.
      *
      * @param write makes it, or throws {@link IllegalArgumentException}, which fails the future
      */
-    <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
+    public <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
         return post(promise -> {
             Write made = write.get();
             Call<T> call = new Call<>(List.of(List.of(made)).iterator(), result, promise);
@@ -159,14 +163,23 @@ final class StateWriter {
             Call<Void> call = new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise);
             int sliceBytes = (int) Math.min(
                     SLICE_BYTES, all.stream().mapToLong(StateWriter::entryBytes).sum());
-            return context.promises().admitUntil(promise, Entrance.Kind.BULK_WRITE, bytes)
+            return context.promises().admitUntil(promise, CallLimiter.Kind.BULK_WRITE, bytes)
                     && enter(0, sliceBytes, call);
         });
     }
 
     /** Clears a collection slice by slice, as {@link #putAll} fills one. */
     CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
-        return post(promise -> enter(0, 0, new Call<>(deletions.get(), StateWriter::nothing, promise)));
+        return post(promise -> enter(0, 0, new Call<>(needingData(deletions).get(), StateWriter::nothing, promise)));
+    }
+
+    /** Marks a write whose effect or result depends on the existing data. It fails as long as a read would throw. */
+    <W> Supplier<W> needingData(Supplier<W> write) {
+        return () -> {
+            W made = write.get();
+            context.lifecycle().reads().check();
+            return made;
+        };
     }
 
     /** @param posts makes the call and posts it, and returns whether there was room */
@@ -177,9 +190,9 @@ final class StateWriter {
         CompletableFuture<T> promise = context.promises().makeForWrite();
         try {
             if (!posts.test(promise)) {
-                promise.completeExceptionally(overrun(context.promises().entrance()));
+                promise.completeExceptionally(overrun(context.promises().limiter()));
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | NoDataYet e) {
             context.promises().fail(promise, Refusals.of(e));
         }
         return promise;
@@ -196,26 +209,26 @@ final class StateWriter {
     /** @param entryBytes about how much of the call waits for confirmation at a time */
     private boolean enter(long contentBytes, int entryBytes, Call<?> call) {
         return (confirmer == null || admitConfirmed(call.promise, entryBytes))
-                && context.promises().post(Entrance.Kind.WRITE, contentBytes, call);
+                && context.promises().post(CallLimiter.Kind.WRITE, contentBytes, call);
     }
 
     /** Counts a confirmed call until it ends, and makes a leave wait for it. Returns whether there is room. */
     private boolean admitConfirmed(CompletableFuture<?> promise, int entryBytes) {
-        Entrance entrance = context.promises().entrance();
-        if (!entrance.enterConfirmed(entryBytes)) {
+        CallLimiter limiter = context.promises().limiter();
+        if (!limiter.enterConfirmed(entryBytes)) {
             return false;
         }
         RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
         var unused = Promises.outcome(promise).whenComplete((done, failure) -> {
             work.close();
-            entrance.leaveConfirmed(entryBytes, failure == null);
+            limiter.leaveConfirmed(entryBytes, failure == null);
         });
         return true;
     }
 
-    /** Returns the failure of a write or an update that the entrance has refused. */
-    static StateOverrun overrun(Entrance entrance) {
-        return new HearsayOverrunException(Verdict.NOT_NOW, entrance.refusal(), Entrance.RETRY_MILLIS);
+    /** Returns the failure of a write or an update that the call limiter has refused. */
+    static StateOverrun overrun(CallLimiter limiter) {
+        return new HearsayOverrunException(Verdict.NOT_NOW, limiter.refusal(), CallLimiter.RETRY_MILLIS);
     }
 
     private void admit(StateStore disk) {

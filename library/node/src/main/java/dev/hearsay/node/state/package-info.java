@@ -1,6 +1,6 @@
 /**
- * Shared state as an application sees it: typed views, listeners, backups, and the way to a driver's store. Start with
- * {@link dev.hearsay.node.state.NodeSharedState}.
+ * Shared state as an application sees it: the typed views and their writes. Start with
+ * {@link dev.hearsay.node.state.NodeSharedState}, which puts the packages below this one together. Only {@code cooldown} stands above it.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

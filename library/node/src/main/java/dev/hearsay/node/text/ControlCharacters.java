@@ -20,6 +20,16 @@ public final class ControlCharacters {
         return out == null ? text : out.toString();
     }
 
+    /** Escapes all but printable ASCII. For an error about text that must be ASCII, where the wrong character may be invisible. */
+    public static String escapeToAscii(String text) {
+        StringBuilder out = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            out.append(c >= ' ' && c <= '~' ? String.valueOf(c) : escaped(c));
+        }
+        return out.toString();
+    }
+
     /** Returns whether a character moves the cursor, ends a line, or reorders the text behind it. */
     public static boolean isControl(char c) {
         return Character.isISOControl(c) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);

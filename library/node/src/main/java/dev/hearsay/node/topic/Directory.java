@@ -12,7 +12,6 @@ import dev.hearsay.core.state.Write;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.presence.NodePresence;
-import dev.hearsay.node.presence.Presence;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.Locality;
 import dev.hearsay.node.runtime.LogLimit;
@@ -154,10 +153,8 @@ public final class Directory {
         return presence;
     }
 
-    /** A restarting member counts until its verdict. */
     boolean live(String name) {
-        Presence state = presence.listed(name);
-        return state.answers() || state == Presence.RESTARTING;
+        return presence.listed(name).isLive();
     }
 
     boolean isListed(String name) {

@@ -17,7 +17,7 @@ final class Edge {
 
     private static final byte[] NO_BODY = {};
 
-    /** The body of a graft, whose lowest bit asks for batches. Earlier releases send none, and ignore it. */
+    /** The body of a graft, whose lowest bit asks for batches. */
     private static final byte[] TAKES_BATCHES = {1};
 
     private final TopicContext context;

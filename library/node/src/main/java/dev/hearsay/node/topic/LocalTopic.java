@@ -412,7 +412,7 @@ final class LocalTopic {
      */
     void sweep(Set<String> reminded) {
         for (BroadcastTree tree : trees()) {
-            if (ended(tree) && tree.quietNanos() > ENDED_HISTORY_NANOS) {
+            if (isDormant(tree) && tree.quietNanos() > ENDED_HISTORY_NANOS) {
                 tree.retire();
             } else {
                 tree.log().expire(context.now() - REPAIR_NANOS);
@@ -426,7 +426,8 @@ final class LocalTopic {
         }
     }
 
-    private boolean ended(BroadcastTree tree) {
+    /** Returns whether no message is expected, so that history may go. A silent publisher's stream can still resume. */
+    private boolean isDormant(BroadcastTree tree) {
         String publisher = tree.id().publisher();
         return tree != own
                 && (!context.directory().live(publisher)
@@ -443,7 +444,7 @@ final class LocalTopic {
 
     /** Returns the streams that may be forgotten. A recent stream is still announced, and would be delivered again. */
     Stream<BroadcastTree> longEnded() {
-        return trees().stream().filter(tree -> tree.quietNanos() > 2 * ENDED_HISTORY_NANOS && ended(tree));
+        return trees().stream().filter(tree -> tree.quietNanos() > 2 * ENDED_HISTORY_NANOS && isDormant(tree));
     }
 
     /** The topic is forgotten. */

@@ -59,7 +59,7 @@ public final class NodeTopics implements HandsOver {
                 new SessionEnds(context.loop(), topics, context.setup().state().maxValueBytes());
         this.maxSubscriptions = TopicTable.maxSubscriptions(context.loop().maxHeapBytes());
         this.subscriptions = new Semaphore(maxSubscriptions);
-        directory.presence().onRefusal(topics::onRefusal);
+        directory.presence().onEnded(topics::onEnded);
     }
 
     private void reportGap(String topic, Gap gap) {

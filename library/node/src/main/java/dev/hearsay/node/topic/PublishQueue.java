@@ -3,7 +3,7 @@ package dev.hearsay.node.topic;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.node.callback.PromiseGroup;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.runtime.Entrance;
+import dev.hearsay.node.runtime.CallLimiter;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ final class PublishQueue {
     private final FeatureContext context;
     private final Topics topics;
     private final PublishWindow window;
-    private final Entrance entrance;
+    private final CallLimiter limiter;
     private final Queue<Publication> waiting = new ArrayDeque<>();
 
     /** By topic, the waiting publication that further messages may join. */
@@ -30,7 +30,7 @@ final class PublishQueue {
         this.context = context;
         this.topics = topics;
         this.window = window;
-        this.entrance = context.promises().entrance();
+        this.limiter = context.promises().limiter();
     }
 
     /** Publishes a payload, which must not change afterwards. */
@@ -38,12 +38,12 @@ final class PublishQueue {
         context.lifecycle().beginJoin();
         CompletableFuture<Void> future;
         long weight = Batch.weight(payload);
-        if (!entrance.enter(Entrance.Kind.PUBLISH, weight)) {
-            return refuse(topic, entrance.refusal());
+        if (!limiter.enter(CallLimiter.Kind.PUBLISH, weight)) {
+            return refuse(topic, limiter.refusal());
         }
         synchronized (this) {
             if (!window.reserve(topic, weight)) {
-                entrance.leave(Entrance.Kind.PUBLISH, weight);
+                limiter.leave(CallLimiter.Kind.PUBLISH, weight);
                 return refuse(topic, window.rule());
             }
             Publication publication = open.get(topic);
@@ -87,7 +87,7 @@ final class PublishQueue {
         PromiseGroup futures = publication.futures();
         Batch batch = publication.batch();
         long weight = batch.weight();
-        entrance.leave(Entrance.Kind.PUBLISH, weight);
+        limiter.leave(CallLimiter.Kind.PUBLISH, weight);
         topics.publish(topic, batch, failure -> {
             window.release(topic, weight);
             futures.settle(failure);

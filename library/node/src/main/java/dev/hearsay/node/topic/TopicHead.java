@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param next the one after its newest; 0 if it has not started on the stream
  * @param sequence see {@link Type}
  * @param detail see {@link Type}
- * @param incarnation of the publishing process; 0 if it is unknown, as behind a member of an earlier release
+ * @param incarnation of the publishing process; 0 if it is unknown
  */
 record TopicHead(Type type, StreamId stream, long first, long next, long sequence, long detail, long incarnation) {
     private static final Type[] TYPES = Type.values();
@@ -47,14 +47,10 @@ record TopicHead(Type type, StreamId stream, long first, long next, long sequenc
                 return null;
             }
             StreamId stream = new StreamId(in.text(), in.text(), in.i64());
-            TopicHead head =
-                    new TopicHead(TYPES[type], stream, in.i64(), in.i64(), in.i64(), in.i64(), incarnation(in));
+            TopicHead head = new TopicHead(
+                    TYPES[type], stream, in.i64(), in.i64(), in.i64(), in.i64(), Integer.toUnsignedLong(in.i32()));
             return head.consistent() ? head : null;
         });
-    }
-
-    private static long incarnation(BinaryReader in) {
-        return in.remaining() < Integer.BYTES ? 0 : Integer.toUnsignedLong(in.i32());
     }
 
     private boolean consistent() {

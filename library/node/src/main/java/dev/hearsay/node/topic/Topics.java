@@ -136,7 +136,7 @@ public final class Topics implements Links.Receiver {
     }
 
     /** A member's machine has refused a connection. */
-    void onRefusal(String member) {
+    void onEnded(String member) {
         topics.all().forEach(topic -> topic.onProcessEnded(member));
     }
 

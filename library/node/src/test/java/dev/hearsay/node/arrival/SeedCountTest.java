@@ -20,11 +20,15 @@ class SeedCountTest {
             b+10.0.0.1:1 a+10.0.0.1:1 a+[fd00::1]:1 c-10.0.0.2:1  | 1 | 2 | false
             a+10.0.0.1:1 b-[fd00::2]:1                            | 1 | 2 | false
             a+10.0.0.1:1 b- c-                                    | 1 | 3 | false
-            a+127.0.0.1:1 a-[::1]:1 b-127.0.0.1:2 c-              | 1 | 3 | true
+            a+127.0.0.1:1 a-[::1]:1 b-127.0.0.1:2                 | 1 | 2 | true
+            a+127.0.0.1:1 b-127.0.0.1:2 c-                        | 1 | 3 | false
+            a-                                                    | 0 | 1 | false
             """)
-    void hostCountsOnce(String outcomes, int answered, int hosts, boolean local) {
+    void hostCountsOnce(String outcomes, int answered, int hosts, boolean onLoopback) {
+        SeedCount count = SeedCount.of(outcomes(outcomes), seed -> false);
         assertEquals(
-                new SeedCount(answered, 0, hosts, List.of(), local), SeedCount.of(outcomes(outcomes), seed -> false));
+                List.of(answered, 0, hosts, onLoopback),
+                List.of(count.answered(), count.broken(), count.hosts(), count.onLoopback()));
     }
 
     /** The seed r has a ready name that lists nobody. An x stands for a refused connection. */
@@ -52,7 +56,7 @@ class SeedCountTest {
     private static SeedOutcome outcome(String text) {
         boolean joined = text.charAt(1) == '+';
         return new SeedOutcome(
-                new JoinResult.Seed(text.substring(0, 1), text.substring(2), joined, 0, joined ? "" : "refused"),
+                new JoinResult.Seed(text.substring(0, 1), text.substring(2), joined, 0, joined ? "" : "refused", false),
                 joined ? SeedAnswer.JOINED : text.charAt(1) == 'x' ? SeedAnswer.PORT_CLOSED : SeedAnswer.ABSENT,
                 true);
     }

@@ -19,13 +19,14 @@ class StatusTest {
     }
 
     @Test
-    void onlyTheLimitsMayBeMissing() {
-        assertEquals(List.of(5), acceptedCuts(STATUS.encode(), Status::decode));
-        assertEquals(new Status(Status.Kind.READY, 3), Status.decode(bytes("00 00000003")));
+    void aCutStatusIsRefused() {
+        assertEquals(List.of(), acceptedCuts(STATUS.encode(), Status::decode));
     }
 
     @Test
     void kindOfALaterReleaseIsUnknown() {
-        assertEquals(Status.Kind.UNKNOWN, Status.decode(bytes("f0 00000003")).kind());
+        assertEquals(
+                Status.Kind.UNKNOWN,
+                Status.decode(bytes("f0 00000003 00000001 0000000000000001")).kind());
     }
 }

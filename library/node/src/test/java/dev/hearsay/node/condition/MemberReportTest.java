@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MemberReportTest {
-    private static final String OF_RELEASE_04 = "000176 01 00016b 000178 01 000170 000164 000172";
-    private static final String REPORT = OF_RELEASE_04 + "01 00016b 01 00016e 0000 0000 01 000175 0000 0000";
+    private static final String REPORT =
+            "000176 01 00016b 000178 01 000170 000164 000172 01 00016b 01 00016e 0000 0000 01 000175 0000 0000";
 
     @Test
     void reportHasTheDocumentedBytesAndMayBeExtended() {
@@ -25,8 +25,8 @@ class MemberReportTest {
     }
 
     @Test
-    void onlyTheListsAfterThoseOfRelease04MayBeMissing() {
-        assertEquals(List.of(bytes(OF_RELEASE_04).length), acceptedCuts(bytes(REPORT), MemberReport::decode));
+    void aCutReportIsRefused() {
+        assertEquals(List.of(), acceptedCuts(bytes(REPORT), MemberReport::decode));
     }
 
     @Test

@@ -11,9 +11,9 @@ import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.exchange.MissingEntries.Page;
 import dev.hearsay.node.lease.LeaseMessage.Held;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
-import dev.hearsay.node.state.StateFetches.Mark;
-import dev.hearsay.node.state.StateFetches.Reply;
-import dev.hearsay.node.state.StateFetches.Request;
+import dev.hearsay.node.state.transfer.StateFetches.Mark;
+import dev.hearsay.node.state.transfer.StateFetches.Reply;
+import dev.hearsay.node.state.transfer.StateFetches.Request;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -73,7 +73,7 @@ class LeaseCodecTest {
     }
 
     @Test
-    void aMarkFollowsTheBytesThatEarlierReleasesRead() {
+    void aMarkFollowsTheMessage() {
         LeaseMessage marked = LeaseMessage.Marked.of(new LeaseMessage.Drop(1), new Mark(2, 3));
         byte[] bytes = LeaseCodec.encode(marked);
         assertEquals(

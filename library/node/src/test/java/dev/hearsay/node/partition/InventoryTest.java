@@ -15,27 +15,26 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class InventoryTest {
-    private static final InventoryCodec CODEC = new InventoryCodec(0, 10);
-    private static final String FIRST_RELEASE =
+    private static final InventoryCodec CODEC = new InventoryCodec(0);
+    private static final String HEAD =
             "00010000 fffffffffffffffe 00000001 ffff 0000000000000003 0000000000000004 03 00000001 0002 c3a9";
-    private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), "a", Inventory.UNTOLD);
+    private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), 9);
 
-    private static final Inventory LATEST = sample(List.of(), "a", 9)
+    private static final Inventory LATEST = sample(List.of(), 9)
             .withAllowance(256)
             .withHolders(List.of(new Inventory.Holder("b", Address.ipv4(10, 0, 0, 1, 80), 10)))
             .withDigest(new MemberDigest(List.of(7, -1)));
 
     /** Its state is 7 ms old. */
-    private static Inventory sample(List<Lineage> settled, String sender, long unmoved) {
+    private static Inventory sample(List<Lineage> settled, long unmoved) {
         History history = new History(new Lineage(3, 4), -7_000_000, settled);
         return new Inventory(
                 65_536,
                 -2,
                 List.of(new Inventory.Item(65_535, history, true, false, true)),
                 List.of("é"),
-                sender,
+                "a",
                 List.of(),
-                !sender.isEmpty(),
                 unmoved,
                 0,
                 List.of(),
@@ -51,20 +50,15 @@ class InventoryTest {
     @Test
     void theBytesAreThoseOfTheManual() {
         assertBytes(
-                FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000001 0000000000000005 0000000000000006",
+                HEAD + "01 0001 61 00000000 02 0000000000000007 00000001 0000000000000005 0000000000000006"
+                        + "03 0000000000000009",
                 SAMPLE);
         assertBytes(
-                FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009",
-                sample(List.of(), "a", 9));
+                HEAD + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009", sample(List.of(), 9));
         assertBytes(
-                FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009"
+                HEAD + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009"
                         + "04 00000100 00000001 0001 62 04 0a000001 0050 000000000000000a 05 0002 00000007 ffffffff",
                 LATEST);
-    }
-
-    @Test
-    void theAgeOfAnEarlierReleasesStateIsEstimatedFromItsOrigin() {
-        assertBytes(FIRST_RELEASE, sample(List.of(), "", Inventory.UNTOLD));
     }
 
     @Property
@@ -81,7 +75,7 @@ class InventoryTest {
     }
 
     @Test
-    void inventoryMayEndOnlyBetweenItsSections() {
-        assertEquals(List.of(43, 51, 64, 73, 100), acceptedCuts(CODEC.encode(LATEST), CODEC::decode));
+    void inventoryMayEndOnlyBeforeAnOptionalPart() {
+        assertEquals(List.of(73, 100), acceptedCuts(CODEC.encode(LATEST), CODEC::decode));
     }
 }

@@ -29,7 +29,7 @@ class MemberDigestTest {
     }
 
     @Test
-    void earlierReleaseSharesNoMember() {
+    void emptyDigestSharesNoMember() {
         assertEquals(List.of(), MemberDigest.NONE.shared(members(5)));
     }
 

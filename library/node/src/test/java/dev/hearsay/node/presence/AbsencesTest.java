@@ -10,7 +10,7 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
-import dev.hearsay.node.presence.Absence.Sign;
+import dev.hearsay.node.presence.Absence.State;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;
@@ -18,24 +18,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AbsencesTest {
-    private static final Address ADDRESS = Address.ipv4(10, 0, 0, 1, 7946);
     private static final Bytes META = Tags.encode(Map.of(), Capability.ours());
 
     private final Absences absences = new Absences(SECONDS.toNanos(10));
+    private final CompleteLists lists = new CompleteLists(absences);
     private final Set<String> live = new TreeSet<>();
     private boolean nobodyAnswers;
     private long now;
 
-    /** Each letter is a member, and the observer is one more. "stop" and "restart" are failures that were announced. */
+    /**
+     * Each letter is a member, and the observer is o. A capital letter has the address of its small one. "stop" and
+     * "restart" are failures that were announced. "list" and "other" are the answers of two complete lists.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # others | steps                                            | missing | replaced | in doubt
+            # others | steps                                            | missing | dropped  | in doubt
             ab       | fail a                                           | a       | ''       | ''
             a        | fail a                                           | a       | ''       | a
             abc      | fail ab                                          | ab      | ''       | ab
@@ -43,6 +45,8 @@ class AbsencesTest {
             abc      | suspect b; fail a                                | a       | ''       | ab
             abc      | suspect b; fail a; join b                        | a       | ''       | ''
             abc      | fail a; wait 10; fail b                          | ab      | ''       | ab
+            abc      | fail a; wait 1; join x; fail b                   | ab      | ''       | ''
+            abcde    | fail ab; join x; fail c                          | abc     | ''       | abc
             abc      | fail a; wait 11; fail b                          | ab      | ''       | ''
             abc      | fail a; suspect b; wait 60; fail b               | ab      | ''       | ab
             abcd     | fail a; wait 60; fail bc                         | abc     | ''       | bc
@@ -56,19 +60,32 @@ class AbsencesTest {
             abc      | fail ab; join x                                  | ab      | ''       | ab
             abcd     | suspect abc; join x; fail a                      | a       | ''       | abc
             abc      | fail ab; join a                                  | b       | ''       | ''
-            abc      | fail ab; join xy; wait 29                        | ''      | ''       | ''
-            abc      | fail ab; join xy; wait 30                        | ''      | ab       | ''
             abcd     | fail abc; leave a                                | bc      | ''       | bc
             abcd     | fail abc; leave ab                               | c       | ''       | ''
-            abcd     | fail ab; leave a; join x; wait 30                | ''      | b        | ''
-            ab       | join x; stop a; wait 30                          | ''      | a        | ''
-            ab       | join x; fail a; wait 30                          | a       | ''       | ''
             a        | told xy 4                                        | xy      | ''       | xy
             a        | told xy 4; join x                                | y       | ''       | ''
-            a        | told xy 4; join bc; wait 30                      | ''      | xy       | ''
             ab       | told xy 6                                        | xy      | ''       | xy
+            # Neither time nor a head count is evidence.
+            abc      | fail ab; join xy; wait 9999                      | ab      | ''       | ab
+            ab       | join x; stop a; wait 9999                        | a       | ''       | ''
+            a        | told xy 4; join bc; wait 9999                    | xy      | ''       | xy
+            # A complete list is, for the members that it has had.
+            a        | list oa; fail a; list o; wait 60; list o         | ''      | a        | ''
+            a        | list oa; fail a; list o; wait 59; list o         | a       | ''       | a
+            a        | list oa; fail a; list o; wait 60                 | a       | ''       | a
+            a        | list oa; fail a; list oa; wait 60; list oa       | a       | ''       | a
+            a        | list oa; fail a; list o; list oa; wait 60; list o | a       | ''       | a
+            a        | list oa; list o; wait 60; fail a; list o         | a       | ''       | a
+            a        | list oa; suspect a; list o; wait 60; list o      | ''      | ''       | a
+            a        | list o; fail a; list o; wait 60; list o          | a       | ''       | a
+            ab       | list oab; fail a; list b; wait 60; list b        | a       | ''       | ''
+            a        | other oa; fail a; list o; wait 60; list o        | a       | ''       | a
+            a        | list oa; fail a; join A; list oa; wait 60; list oa | ''      | a        | ''
+            a        | list oa; fail a; list o; wait 60; list o; join a | ''      | ''       | ''
+            a        | told x 3; list ox; list o; wait 60; list o       | ''      | x        | ''
+            abcd     | list oabc; fail abc; list obc; wait 60; list obc | bc      | a        | bc
             """)
-    void theRule(String others, String steps, String missing, String replaced, String inDoubt) {
+    void theRule(String others, String steps, String missing, String dropped, String inDoubt) {
         live.addAll(letters(others));
         for (String step : steps.split("; ")) {
             String[] words = step.split(" ", -1);
@@ -76,19 +93,18 @@ class AbsencesTest {
                 case "wait" -> now += SECONDS.toNanos(Integer.parseInt(words[1]));
                 case "alone" -> nobodyAnswers = true;
                 case "told" -> tell(letters(words[1]), Integer.parseInt(words[2]));
+                case "list", "other" -> answer(words[0], letters(words[1]));
                 default -> letters(words[1]).forEach(name -> apply(words[0], name));
             }
         }
-        assertEquals(missing, String.join("", absences.missing()));
-        assertEquals(
-                replaced, letters("abcdexy").stream().filter(this::isReplaced).collect(Collectors.joining()));
+        assertEquals(missing, String.join("", absences.in(State.FAILED)));
+        assertEquals(dropped, String.join("", absences.in(State.DROPPED)));
         assertEquals(
                 inDoubt, String.join("", absences.inDoubt(nobodyAnswers, now).keySet()));
     }
 
     private void tell(List<String> names, int size) {
-        names.forEach(name -> absences.onTold(name, Sign.FAILED, ADDRESS, size, now));
-        absences.count(live.size() + 1, now);
+        names.forEach(name -> absences.onTold(name, address(name), now));
         absences.adoptLoss(names, size);
     }
 
@@ -105,9 +121,21 @@ class AbsencesTest {
         absences.onEvents(List.of(event), live.size() + 1, now);
     }
 
-    private boolean isReplaced(String name) {
-        Absence absence = absences.find(name);
-        return absence != null && absence.isReplaced(now);
+    private void answer(String list, List<String> names) {
+        List<Member> members = live.stream()
+                .map(name -> member(
+                        name, absences.is(name, State.SUSPECTED) ? MemberState.SUSPECT : MemberState.ALIVE, META))
+                .toList();
+        lists.onAnswer(
+                list,
+                names.stream().map(AbsencesTest::address).toList(),
+                member("o", MemberState.ALIVE, META),
+                members,
+                now);
+    }
+
+    private static Address address(String name) {
+        return Address.ipv4(10, 0, 0, Character.toLowerCase(name.charAt(0)), 7946);
     }
 
     private static Event.MemberEvent failed(String name, Bytes meta) {
@@ -115,7 +143,7 @@ class AbsencesTest {
     }
 
     private static Member member(String name, MemberState state, Bytes meta) {
-        return new Member(new Claim(name, 1, ADDRESS, meta, Versions.SERF, state), false, 0);
+        return new Member(new Claim(name, 1, address(name), meta, Versions.SERF, state), false, 0);
     }
 
     private static List<String> letters(String word) {

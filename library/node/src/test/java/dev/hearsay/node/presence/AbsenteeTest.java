@@ -11,10 +11,12 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AbsenteeTest {
-    private static final Absentee N2 = new Absentee("n2", Address.ipv4(10, 0, 0, 2, 7946), 3, 3600);
-    private static final byte[] BYTES = HexFormat.of().parseHex("0100026e32040a0000021f0a0000000300000e10");
+    private static final Absentee N2 = new Absentee("n2", Address.ipv4(10, 0, 0, 2, 7946), false, 3600);
+    private static final byte[] BYTES = HexFormat.of().parseHex("0100026e32040a0000021f0a7fffffff00000e10");
 
     @Test
     void encodingIsFixedAndFurtherBytesAreIgnored() {
@@ -22,9 +24,17 @@ class AbsenteeTest {
         assertEquals(List.of(N2), Absentee.decode(Arrays.copyOf(BYTES, BYTES.length + 3)));
     }
 
+    /** 0.9.0 sends the size at which it counts the absentee as replaced, and 0 once it does. */
+    @ParameterizedTest
+    @CsvSource({"00000003, false", "00000000, false", "ffffffff, true"})
+    void headCountIsNoEvidence(String size, boolean dropped) {
+        byte[] bytes = HexFormat.of().parseHex("0100026e32040a0000021f0a" + size + "00000e10");
+        assertEquals(List.of(new Absentee("n2", N2.address(), dropped, 3600)), Absentee.decode(bytes));
+    }
+
     @Test
     void aDoubtFollowsTheList() {
-        List<Absentee> doubted = List.of(new Absentee("n2", N2.address(), 3, 3600, 4, Bytes.of("m")));
+        List<Absentee> doubted = List.of(new Absentee("n2", N2.address(), false, 3600, 4, Bytes.of("m")));
         byte[] bytes = Absentee.encode(doubted);
         assertEquals(
                 HexFormat.of().formatHex(BYTES) + "010000000400016d",

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class LocalityTest {
     @Test
-    void topicsIgnoreTheZoneOfAnEarlierRelease() {
-        Bytes earlier = Tags.encode(Map.of("zone", "A"), Capability.ours());
-        assertEquals(Locality.UNKNOWN, Locality.announced(earlier));
-        assertEquals(new Locality("", "a"), Locality.announced(Trailer.announceProcess(earlier, 7)));
+    void topicsIgnoreTheZoneOfAMemberWithoutAProcessId() {
+        Bytes anonymous = Tags.encode(Map.of("zone", "A"), Capability.ours());
+        assertEquals(Locality.UNKNOWN, Locality.announced(anonymous));
+        assertEquals(new Locality("", "a"), Locality.announced(Trailer.announceProcess(anonymous, 7)));
     }
 }

@@ -55,16 +55,6 @@ class PlanTest {
     }
 
     @Test
-    void leaveOnCloseReplacesTheDefaultUnlessAFrameworkHasBegun() {
-        intent.leaveOnClose = new Plan.Span(0, 49 * SECOND);
-        assertDeadline(48, Plan.of(intent, 0, 0), Stage.HAND_OFF);
-
-        intent.byFramework = true;
-
-        assertDeadline(24, Plan.of(intent, 0, 0), Stage.HAND_OFF);
-    }
-
-    @Test
     void publishesLeaveMostOfTheTimeToThePartitions() {
         intent.timeout = 13 * SECOND;
         Plan plan = Plan.of(intent, 0, 0);

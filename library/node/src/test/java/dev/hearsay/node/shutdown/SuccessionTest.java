@@ -26,12 +26,9 @@ class SuccessionTest {
             OFFER       | NONE               | NOT_MADE     |  1000 | ENDED              | joining
             WAIT        | VALUES             | UNANSWERED   |    49 | RUNNING            | ''
             SEARCH      | VALUES             | UNANSWERED   |    50 | RUNNING            | ''
-            WAIT        | VALUES             | TRANSFERRING | 60000 | STOPPING           | plain seedsAsked
-            # Only a plain close ends an offer to members that have stopped.
+            WAIT        | VALUES             | TRANSFERRING | 60000 | STOPPING           | seedsAsked
             SEARCH      | UNCONFIRMED_WRITES | UNANSWERED   |    50 | ENDED              | seedsAsked
-            LAST_MEMBER | UNCONFIRMED_WRITES | UNANSWERED   |    50 | ENDED              | seedsAsked plain
-            SEARCH      | UNCONFIRMED_WRITES | UNANSWERED   |    50 | ENDED              | plain
-            SEARCH      | UNCONFIRMED_WRITES | UNANSWERED   |  9000 | SILENT             | seedsAsked plain
+            SEARCH      | UNCONFIRMED_WRITES | UNANSWERED   |  9000 | SILENT             | seedsAsked
             # The offer has succeeded.
             DONE        | NONE               | ENDED        |     0 | RUNNING SILENT     | absent newCandidate
             LAST_MEMBER | NONE               | ENDED        |     0 | STOPPING           | ''
@@ -42,11 +39,11 @@ class SuccessionTest {
             OFFER       | VALUES             | ENDED        |  5000 | RUNNING            | seedsAsked newCandidate
             SEARCH      | VALUES             | ENDED        |  2000 | ENDED              | ''
             SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent
-            SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent plain
             SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent stored
             DONE        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked stored
             LOST        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked
             SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent
+            SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent current
             ANNOUNCE    | VALUES             | ENDED        |   999 | RUNNING            | seedsAsked
             LOST        | VALUES             | ENDED        |  1000 | RUNNING            | seedsAsked
             DONE        | TRACES             | ENDED        |  1000 | SILENT             | seedsAsked absent
@@ -71,22 +68,13 @@ class SuccessionTest {
             DONE        | VALUES             | TRANSFERRING | RUNNING | stored
             DONE        | NONE               | UNANSWERED   | RUNNING | ''
             LOST        | UNCONFIRMED_WRITES | ENDED        | SILENT  | absent
+            LOST        | VALUES             | ENDED        | SILENT  | absent
+            DONE        | VALUES             | ENDED        | SILENT  | absent current
+            LOST        | VALUES             | ENDED        | SILENT  | absent current lostElsewhere
             LAST_MEMBER | UNCONFIRMED_WRITES | UNANSWERED   | ENDED   | lostElsewhere
             """)
     void deadlineForcesAnOutcome(Succession outcome, Data data, Offer offer, String others, String facts) {
         assertEquals(outcome, Succession.atEnd(evidence(data, offer, 0, others, facts)));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            # needed | data   | facts
-            true     | NONE   | ''
-            true     | VALUES | plain
-            true     | NONE   | plain lostElsewhere
-            false    | NONE   | plain absent
-            """)
-    void plainCloseHandsOffAllData(boolean needed, Data data, String facts) {
-        assertEquals(needed, Succession.isNeeded(evidence(data, Offer.NOT_MADE, 0, "RUNNING", facts)));
     }
 
     private static Evidence evidence(Data data, Offer offer, long millis, String others, String words) {
@@ -94,19 +82,14 @@ class SuccessionTest {
         Set<Presence> states =
                 Stream.of(others.split(" ")).map(Presence::valueOf).collect(Collectors.toSet());
         Evidence evidence = new Evidence(
-                new Evidence.Own(
-                        facts.remove("plain"),
-                        facts.remove("restarts"),
-                        data,
-                        facts.remove("stored"),
-                        facts.remove("lostElsewhere")),
+                new Evidence.Own(facts.remove("restarts"), data, facts.remove("stored"), facts.remove("lostElsewhere")),
                 new Evidence.Search(
                         offer,
                         millis * 1_000_000,
                         facts.remove("joining"),
                         facts.remove("seedsAsked"),
                         facts.remove("newCandidate")),
-                new Evidence.Others(states, facts.remove("absent"), facts.remove("missed")));
+                new Evidence.Others(states, facts.remove("absent"), facts.remove("current"), facts.remove("missed")));
         assertTrue(facts.stream().allMatch(String::isEmpty), "unknown facts: " + facts);
         return evidence;
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class SessionEndTest {
     private static final SessionEnd END = new SessionEnd(new StreamId("t", "n1", 5), 3, 1_000, 7);
 
-    /** As release 0.7 writes it. */
+    /** As a store of release 0.7 holds it. */
     private static final byte[] FIXTURE = HexFormat.of()
             .parseHex("0174" + "026e31" + "0000000000000005" + "0000000000000003" + "00000000000003e8" + "00000007");
 

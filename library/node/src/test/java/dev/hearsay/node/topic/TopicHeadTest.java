@@ -21,11 +21,7 @@ class TopicHeadTest {
                     new TopicHead(type, stream, 1, next, type == TopicHead.Type.GRAFT ? next : next - 1, next / 2, 7);
             byte[] bytes = head.encode();
             assertEquals(head, TopicHead.decode(Arrays.copyOf(bytes, bytes.length + seed % 3)));
-            int ofEarlierReleases = bytes.length - Integer.BYTES;
-            assertEquals(
-                    new TopicHead(type, stream, 1, next, head.sequence(), head.detail(), 0),
-                    TopicHead.decode(Arrays.copyOf(bytes, ofEarlierReleases)));
-            assertNull(TopicHead.decode(Arrays.copyOf(bytes, random.nextInt(ofEarlierReleases))), "seed " + seed);
+            assertNull(TopicHead.decode(Arrays.copyOf(bytes, random.nextInt(bytes.length))), "seed " + seed);
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             assertNotEquals(head, TopicHead.decode(bytes), "seed " + seed);
         }

@@ -51,7 +51,7 @@ public final class BinaryReader {
         return in.remaining();
     }
 
-    /** Returns whether bytes follow. A message of an earlier release ends before the fields that were added later. */
+    /** Returns whether bytes follow. A message may end before its optional fields. */
     public boolean hasMore() {
         return in.hasRemaining();
     }

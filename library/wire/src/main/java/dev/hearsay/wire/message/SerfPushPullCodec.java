@@ -36,10 +36,14 @@ public final class SerfPushPullCodec {
 
     private static final int EVENT = 1 + Field.NAME.size() + Field.PAYLOAD.size();
 
+    /** Leaves room for the fields of later releases. */
+    private static final int LINEAGE_BYTES = 4096;
+
     private static final long FIELDS = Field.EVENT_TIME.bit()
             | Field.EVENTS.bit()
             | Field.TIME.bit()
             | Field.LEFT_MEMBERS.bit()
+            | Field.LINEAGE.bit()
             | Field.QUERY_TIME.bit()
             | Field.STATUS_TIMES.bit();
 
@@ -63,6 +67,7 @@ public final class SerfPushPullCodec {
                 + ValueSizes.number(state.eventTime())
                 + ValueSizes.number(state.time())
                 + ValueSizes.number(state.queryTime());
+        total += state.lineage().length() == 0 ? 0 : Field.LINEAGE.size() + ValueSizes.bytes(state.lineage());
         List<List<Message.UserEvent>> times = byTime(state.events());
         total += ValueSizes.container(eventPlaces == 0 ? times.size() : eventPlaces);
         total += eventPlaces == 0 ? 0 : eventPlaces - times.size();
@@ -126,10 +131,11 @@ public final class SerfPushPullCodec {
         out.key(Field.TIME).number(events.get(0).time());
     }
 
-    /** Writes all six fields, names in sorted order, so that equal states are equal bytes. */
+    /** Writes Serf's six fields and any lineage, names in sorted order, so that equal states are equal bytes. */
     public static void write(SerfState state, int eventPlaces, RawWriter out) {
         out.octet(Kind.SERF_PUSH_PULL);
-        out.map(6);
+        boolean lineage = state.lineage().length() > 0;
+        out.map(lineage ? 7 : 6);
         out.key(Field.EVENT_TIME).number(state.eventTime());
         out.key(Field.EVENTS);
         events(state.events(), eventPlaces, out);
@@ -139,6 +145,9 @@ public final class SerfPushPullCodec {
         left.sort(Comparator.naturalOrder());
         for (String name : left) {
             out.text(name);
+        }
+        if (lineage) {
+            out.key(Field.LINEAGE).bytesOrNil(state.lineage());
         }
         out.key(Field.QUERY_TIME).number(state.queryTime());
         out.key(Field.STATUS_TIMES).map(state.statusTimes().size());
@@ -173,7 +182,8 @@ public final class SerfPushPullCodec {
                     left,
                     fields.number(Field.EVENT_TIME, Long.MAX_VALUE),
                     fields.number(Field.QUERY_TIME, Long.MAX_VALUE),
-                    events);
+                    events,
+                    fields.bytes(Field.LINEAGE, LINEAGE_BYTES));
         } catch (WireException e) {
             drops.count(DropReason.UNKNOWN_STATE);
             return null;

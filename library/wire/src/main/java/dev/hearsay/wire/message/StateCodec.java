@@ -29,7 +29,7 @@ public final class StateCodec {
     static final int FETCH_ALL = 6;
     static final int CHUNK = 7;
     public static final int OFFER = 8;
-    // Type 9 is taken: release 0.7 sends it.
+    // Type 9 is retired.
     static final int PACKED_CHUNK = CHUNK + 16;
     static final int PACKED_OFFER = OFFER + 16;
 
@@ -60,6 +60,9 @@ public final class StateCodec {
 
     private static final int SETTLED = 2 * Long.BYTES + WALL;
     private static final int CELL = Long.BYTES + Integer.BYTES;
+
+    /** The first field of a {@link StateFrame.Settled}. With any other value, 0.9.0 ignores the second. */
+    private static final long RESERVED = -1;
 
     private StateCodec() {}
 
@@ -100,9 +103,7 @@ public final class StateCodec {
             out.fixed(summary.sum(), Long.BYTES);
             out.varint(summary.count());
             settled(summary.settled(), out);
-            if (summary.steadySeconds() >= 0) {
-                out.varint(summary.steadySeconds());
-            }
+            out.varint(summary.steadySeconds());
         } else if (frame instanceof StateFrame.MoreCells more) {
             out.octet(MORE_CELLS);
             out.fixed(more.number(), Integer.BYTES);
@@ -149,8 +150,8 @@ public final class StateCodec {
     }
 
     private static void settled(StateFrame.Settled settled, RawWriter out) {
-        out.fixed(settled.horizon(), Long.BYTES);
-        out.fixed(settled.keeps(), Long.BYTES);
+        out.fixed(RESERVED, Long.BYTES);
+        out.fixed(settled.dropped(), Long.BYTES);
         out.fixed(settled.wallMillis(), WALL);
     }
 
@@ -264,7 +265,7 @@ public final class StateCodec {
         } else if (frame instanceof StateFrame.Want want) {
             return 1 + sizeOfHashes(want.hashes()) + (want.packed() ? 1 : 0);
         } else if (frame instanceof StateFrame.Summary summary) {
-            int steady = summary.steadySeconds() < 0 ? 0 : varint(summary.steadySeconds());
+            int steady = varint(summary.steadySeconds());
             return 2 + Integer.BYTES + Long.BYTES + varint(summary.count()) + SETTLED + steady;
         } else if (frame instanceof StateFrame.MoreCells more) {
             return 1 + Integer.BYTES + varint(more.count());
@@ -356,13 +357,7 @@ public final class StateCodec {
             case WANT -> new StateFrame.Want(hashes(in), (in.appended() & 1) != 0);
             case SUMMARY -> {
                 boolean answer = in.octet() != 0;
-                yield new StateFrame.Summary(
-                        in.u32(),
-                        answer,
-                        in.u64(),
-                        in.count(),
-                        settled(in),
-                        in.appendedCount(StateFrame.Summary.EARLIER_RELEASE));
+                yield new StateFrame.Summary(in.u32(), answer, in.u64(), in.count(), settled(in), in.count());
             }
             case MORE_CELLS -> new StateFrame.MoreCells(in.u32(), in.count());
             case CELLS -> new StateFrame.Cells(in.u32(), in.count(), settled(in), cells(in));
@@ -396,7 +391,8 @@ public final class StateCodec {
     }
 
     private static StateFrame.Settled settled(StateReader in) throws WireException {
-        return new StateFrame.Settled(in.u64(), in.u64(), in.fixed(WALL));
+        in.u64(); // RESERVED
+        return new StateFrame.Settled(in.u64(), in.fixed(WALL));
     }
 
     private static List<Long> hashes(StateReader in) throws WireException {

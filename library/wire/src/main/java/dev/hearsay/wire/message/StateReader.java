@@ -32,14 +32,9 @@ final class StateReader {
         return source[at++] & 0xFF;
     }
 
-    /** Reads a byte that a later release has appended to a frame; 0 if the frame ends here. */
+    /** Reads an optional last byte; 0 if the frame ends here. */
     int appended() throws WireException {
         return at < to ? octet() : 0;
-    }
-
-    /** Reads a count that a later release has appended to a frame, unless the frame ends here. */
-    int appendedCount(int otherwise) throws WireException {
-        return at < to ? count() : otherwise;
     }
 
     int u32() throws WireException {

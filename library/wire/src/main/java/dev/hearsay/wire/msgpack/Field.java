@@ -34,6 +34,7 @@ public enum Field {
     KEYS("Keys"),
     TIME("LTime"),
     LEFT_MEMBERS("LeftMembers"),
+    LINEAGE("Lineage"),
     MESSAGE("Message"),
     META("Meta"),
     NACK("Nack"),

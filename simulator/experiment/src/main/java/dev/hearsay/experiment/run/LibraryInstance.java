@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.run;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.experiment.workload.Instance;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.wire.Trailer;
@@ -38,6 +39,8 @@ final class LibraryInstance implements Instance {
         this.cluster = fixture.cluster(machine);
         this.process = Trailer.process(cluster.self().meta());
         this.scheduler = fixture.scheduler(machine);
+        // The checkers also judge what a member holds while it joins.
+        cluster.feature(DeferredJoin.class).allowEarlyReads();
     }
 
     @Override

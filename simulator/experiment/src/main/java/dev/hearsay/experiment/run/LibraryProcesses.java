@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.run;
 
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.scenario.Deployment;
@@ -178,12 +179,15 @@ final class LibraryProcesses implements Processes {
         arrive(instance);
     }
 
-    /** Has the workloads act at a process's first instant, and again when it has joined. */
-    @SuppressWarnings("deprecation") // Programs still act at joined(), which at a voter precedes ready().
+    /** Has the workloads act at a process's first instant, and again when it is in the phase READY, which at a voter precedes ready(). */
     private void arrive(Instance instance) {
         Runnable act = () -> atArrival.forEach(action -> action.accept(instance));
         act.run();
-        var unused = instance.cluster().pool().joined().thenRun(act);
+        instance.cluster().lifecycle().watch(phase -> {
+            if (phase == Lifecycle.Phase.READY) {
+                act.run();
+            }
+        });
     }
 
     void atArrival(Consumer<Instance> action) {
@@ -219,6 +223,8 @@ final class LibraryProcesses implements Processes {
 
     /** Runs inside the process: its applications finish, its node leaves and closes, and it exits. */
     private void stop(LibraryInstance instance) {
+        // The workloads decide when their callers have noticed.
+        instance.cluster().gracefulLeave().drainPeriod(Duration.ZERO);
         CompletableFuture<?>[] finished = workloads.stream()
                 .map(workload -> workload.stopping(instance).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new);

@@ -2,9 +2,9 @@ package dev.hearsay.experiment.scenario;
 
 import dev.hearsay.gossipsub.sim.Attack;
 import dev.hearsay.node.text.UnicodeText;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -46,8 +46,8 @@ public record ScenarioSource(String name, String text) {
         }
         try {
             return new ScenarioSource(name, UnicodeText.decode(bytes));
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(name + " is neither UTF-8 nor UTF-16: a scenario is a YAML file", e);
+        } catch (CharConversionException e) {
+            throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
         }
     }
 }

@@ -6,6 +6,8 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateView;
+import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
@@ -405,11 +407,6 @@ final class Application {
         // A framework finishes its start first.
         join();
         stopping = true;
-        if (script.setup().plainClose()) {
-            writeLast();
-            // The supervisor closes the cluster.
-            return CompletableFuture.completedFuture(null);
-        }
         if (!script.has(Trait.OWN_SHUTDOWN_SEQUENCE)) {
             cluster.onShutdown(() -> {
                 writeLast();
@@ -421,6 +418,7 @@ final class Application {
                 }
             });
         }
+        cluster.gracefulLeave().drainPeriod(Duration.ZERO);
         CompletableFuture<Void> drained = new CompletableFuture<>();
         if (script.has(Trait.REQUESTS)) {
             track("a deregistration", cluster.services().deregister(NAME));
@@ -461,12 +459,7 @@ final class Application {
     }
 
     void onEnded() {
-        cluster.gracefulLeave().report().filter(ShutdownReport::lostData).ifPresent(report -> {
-            account.onLossReported();
-            if (replica && stopping && script.setup().plainClose()) {
-                ledger.onLossReported(machine, report);
-            }
-        });
+        cluster.gracefulLeave().report().filter(ShutdownReport::lostData).ifPresent(report -> account.onLossReported());
     }
 
     boolean isStopping() {
@@ -483,10 +476,11 @@ final class Application {
         return map.size();
     }
 
-    /** Returns the map's keys, and the names of the writes to other types. */
+    /** Returns the map's keys, and the names of the writes to other types, also while the member joins. */
     Set<String> keys() {
-        Set<String> keys = typed.names();
-        keys.addAll(map.all().keySet());
+        StateView view = LocalState.of(cluster).snapshot();
+        Set<String> keys = typed.names(view);
+        keys.addAll(view.map(NAME).keySet());
         return keys;
     }
 

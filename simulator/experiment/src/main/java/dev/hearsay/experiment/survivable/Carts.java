@@ -48,6 +48,10 @@ final class Carts {
         if (!script.hasDefaultPartitions()) {
             builder.count(script.partitions()).concurrency(script.concurrency());
         }
+        if (script.fault().lasts() > Script.LONG_SPLIT) {
+            // Both sides hold every partition. Without this, a stopping member rightly reports the discarded copies.
+            builder.onConflict((older, newer) -> older);
+        }
         this.partitions = builder.onAcquire(this::acquire)
                 .onRelease(this::release)
                 .onRequest(Application.NAME, request -> {

@@ -21,9 +21,6 @@ enum Exclusion {
     /** A starting member must be able to reach a seed. */
     SOLE_SEED_STAYS_DOWN(new Limit("docs/run/lifecycle.md#what-else-can-go-wrong"), Exclusion::soleSeedStaysDown),
 
-    /** A split looks like a cold start. The same faults are drawn with {@code majority} and with {@code never}. */
-    AUTO_GUESSES(new Limit("docs/run/readiness.md#the-limit-of-auto"), Exclusion::autoGuesses),
-
     /** If DNS lists only newcomers, they are a majority of the seeds, and acquire all partitions. */
     DNS_HIDES_HOLDERS(
             new Limit("docs/run/readiness.md#the-seeds-must-lead-to-the-cluster"),
@@ -68,15 +65,7 @@ enum Exclusion {
     /** On a slow link, a topic's backlog can outlast a shutdown. */
     SLOW_LINK(
             new Limit("docs/build/topics.md#slow-links"),
-            script -> script.setup().megabits() > 0 && script.setup().megabits() < Exclusion.LEAST_MEGABITS),
-
-    /** A plain {@code close()} looks like a crash, so it may clear the caches in a run without a fault. */
-    PLAIN_CLOSE_WITH_CACHE(
-            new Limit("library/node/design/lifecycle.md#a-plain-close"),
-            script -> script.allowsNoDisruption()
-                    && script.has(Trait.CACHE)
-                    && script.has(Trait.JOBS_ONLY_CLOSE)
-                    && !script.machines(Action.RUN_JOB).isEmpty());
+            script -> script.setup().megabits() > 0 && script.setup().megabits() < Exclusion.LEAST_MEGABITS);
 
     /** The longest pause or isolation that keeps partitions with their holder: less than {@code failoverDelay}. */
     static final int OUTAGE = 12_000;
@@ -130,19 +119,6 @@ enum Exclusion {
 
     boolean appliesTo(Script script) {
         return condition.test(script);
-    }
-
-    private static boolean autoGuesses(Script script) {
-        boolean seedIsCutOff = script.seeding() == Seeding.FIRST_REPLICA
-                && script.hasFault(Kind.ISOLATE, Kind.CUT_LINK)
-                && (script.fault().victim() == 0
-                        || (script.hasFault(Kind.CUT_LINK) && script.fault().peer() == 0));
-        boolean restartsCutOff = script.hasFault(Kind.ISOLATE)
-                && Script.machines(script.stepsDuringFault(), Action.START)
-                        .contains(script.fault().victim());
-        return (seedIsCutOff || restartsCutOff || script.hasFault(Kind.FIREWALL))
-                && !script.setup().majority()
-                && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN);
     }
 
     private static boolean soleSeedStaysDown(Script script) {

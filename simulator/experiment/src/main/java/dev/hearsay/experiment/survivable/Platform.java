@@ -125,8 +125,10 @@ final class Platform implements AutoCloseable {
         }
         if (installed && script.has(Trait.NEVER_BOOTSTRAPS_AGAIN)) {
             cluster.lifecycle().bootstrap(Bootstrap.NEVER);
-        } else if (script.setup().majority() && (installed || script.seeding() != Script.Seeding.ALL_REPLICAS)) {
+        } else if (!installed && script.seeding() == Script.Seeding.ALL_REPLICAS) {
             // A list of all replicas names future ones too, so the first replicas may be a minority of it.
+            cluster.lifecycle().bootstrap(Bootstrap.ALWAYS);
+        } else if (script.setup().majority()) {
             cluster.lifecycle().bootstrap(Bootstrap.MAJORITY);
         }
         Seeds seeds = Seeds.of(seeds());

@@ -94,6 +94,9 @@ final class RandomScript {
             kept.addAll(traits);
             kept.removeAll(onlyWrites ? List.of(Trait.REQUESTS, Trait.TOPIC, Trait.CONFIRMS_WRITES) : List.of());
             Script harder = script.with(kept, cutOffLeaver(script, ofData), mishaps);
+            if (!harder.isFaultless() && harder.faultAfterVictimStops() > 0 && ofData.chance(30)) {
+                harder = withEarlierFault(harder, ofData.between(Script.LONG_SPLIT, 2 * Script.LONG_SPLIT));
+            }
             if (!harder.isFaultless() && off.matching(harder, Effect.NOT_DRAWN).isEmpty()) {
                 return harder;
             }
@@ -106,7 +109,7 @@ final class RandomScript {
                 return harder;
             }
         }
-        if (script.hasFault(Fault.Kind.CUT_LINK) && !script.setup().plainClose() && dice.chance(70)) {
+        if (script.hasFault(Fault.Kind.CUT_LINK) && dice.chance(70)) {
             Script harder = withLastingCut(script.with(traits, script.fault(), mishaps), dice);
             if (off.matching(harder, Effect.NOT_DRAWN).isEmpty()) {
                 return harder;
@@ -130,13 +133,26 @@ final class RandomScript {
 
     /** Cuts the link between two of the first replicas, early enough to settle before the first operation. */
     private static Script withLastingCut(Script script, Dice dice) {
-        List<Step> steps = new ArrayList<>(script.steps());
-        Step first = steps.get(1);
-        int pause = first.pause() + Script.CUT_SETTLES;
-        steps.set(1, new Step(pause, first.action(), first.machines()));
-        List<Integer> replicas = new ArrayList<>(steps.get(0).machines());
+        int pause = script.steps().get(1).pause() + Script.CUT_SETTLES;
+        List<Integer> replicas = new ArrayList<>(script.steps().get(0).machines());
         int victim = replicas.remove(dice.between(0, replicas.size() - 1));
         int lasts = dice.between(2 * Script.SHORT_CUT, LONGEST_OUTAGE);
+        return withPause(script, new Fault(Fault.Kind.CUT_LINK, victim, dice.pick(replicas), 1, -pause, lasts), pause);
+    }
+
+    /** Begins the fault so much earlier, and ends it at the same moment of its step. */
+    private static Script withEarlierFault(Script script, int millis) {
+        Fault old = script.fault();
+        Fault fault = new Fault(
+                old.kind(), old.victim(), old.peer(), old.step(), old.offset() - millis, old.lasts() + millis);
+        return withPause(script, fault, script.steps().get(old.step()).pause() + millis);
+    }
+
+    /** Sets the fault, and the pause before its step. */
+    private static Script withPause(Script script, Fault fault, int pause) {
+        List<Step> steps = new ArrayList<>(script.steps());
+        Step hit = steps.get(fault.step());
+        steps.set(fault.step(), new Step(pause, hit.action(), hit.machines()));
         return new Script(
                 script.seed(),
                 script.seeding(),
@@ -146,7 +162,7 @@ final class RandomScript {
                 script.burst(),
                 script.pace(),
                 List.copyOf(steps),
-                new Fault(Fault.Kind.CUT_LINK, victim, dice.pick(replicas), 1, -pause, lasts),
+                fault,
                 script.setup(),
                 script.mishaps(),
                 script.waivers());

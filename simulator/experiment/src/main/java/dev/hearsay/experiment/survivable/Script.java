@@ -47,6 +47,9 @@ record Script(
     /** By then, the calls that a cut has surprised have failed, and every link has found its relay. */
     static final int CUT_SETTLES = 25_000;
 
+    /** A leaver may have been cut off for so long, or up to twice as long, when it gets its stop signal. */
+    static final int LONG_SPLIT = 360_000;
+
     /** Which members are the seeds. */
     enum Seeding {
         /** Machine 0 runs a member without the application, which no step or fault touches. */

@@ -10,17 +10,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The network, the disks, the size of the data, the bootstrap setting and the way to stop in one run.
+ * The network, the disks, the size of the data and the bootstrap setting in one run.
  *
  * @param tcp whether gossip uses the TCP transport
  * @param saveMillis how long a state store takes for a batch; 0 if the machines have no stores
  * @param megabits what each uplink carries in a second; 0 for no limit
  * @param largeBytes the size of a large value, request or message; 0 if all are small
  * @param majority whether {@code bootstrap} is {@code majority} instead of {@code auto}
- * @param plainClose whether replicas stop with {@code close()} alone. Their calls may then fail, so only runs with a fault draw it
  */
-record Setup(boolean tcp, int saveMillis, int megabits, int largeBytes, boolean majority, boolean plainClose) {
-    static final Setup PLAIN = new Setup(false, 0, 0, 0, false, false);
+record Setup(boolean tcp, int saveMillis, int megabits, int largeBytes, boolean majority) {
+    static final Setup PLAIN = new Setup(false, 0, 0, 0, false);
 
     /** With large values, the size of all partitions' data. */
     static final int PARTITION_BYTES = 2_000_000;
@@ -44,8 +43,7 @@ record Setup(boolean tcp, int saveMillis, int megabits, int largeBytes, boolean 
                 dice.chance(30) ? (int) dice.spread(1, 50) : 0,
                 slowFetch ? slowest : dice.pick(0, 0, 0, slowest, 100),
                 slowFetch ? largest : dice.chance(15) ? dice.pick(2_000, 10_000, largest) : 0,
-                dice.chance(40),
-                !script.isFaultless() && dice.chance(15));
+                dice.chance(40));
     }
 
     private static boolean startFollowsStop(Script script) {
@@ -74,7 +72,6 @@ record Setup(boolean tcp, int saveMillis, int megabits, int largeBytes, boolean 
     String describe() {
         return (tcp ? "TCP" : "UDP")
                 + (majority ? ", bootstrap by majority" : "")
-                + (plainClose ? ", replicas that only close" : "")
                 + (megabits > 0 ? ", " + megabits + " Mbit/s" : "")
                 + (hasStores() ? ", stores that save in " + saveMillis + " ms" : "")
                 + (hasLargeValues() ? ", values of up to " + largeBytes + " bytes" : "");

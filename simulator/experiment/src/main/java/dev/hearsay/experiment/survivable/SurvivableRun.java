@@ -92,7 +92,9 @@ public final class SurvivableRun {
             operate();
             verify();
             splitOffProxies();
+            List<Integer> last = List.copyOf(running.keySet());
             stopAll();
+            cutPower(last);
         } catch (InvariantViolation e) {
             violation = e.getMessage() + (e.getCause() == null ? "" : "\ncaused by " + stackTrace(e.getCause()));
         } catch (RuntimeException e) {
@@ -189,6 +191,14 @@ public final class SurvivableRun {
         running.forEach((machine, application) -> supervise(machine, application, clusters.cluster(machine)::leave));
         clusters.await(running::isEmpty, PATIENCE);
         ledger.throwIfBroken();
+    }
+
+    private void cutPower(List<Integer> machines) {
+        if (script.setup().hasStores() && machines.size() > 1) {
+            note("the replicas start again, and lose power together");
+            new PowerCut(world, machines).verify(dice);
+            ledger.throwIfBroken();
+        }
     }
 
     private void serveSteadily() {

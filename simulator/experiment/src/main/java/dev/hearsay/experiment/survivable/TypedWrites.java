@@ -2,6 +2,7 @@ package dev.hearsay.experiment.survivable;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateView;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,23 +73,27 @@ final class TypedWrites {
         return values.stream().flatMap(value -> Stream.of(value.split(",")));
     }
 
-    /** Returns the names of the writes that this process can read. */
-    Set<String> names() {
-        Set<String> names = new LinkedHashSet<>(set.all());
-        names.addAll(sessions.all().keySet());
+    /** Returns the names of the writes that this process has. */
+    Set<String> names(StateView view) {
+        Set<String> names = new LinkedHashSet<>(texts(view.set("elements")));
+        names.addAll(view.map("sessions").keySet());
         for (int round = 0; round < ledger.rounds(); round++) {
             int collection = round / PER_COLLECTION;
-            long digit = counter(collection).value() >>> shift(round) & 3;
+            long digit = view.counter("additions " + collection) >>> shift(round) & 3;
             if (digit == 1) {
                 names.add(ADDITION + round);
             } else if (digit > 1) {
                 ledger.fail(writer.machine(), "an addition counts more than once: " + ADDITION + round);
             }
             if (round % PER_COLLECTION == 0) {
-                updates(register(collection).values()).forEach(names::add);
+                updates(texts(view.register("updates " + collection))).forEach(names::add);
             }
         }
         return names;
+    }
+
+    private static List<String> texts(List<byte[]> values) {
+        return values.stream().map(Codec.TEXT::decode).toList();
     }
 
     private static int shift(int round) {

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that "ready" is true. Each process writes a key at its start. When it becomes ready, and when {@code joined()}
- * completes, it must have the keys that all ready members had at its start. It may found a pool without them only if no
+ * Checks that "ready" is true. Each process writes a key at its start. When it becomes ready,
+ * it must have the keys that all ready members had at its start. It may found a pool without them only if no
  * ready seed was in reach.
  */
 public final class ArrivalWorkload implements WorkloadType {
@@ -71,8 +71,6 @@ public final class ArrivalWorkload implements WorkloadType {
             for (int i = 0; i < keys; i++) {
                 var unused = map(process).put(String.valueOf(written++), "");
             }
-            @SuppressWarnings("deprecation") // Checks the promise of joined(), which programs still call.
-            var unused = process.cluster().pool().joined().thenRun(() -> onReady(process, seeds));
             process.cluster().lifecycle().watch(phase -> {
                 if (phase == Lifecycle.Phase.READY) {
                     onReady(process, seeds);

@@ -81,14 +81,14 @@ final class KeyRequestChecks {
             throw stage.violation(sender.instance, "the request to " + key + " got the reply of " + reply);
         }
         if (stage.isDue(Promise.KEY_CALL_SUCCEEDS, sent)
-                && ownerRunsHandover(sender, key)
+                && ownerRunsHandoff(sender, key)
                 && stage.owes(Promise.KEY_CALL_SUCCEEDS, Conditions.sharedSlowLink(stage, sent))
                 && failure != null) {
             throw stage.violation(sender.instance, "a request failed without a fault\n" + failure);
         }
     }
 
-    private boolean ownerRunsHandover(PartitionWorker sender, String key) {
+    private boolean ownerRunsHandoff(PartitionWorker sender, String key) {
         int partition = sender.partitions.partition(key);
         return pool.up().stream().anyMatch(each -> sender.partitions.map().owns(each.instance.name(), partition));
     }

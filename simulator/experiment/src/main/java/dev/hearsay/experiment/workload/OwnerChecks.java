@@ -15,26 +15,26 @@ import java.util.List;
  * <ul>
  *   <li>Each map follows its node's member list within seconds.
  *   <li>In a settled cluster, each partition is held by its owner alone.
- *   <li>A warning names the owners that run no handover.
+ *   <li>A warning names the owners that run no handoff.
  * </ul>
  */
 final class OwnerChecks {
     private final Stage stage;
     private final PartitionPool pool;
     private final PartitionsWorkload.Settings settings;
-    private final HandoverChecks handovers;
+    private final HolderChecks handoffs;
 
-    OwnerChecks(Stage stage, PartitionsWorkload.Settings settings, PartitionPool pool, HandoverChecks handovers) {
+    OwnerChecks(Stage stage, PartitionsWorkload.Settings settings, PartitionPool pool, HolderChecks handoffs) {
         this.stage = stage;
         this.pool = pool;
         this.settings = settings;
-        this.handovers = handovers;
+        this.handoffs = handoffs;
     }
 
     /** Call it once in each {@link PartitionPool#WATCH}. */
     void watch() {
         pool.up().forEach(this::checkMap);
-        handovers.watch();
+        handoffs.watch();
         if (stage.settledSince(stage.now())) {
             checkSettled();
         }
@@ -91,7 +91,7 @@ final class OwnerChecks {
                         worker.instance, "its map has the wrong members\n" + map.members() + ", not " + owners);
             }
             checkHolds(worker);
-            handovers.settled(worker);
+            handoffs.settled(worker);
             checkWarnings(worker);
         }
         pool.settled();
@@ -108,8 +108,7 @@ final class OwnerChecks {
                 : warnings.stream().anyMatch(warning -> warning.contains(": " + idle.get(0) + "."));
         if (stage.settledSince(stage.now()) && stage.owes(Promise.ABSENT_OWNER_NAMED, Excuse.NONE) && !right) {
             throw stage.violation(
-                    worker.instance,
-                    "its warnings are wrong\nowners without a handover: " + idle + ", but " + warnings);
+                    worker.instance, "its warnings are wrong\nowners without a handoff: " + idle + ", but " + warnings);
         }
     }
 

@@ -90,7 +90,7 @@ final class PartitionPool {
                         .anyMatch(newcomer -> seeds.stream().allMatch(newcomer::equals));
     }
 
-    /** Forgets the faults so far, unless an owner runs no handover: such an owner leaves both holders of a split in place. */
+    /** Forgets the faults so far, unless an owner runs no handoff: such an owner leaves both holders of a split in place. */
     void settled() {
         if (!misconfigured()) {
             lastSettled = stage.now();

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Follows the states of one partition for {@link HandoverChecks}. A state begins whenever the partition is acquired without
+ * Follows the states of one partition for {@link HolderChecks}. A state begins whenever the partition is acquired without
  * one. After a split, the holder must have the oldest of those that no process has taken with it, or with a merge all.
  */
 final class PartitionStates {

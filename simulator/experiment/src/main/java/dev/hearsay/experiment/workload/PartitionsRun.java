@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The application of {@link PartitionsWorkload}: starts and stops a worker in each instance. {@link HandoverChecks},
+ * The application of {@link PartitionsWorkload}: starts and stops a worker in each instance. {@link HolderChecks},
  * {@link KeyRequestChecks} and {@link OwnerChecks} judge what the workers see.
  */
 final class PartitionsRun implements WorkloadRun {
@@ -19,7 +19,7 @@ final class PartitionsRun implements WorkloadRun {
     private final Stage stage;
     private final PartitionsWorkload.Settings settings;
     private final PartitionPool pool;
-    private final HandoverChecks handovers;
+    private final HolderChecks handoffs;
     private final KeyRequestChecks requests;
     private final OwnerChecks owners;
 
@@ -27,9 +27,9 @@ final class PartitionsRun implements WorkloadRun {
         this.stage = stage;
         this.settings = settings;
         this.pool = new PartitionPool(stage, settings);
-        this.handovers = new HandoverChecks(stage, settings, pool);
+        this.handoffs = new HolderChecks(stage, settings, pool);
         this.requests = new KeyRequestChecks(stage, pool);
-        this.owners = new OwnerChecks(stage, settings, pool, handovers);
+        this.owners = new OwnerChecks(stage, settings, pool, handoffs);
         stage.work(settings.every(), requests::request);
         stage.atArrival(requests::request);
         Conditions.watch(stage, WATCH, owners::watch);
@@ -51,11 +51,11 @@ final class PartitionsRun implements WorkloadRun {
         Partitions.Builder builder = instance.cluster()
                 .partitions()
                 .count(settings.count())
-                .onAcquire((partition, state) -> handovers.onAcquire(worker, partition, state))
-                .onRelease(partition -> handovers.onRelease(worker, partition))
+                .onAcquire((partition, state) -> handoffs.onAcquire(worker, partition, state))
+                .onRelease(partition -> handoffs.onRelease(worker, partition))
                 .onRequest(KeyRequestChecks.TOUCH, request -> requests.onRequest(worker, request));
         if (settings.merge()) {
-            builder.onConflict(handovers::merge);
+            builder.onConflict(handoffs::merge);
         }
         if (settings.ownExecutor()) {
             builder.executor(task -> {
@@ -95,7 +95,7 @@ final class PartitionsRun implements WorkloadRun {
             return;
         }
         worker.endedAt = stage.now();
-        handovers.ended(worker);
+        handoffs.ended(worker);
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class PartitionsWorkload implements WorkloadType {
                 keys.flag("merge", false));
     }
 
-    /** These hold up a handover without splitting the cluster. */
+    /** These hold up a handoff without splitting the cluster. */
     @Override
     public Set<Kind> favors() {
         return Set.of(Kind.CUT_LINK, Kind.PAUSE, Kind.SLOW_TASKS, Kind.REJECTED_TASKS);

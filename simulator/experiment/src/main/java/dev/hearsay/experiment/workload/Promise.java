@@ -37,7 +37,7 @@ public enum Promise {
     MAP_FOLLOWS(Kind.SAFETY, "a map follows its member list"),
     KEY_CALL_RUNS_ONCE(Kind.SAFETY, "a request to a key runs once, at a holder"),
     KEY_CALL_SUCCEEDS(Kind.PROGRESS, "a request to a key succeeds"),
-    ABSENT_OWNER_NAMED(Kind.PROGRESS, "warnings name owners without a handover"),
+    ABSENT_OWNER_NAMED(Kind.PROGRESS, "warnings name owners without a handoff"),
     LEASE_EXCLUSIVE(Kind.SAFETY, "a lease has one holder"),
     TOKEN_RISES(Kind.SAFETY, "a lease's token rises"),
     LEASE_HELD(Kind.PROGRESS, "a lease gets a holder"),

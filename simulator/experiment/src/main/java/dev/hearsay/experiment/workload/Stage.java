@@ -93,7 +93,7 @@ public interface Stage {
         }
     }
 
-    /** While {@link #working()}, has each process act at its first instant, and again when {@code joined()} completes. */
+    /** While {@link #working()}, has each process act at its first instant, and again when it is ready. */
     void atArrival(Consumer<Instance> action);
 
     /** Returns the times at which the scenario's faults begin and end, ascending. Work close to them finds the most. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class SurvivableRunTest {
@@ -56,9 +57,10 @@ class SurvivableRunTest {
     }
 
     @Test
-    void majorityStopsARolloutBehindAFirewall() {
-        String history =
-                passFirst(script -> script.hasFault(Fault.Kind.FIREWALL) && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN));
+    void defaultsStopARolloutBehindAFirewall() {
+        String history = passFirst(script -> script.hasFault(Fault.Kind.FIREWALL)
+                && !script.setup().majority()
+                && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN));
         assertTrue(history.contains("stops the rollout"), history);
     }
 
@@ -70,6 +72,14 @@ class SurvivableRunTest {
                         >= 2L * script.steps().get(0).machines().size()
                 && !script.has(Trait.NEVER_BOOTSTRAPS_AGAIN));
         assertTrue(history.contains("stops the rollout"), history);
+    }
+
+    @Test
+    void seedsWithoutAFileWaitAfterAPowerCut() {
+        String history = passFirst(script -> script.setup().hasStores()
+                && script.isFaultless()
+                && Script.replicasAfter(script.steps()).size() == 3);
+        assertTrue(history.contains("lose power together"), history);
     }
 
     @Test
@@ -89,15 +99,6 @@ class SurvivableRunTest {
                 && !script.machines(Action.RUN_JOB).isEmpty());
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"KILL", "DROP_CONNECTIONS", "PACKET_LOSS", "PAUSE", "ISOLATE", "CUT_LINK"})
-    void replicasThatOnlyCloseKeepTheirPartitions(Fault.Kind kind) {
-        passFirst(script -> script.hasFault(kind)
-                && script.setup().plainClose()
-                && script.partitions() == 8
-                && !script.machines(Action.STOP).isEmpty());
-    }
-
     @Test
     void shutdownHandsOverPartitionsWithSlowConcurrentCallbacks() {
         passFirst(script -> script.isFaultless()
@@ -114,6 +115,14 @@ class SurvivableRunTest {
                 && script.faultAfterVictimStops() > Exclusion.OUTAGE
                 && script.has(Trait.ALL_TYPES)
                 && script.has(Trait.LOSES_DISKS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 8})
+    void replicaThatStopsLateInALongSplitHandsOverItsData(int partitions) {
+        passFirst(script -> script.fault().lasts() > Script.LONG_SPLIT
+                && script.steps().get(0).machines().size() == 2
+                && script.partitions() == partitions);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.hearsay.sim.cluster;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.internal.BootstrapWaits;
+import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Bytes;
@@ -11,6 +12,7 @@ import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.feature.NoDataYet;
 import dev.hearsay.node.serf.SerfDelegate;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
@@ -137,6 +139,10 @@ public final class SimulatedClusters implements AutoCloseable {
         }
         this.simulation = (builder.together ? simulated.warm() : simulated).start();
         for (int i = 0; i < builder.nodes; i++) {
+            if (builder.together) {
+                // A cluster that has just formed has no data to miss.
+                at(i).feature(DeferredJoin.class).allowEarlyReads();
+            }
             seeking(i);
         }
     }
@@ -617,7 +623,8 @@ public final class SimulatedClusters implements AutoCloseable {
     }
 
     /**
-     * Advances time until the condition holds, checking every {@value Simulation#LOOK_NANOS} ns.
+     * Advances time until the condition holds, checking every {@value Simulation#LOOK_NANOS} ns. It does not hold while it
+     * reads from a member that lacks its cluster's data.
      *
      * @return how long it took
      * @throws InvariantViolation if it does not hold within that time
@@ -630,7 +637,7 @@ public final class SimulatedClusters implements AutoCloseable {
     public Duration await(String otherwise, BooleanSupplier condition, Duration within) {
         long start = timeline.now();
         long last = start + within.toNanos();
-        while (!holds(condition)) {
+        while (!holds(() -> isKnownToHold(condition))) {
             if (timeline.now() >= last) {
                 throw timedOut(otherwise + ", " + within + " after " + Duration.ofNanos(start));
             }
@@ -639,12 +646,24 @@ public final class SimulatedClusters implements AutoCloseable {
         return Duration.ofNanos(timeline.now() - start);
     }
 
-    /** Makes every other node join through the first, and waits until all agree. */
+    private static boolean isKnownToHold(BooleanSupplier condition) {
+        try {
+            return condition.getAsBoolean();
+        } catch (NoDataYet notYet) {
+            return false;
+        }
+    }
+
+    /** Makes every other node join through the first, and waits until all agree and have the cluster's data. */
     public SimulatedClusters joinAll(Duration within) {
         for (int i = 1; i < clusters.size(); i++) {
             var unused = at(i).join(name(0));
         }
-        awaitAgreement(within);
+        await(
+                "a node lacks the cluster's data",
+                () -> clusters().stream()
+                        .noneMatch(each -> each.lifecycle().phase().arriving()),
+                within.minus(awaitAgreement(within)));
         return this;
     }
 

@@ -2,19 +2,17 @@ package dev.hearsay.sim.cluster;
 
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Bounds;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.feature.Metadata;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimulationBuilder;
 import dev.hearsay.sim.Zones;
 import dev.hearsay.wire.Capability;
-import dev.hearsay.wire.Tags;
-import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
 import java.util.Arrays;
@@ -39,7 +37,7 @@ public final class SimulatedClustersBuilder {
     SerfConfig serf = SerfConfig.DEFAULTS;
     IntFunction<StateConfig> state = node -> StateConfig.DEFAULTS;
 
-    /** Lets the node's tests play an earlier release. It is asked at each start. */
+    /** Lets the node's tests withhold capabilities. It is asked at each start. */
     IntFunction<Set<Capability>> withheld = node -> Collections.emptySet();
 
     IntPredicate bindsNames = node -> false;
@@ -278,9 +276,10 @@ public final class SimulatedClustersBuilder {
     }
 
     SimulationBuilder.Announced announced(int node, int start) {
-        Bytes meta = votersOf(node).announce("n" + node, Tags.encode(tags.apply(node), capabilitiesOf(node)));
+        Metadata metadata = new Metadata(capabilitiesOf(node), votersOf(node), false, "");
         int process = (int) Prng.mix(Prng.mix(seed * 31 + node) + start + 1);
-        return new SimulationBuilder.Announced(Trailer.announceProcess(meta, process), Versions.SERF);
+        return new SimulationBuilder.Announced(
+                metadata.encode("n" + node, tags.apply(node), process, 0), Versions.SERF);
     }
 
     private Voters votersOf(int node) {

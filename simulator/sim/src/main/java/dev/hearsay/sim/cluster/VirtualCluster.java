@@ -23,7 +23,7 @@ import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.WatchedTable;
 import dev.hearsay.node.service.CheckRunner;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.store.StateStore;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.wire.AnnouncementTable;
 import dev.hearsay.wire.DropCounters;

@@ -2,6 +2,7 @@ package dev.hearsay.sim.cluster;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.runtime.ConditionList;
@@ -160,9 +161,9 @@ final class VirtualLoop implements NodeLoop {
     }
 
     @Override
-    public long join(Address seed, boolean replay, Consumer<PendingJoins.Outcome> onDone) {
+    public long join(Address seed, Call call, boolean replay, Consumer<PendingJoins.Outcome> onDone) {
         long join = joins.begin(onDone);
-        turn((node, now, out) -> node.join(join, seed, replay, now, out));
+        turn((node, now, out) -> node.join(join, seed, call, replay, out));
         return join;
     }
 

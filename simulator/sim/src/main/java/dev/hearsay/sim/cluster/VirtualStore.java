@@ -2,7 +2,7 @@ package dev.hearsay.sim.cluster;
 
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.store.StateStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -11,7 +11,7 @@
  * state of each node in turn. Tests require the same trace from plain objects. Prefetching and huge pages gain next to
  * nothing.
  *
- * <p><b>Public API</b>, except {@link dev.hearsay.sim.rumor.EverybodyTable}.
+ * <p><b>Public API</b>, except {@link dev.hearsay.sim.rumor.EverybodyTable}, {@link dev.hearsay.sim.rumor.RumorRun}.
  */
 @NullMarked
 package dev.hearsay.sim.rumor;

@@ -17,7 +17,6 @@ import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
-import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.Config;
 import dev.hearsay.sim.Network;
@@ -56,7 +55,7 @@ class ArrivalTest {
             List<CompletableFuture<Integer>> reads = new ArrayList<>();
             for (int node = 3; node < 5; node++) {
                 pool.restart(node).seeds(Seeds.of(seeds));
-                reads.add(keysWhenJoined(node));
+                reads.add(keysWhenReady(node));
             }
             reads.forEach(read -> assertEquals(500, pool.await(read, BOUND)));
         }
@@ -71,7 +70,7 @@ class ArrivalTest {
             IntStream.range(0, 500).forEach(key -> write(0, "k" + key));
             pool.run(ofSeconds(20)).network(Network.lan().withBandwidth(10_000)).pause(1);
             pool.cluster(2).seeds(Seeds.of("n0", "n1"));
-            CompletableFuture<Integer> read = keysWhenJoined(2);
+            CompletableFuture<Integer> read = keysWhenReady(2);
             pool.await(() -> life(2).phase() == Phase.FETCHING, BOUND);
             pool.crash(0).after(ofSeconds(8), () -> pool.resume(1));
             (elsewhere ? pool.restartElsewhere(0) : pool.restart(0)).seeds(Seeds.of("n1", "n2"));
@@ -140,7 +139,7 @@ class ArrivalTest {
             IntStream.range(0, 4).forEach(pool.run(ofSeconds(5))::crash);
             IntStream.range(0, 4).forEach(node -> pool.restart(node).seeds(Seeds.of("n0", "n1", "n2", "n3")));
             IntStream.range(0, 4)
-                    .mapToObj(this::keysWhenJoined)
+                    .mapToObj(this::keysWhenReady)
                     .toList()
                     .forEach(read -> assertEquals(4, pool.await(read, AT_ONCE)));
         }
@@ -245,7 +244,7 @@ class ArrivalTest {
             pool.isolate(0).run(ofSeconds(40)).heal().run(ofSeconds(2));
         }
         assertEquals(Phase.FETCHING, life(1).phase(), () -> "it has " + map(1).size() + " keys");
-        assertEquals(2000, pool.await(keysWhenJoined(1), BOUND));
+        assertEquals(2000, pool.await(keysWhenReady(1), BOUND));
     }
 
     @Test
@@ -332,22 +331,6 @@ class ArrivalTest {
     }
 
     @Test
-    void earlierReleasesLearnWhetherAMemberIsJoining() {
-        Cluster.Subscription hold = life(0).hold();
-        pool.await(pool.cluster(1).join("n0"), BOUND);
-        assertEquals(0, ask("hearsay.joining").length);
-        assertEquals(1, ask("hearsay.partitions.joining")[0]);
-        assertTrue(life(1).reason().contains("1 starting"), life(1)::reason);
-        hold.close();
-        awaitReady(0, AT_ONCE);
-        assertEquals(0, ask("hearsay.partitions.joining")[0]);
-        assertTrue(
-                assertThrows(CompletionException.class, () -> ask("hearsay.joining"))
-                                .getCause()
-                        instanceof NoHandlerException);
-    }
-
-    @Test
     void aMemberThatAnotherStartingMemberFindsTakesNoClaim() {
         List<CompletableFuture<?>> claims = new ArrayList<>();
         var unusedHold = life(0).hold();
@@ -373,13 +356,8 @@ class ArrivalTest {
         assertThrows(CompletionException.class, () -> pool.await(claim, BOUND));
     }
 
-    private byte[] ask(String request) {
-        return pool.await(pool.cluster(1).request("n0", request, new byte[0]), BOUND);
-    }
-
-    @SuppressWarnings("deprecation") // Programs still call joined().
-    private CompletableFuture<Integer> keysWhenJoined(int node) {
-        return pool.cluster(node).pool().joined().thenApply(done -> map(node).size());
+    private CompletableFuture<Integer> keysWhenReady(int node) {
+        return pool.cluster(node).ready().thenApply(done -> map(node).size());
     }
 
     private void awaitReady(int node, Duration within) {

@@ -18,7 +18,6 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -37,7 +36,7 @@ class BootstrapTest {
     private static final String THREE = "n0,n1,n2";
     private static final String PODS = "pods";
 
-    private record Case(String name, Set<Outcome> auto, Outcome majority, Consumer<Deployment> steps) {
+    private record Case(String name, Outcome outcome, Consumer<Deployment> steps) {
         @Override
         public String toString() {
             return name;
@@ -45,11 +44,7 @@ class BootstrapTest {
     }
 
     private static Case safe(String name, Consumer<Deployment> steps) {
-        return new Case(name, Set.of(READY), READY, steps);
-    }
-
-    private static Case guess(String name, Outcome majority, Consumer<Deployment> steps) {
-        return new Case(name, Set.of(READY, EMPTY), majority, steps);
+        return new Case(name, READY, steps);
     }
 
     static Stream<Case> restarts() {
@@ -89,25 +84,25 @@ class BootstrapTest {
                 safe(
                         "sole seed, without a name while it moves",
                         d -> roll(
-                                d.form(4, "first"),
-                                i -> d.after(5).stop(0).after(5).startElsewhere(0, "first"))),
+                                d.form(4, "s0"),
+                                i -> d.after(5).stop(0).after(5).startElsewhere(0, "s0"))),
                 safe("Deployment", d -> replacePods(d.form(3, PODS))),
                 safe(
                         "StatefulSet",
                         d -> roll(d.form(3, PODS), i -> d.stop(i).after(3).startElsewhere(i, PODS))),
-                guess(
+                new Case(
                         "network is 20 s late",
                         READY,
                         d -> d.form(3, PODS).isolate(3).start(3, PODS).after(20).heal()),
-                guess(
+                new Case(
                         "Deployment behind a firewall",
                         WAITS,
                         d -> replacePods(d.form(3, PODS).isolate(3, 4, 5))),
-                guess(
+                new Case(
                         "StatefulSet behind a firewall",
                         WAITS,
                         d -> d.form(3, PODS).stop(2).isolate(2).start(2, PODS)),
-                guess(
+                new Case(
                         "job is cut off for 30 s",
                         READY,
                         d -> d.form(3, THREE)
@@ -115,8 +110,8 @@ class BootstrapTest {
                                 .start(4, THREE)
                                 .after(30)
                                 .heal()),
-                guess("misspelled seed", WAITS, d -> d.form(3, THREE).start(4, "nowhere")),
-                guess(
+                new Case("misspelled seed", WAITS, d -> d.form(3, THREE).start(4, "nowhere")),
+                new Case(
                         "2 scaled to 5 behind a firewall",
                         EMPTY,
                         d -> d.form(2, PODS).isolate(2, 3, 4).startWithin(1, PODS, List.of(2, 3, 4))));
@@ -125,7 +120,10 @@ class BootstrapTest {
     static Stream<Case> powerCuts() {
         return Stream.of(
                 safe("starts within 5 s", d -> d.kill(0).after(120).startWithin(5, THREE, List.of(0, 1, 2))),
-                guess("starts within 60 s", READY, d -> d.kill(0).after(120).startWithin(60, THREE, List.of(0, 1, 2))),
+                new Case(
+                        "starts within 60 s",
+                        READY,
+                        d -> d.kill(0).after(120).startWithin(60, THREE, List.of(0, 1, 2))),
                 safe("one machine stays off", d -> d.powerOff(0).after(120).startWithin(5, THREE, List.of(1, 2))));
     }
 
@@ -150,9 +148,7 @@ class BootstrapTest {
                 Deployment deployment = new Deployment(builder.seed(seed), mode);
                 before.andThen(row.steps).accept(deployment);
                 Outcome outcome = deployment.outcome();
-                assertTrue(
-                        mode == Bootstrap.AUTO ? row.auto.contains(outcome) : row.majority == outcome,
-                        row + ": " + outcome + " with " + mode + " and seed " + seed);
+                assertEquals(row.outcome, outcome, mode + " and seed " + seed);
             }
         }
     }
@@ -177,9 +173,7 @@ class BootstrapTest {
             MAJORITY | 3 | pods      | 3
             MAJORITY | 1 | pods      | 3
             MAJORITY | 2 | n0,n1,n2  | 3
-            AUTO     | 1 | n0,n1     | 10
-            AUTO     | 1 | n1        | 10
-            AUTO     | 1 | nowhere   | 0
+            AUTO     | 1 | n0        | 3
             ALWAYS   | 1 | n0,n1     | 0
             """)
     void firstInstallationTakesTheStatedTime(Bootstrap mode, int members, String seeds, int seconds) {
@@ -191,26 +185,11 @@ class BootstrapTest {
     }
 
     @Test
-    void silentSeedAddsNothingToTheWaitOfAuto() {
-        Deployment deployment = new Deployment(SimulatedClusters.of(2), Bootstrap.AUTO);
-        assertEquals(10, deployment.isolate(0).start(0, "n1").timeUntilReady().toSeconds());
-    }
-
-    @Test
     void orderedStartWaitsOnlyForTheFirstPod() {
         Deployment deployment = new Deployment(SimulatedClusters.of(3), Bootstrap.MAJORITY);
         assertEquals(3, deployment.start(0, PODS).timeUntilReady().toSeconds());
         assertTrue(deployment.start(1, PODS).timeUntilReady().toMillis() <= 200);
         assertTrue(deployment.start(2, PODS).timeUntilReady().toMillis() <= 200);
-    }
-
-    @Test
-    void majoritySaysWhatItWaitsFor() {
-        Deployment deployment = new Deployment(SimulatedClusters.of(2), Bootstrap.MAJORITY);
-        assertEquals(WAITS, deployment.start(0, TWO).outcome());
-        String reason = deployment.clusters.cluster(0).lifecycle().reason();
-        assertTrue(reason.contains("bootstrap is majority and 1 of 2 seeds have answered"), reason);
-        assertEquals(READY, deployment.start(1, TWO).outcome());
     }
 
     @Test
@@ -227,8 +206,8 @@ class BootstrapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"AUTO, true", "MAJORITY, false"})
-    void deadRowsOfASourceHoldMajorityUntilTheyAreDeleted(Bootstrap mode, boolean readyBefore) {
+    @CsvSource({"AUTO", "MAJORITY"})
+    void deadRowsOfASourceHoldMajorityUntilTheyAreDeleted(Bootstrap mode) {
         SimulatedClusters clusters =
                 SimulatedClusters.of(3).bootstrapWaits().start().crash(1).powerOff(2);
         List<String> rows = new ArrayList<>(List.of("n0", "n1", "n2"));
@@ -236,7 +215,7 @@ class BootstrapTest {
         member.lifecycle().bootstrap(mode);
         member.pool().seeds(Seeds.of(), List.<SeedSource>of(self -> List.copyOf(rows)));
         clusters.run(ofMinutes(5));
-        assertEquals(readyBefore, member.ready().isDone());
+        assertFalse(member.ready().isDone());
         rows.retainAll(List.of("n0"));
         clusters.await(member.ready(), ofSeconds(25));
     }

@@ -12,6 +12,7 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.node.presence.SilentMembers;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
@@ -95,7 +96,10 @@ class CorrectedRolloutTest {
         CompletableFuture<Void> ready = start(3, SEED);
         assertWaits(ready);
         String reason = clusters.cluster(3).lifecycle().reason();
-        assertTrue(reason.contains("data: " + clusters.address(0) + ". If its node is dead, delete that pod"), reason);
+        assertTrue(
+                reason.contains(
+                        "data: " + clusters.address(0) + ". First " + SilentMembers.ifStopped("delete that pod")),
+                reason);
         return ready;
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 
 /**
  * Machines whose application reads a flag as soon as its member is ready. The name "pods" lists the machines that run,
- * and "first" lists machine 0 while that machine runs.
+ * and "s0", "s1" and so on each list one machine while it runs.
  */
 final class Deployment {
     /** What became of the members that started after the flag was written. */
@@ -39,12 +39,16 @@ final class Deployment {
     private boolean empty;
 
     Deployment(SimulatedClustersBuilder builder, Bootstrap mode) {
-        this.clusters = builder.bootstrapWaits().start();
+        this(builder, mode, false);
+    }
+
+    Deployment(SimulatedClustersBuilder builder, Bootstrap mode, boolean onLoopback) {
+        this.clusters = (onLoopback ? builder : builder.bootstrapWaits()).start();
         this.mode = mode;
         this.random = new Prng(Prng.mix(clusters.seed()));
         IntStream.range(0, clusters.size()).forEach(clusters::crash);
         clusters.dns(name -> running.stream()
-                .filter(machine -> name.equals("pods") || (name.equals("first") && machine == 0))
+                .filter(machine -> name.equals("pods") || name.equals("s" + machine))
                 .toList());
     }
 
@@ -52,6 +56,10 @@ final class Deployment {
     Deployment form(int members, String seeds) {
         IntStream.range(0, members).forEach(machine -> start(machine, seeds));
         timeUntilReady();
+        return write();
+    }
+
+    Deployment write() {
         clusters.await(flags(0).put("flag", "chosen"), ofSeconds(10));
         clusters.run(ofMinutes(4).plus(upTo(60)));
         written = true;
@@ -69,7 +77,7 @@ final class Deployment {
     private Deployment launch(int machine, Cluster member, String seeds) {
         running.add(machine);
         member.lifecycle().bootstrap(mode);
-        member.seeds(Seeds.of(seeds));
+        member.seeds(seeds.isEmpty() ? Seeds.of() : Seeds.of(seeds));
         var unused = member.ready().thenRun(() -> {
             ready.add(machine);
             empty |= written && flags(machine).get("flag") == null;

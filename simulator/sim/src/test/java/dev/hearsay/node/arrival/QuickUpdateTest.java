@@ -25,7 +25,6 @@ class QuickUpdateTest {
 
     enum Others {
         NONE,
-        RELEASE_08,
         SERF
     }
 
@@ -52,17 +51,12 @@ class QuickUpdateTest {
         "false, NONE,       0.02",
         "true,  NONE,       0",
         "true,  NONE,       0.02",
-        "false, RELEASE_08, 0",
-        "false, RELEASE_08, 0.02",
-        "true,  RELEASE_08, 0",
         "false, SERF,       0",
         "false, SERF,       0.02"
     })
     void newcomers_are_soon_known_and_leavers_go_quickly_without_failing(boolean tcp, Others others, double loss) {
         SimulatedClustersBuilder machines = QuickUpdate.machines(MEMBERS, SEED).loss(loss);
-        if (others == Others.RELEASE_08) {
-            LinkAccess.playRelease08(machines, machine -> machine < MEMBERS);
-        } else if (others == Others.SERF) {
+        if (others == Others.SERF) {
             LinkAccess.playSerf(machines, machine -> machine < SERF_AGENTS);
         }
         try (SimulatedClusters sim = machines.start()) {

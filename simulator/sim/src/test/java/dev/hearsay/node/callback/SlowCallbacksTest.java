@@ -141,10 +141,9 @@ class SlowCallbacksTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // Programs still set a budget.
     void supervisorKillsAfterThirtySeconds() {
         GracefulLeave leave = clusters.cluster(2).gracefulLeave();
-        leave.budget(ofMinutes(5));
+        leave.timeout(ofMinutes(5));
         assertTrue(leave.admit(new CompletableFuture<>()));
         new Operator(clusters, node -> {}).scaleTo(2, Operator.Stop.TERM);
         assertEquals(ofSeconds(30), clusters.now());

@@ -47,14 +47,14 @@ class DoctorTest {
         assertEquals(List.of(notes), names(report.notes()));
     }
 
-    private static Partitions.Builder handover(Cluster node) {
+    private static Partitions.Builder handoff(Cluster node) {
         return node.partitions().count(64).onAcquire((partition, state) -> {}).onRelease(partition -> new byte[0]);
     }
 
     private static void useEverything(Cluster node) {
         node.services().prefer(Prefer.ZONE);
         var unused = node.services().register(Service.of("web", 80));
-        handover(node).build();
+        handoff(node).build();
     }
 
     @Test
@@ -75,35 +75,19 @@ class DoctorTest {
     }
 
     @Test
-    void failedMemberIsAProblemUntilAnotherTakesItsPlace() {
+    void failedMemberIsAProblemUntilItIsRemoved() {
         SimulatedClusters pool = SimulatedClusters.of(4).start();
         pool.await(pool.cluster(1).join(pool.address(0), pool.address(2)), MINUTE);
         assertEquals(
                 "n2", examine(pool.run(MINUTE).crash(2)).unanswered().get(0).member());
         assertEquals("1", pool.cluster(0).stats().get("hearsay.members_missing"));
         pool.await(pool.cluster(3).join(pool.address(0)), MINUTE);
-        assertOnlyNotes(pool, "member_replaced", "no_store");
+        assertEquals("n2", examine(pool).unanswered().get(0).member());
+        pool.await(pool.cluster(0).forceLeave("n2", false), MINUTE);
+        assertOnlyNotes(pool, "no_store");
         for (int node : new int[] {0, 1, 3}) {
             assertEquals("0", pool.cluster(node).stats().get("hearsay.members_missing"));
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
-    void earlierJoinReplacesOnlyAMemberThatWasStopping(boolean joins, boolean stops, boolean healthy) {
-        SimulatedClusters pool = SimulatedClusters.of(4).start();
-        pool.await(pool.cluster(1).join(pool.address(0), pool.address(2)), MINUTE);
-        pool.run(Duration.ofMinutes(6));
-        if (joins) {
-            pool.await(pool.cluster(3).join(pool.address(0)), MINUTE);
-        }
-        if (stops) {
-            pool.cluster(2).gracefulLeave().drainPeriod(MINUTE);
-            var unused = pool.cluster(2).shutdown();
-        }
-
-        assertEquals(
-                healthy, examine(pool.run(Duration.ofSeconds(5)).powerOff(2)).healthy());
     }
 
     @Test
@@ -119,6 +103,26 @@ class DoctorTest {
     void voterThatDoesNotExistIsNamed() {
         assertProblem(
                 "voter_missing", three.voters(node -> List.of("n0", "n1", "n3")).start());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"split, does not answer", "crash, does not answer", "power, does not answer", "leave, has left"})
+    void onlyAVoterThatHasLeftMayBeStartedWithoutACheck(String absence, String detail) {
+        SimulatedClusters pool = three.voters(0, 1, 2).start().run(Duration.ofSeconds(20));
+        switch (absence) {
+            case "split" -> pool.isolate(2);
+            case "crash" -> pool.crash(2);
+            case "power" -> pool.powerOff(2);
+            default -> pool.await(pool.terminate(2), MINUTE);
+        }
+
+        PoolReport.Finding finding = examine(pool.run(MINUTE)).conditions().stream()
+                .filter(each -> each.name().equals("voter_missing"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals("the voter 'n2' " + detail, finding.detail());
+        assertEquals(absence.equals("leave"), finding.remedy().startsWith("start it"), finding.remedy());
+        assertEquals(!absence.equals("leave"), finding.remedy().contains("two holders"), finding.remedy());
     }
 
     @Test
@@ -151,7 +155,7 @@ class DoctorTest {
     void unequalPartitionCountsAreNamed() {
         SimulatedClusters pool = three.start();
         IntStream.range(0, 3)
-                .forEach(node -> handover(pool.cluster(node))
+                .forEach(node -> handoff(pool.cluster(node))
                         .name("jobs")
                         .count(node == 2 ? 128 : 64)
                         .build());
@@ -171,16 +175,16 @@ class DoctorTest {
     }
 
     @Test
-    void ownerWithoutAHandoverIsNamed() {
+    void ownerWithoutAHandoffIsNamed() {
         SimulatedClusters pool = three.start();
-        handover(pool.cluster(0)).build();
+        handoff(pool.cluster(0)).build();
         assertProblem("partitions_unserved", pool);
     }
 
     @Test
     void mapWithoutOwnersIsNamed() {
         SimulatedClusters pool = three.start();
-        handover(pool.cluster(0)).amongService("misspelled").build();
+        handoff(pool.cluster(0)).amongService("misspelled").build();
         assertProblem("partitions_unserved", pool);
     }
 
@@ -189,7 +193,7 @@ class DoctorTest {
         SimulatedClusters pool =
                 three.tags(node -> Map.of("role", node == 0 ? "api" : "worker")).start();
         IntStream.range(0, 3)
-                .forEach(node -> handover(pool.cluster(node))
+                .forEach(node -> handoff(pool.cluster(node))
                         .among("role", node == 0 ? "." : "worker")
                         .build());
         assertProblem("partitions_stalled", pool);

@@ -49,12 +49,11 @@ class LastingConditionsTest {
             PoolReport report = pool.await(pool.cluster(2).conditions().examinePool(), ofSeconds(10));
             assertFalse(report.healthy());
             for (PoolReport.Finding finding : report.conditions()) {
-                assertEquals("entries_returned", finding.name());
-                assertTrue(finding.detail().contains("after the join of 'n2'. "), finding.detail());
+                assertEquals("entries_set_aside", finding.name());
                 assertTrue(finding.detail().contains("'retired' in map 'routes'"), finding.detail());
             }
-            assertEquals(List.of("entries_returned"), conditions(pool, 0));
-            assertEquals(List.of(), conditions(pool.run(ofMinutes(4)), 0));
+            assertEquals(List.of("entries_set_aside"), conditions(pool, 2));
+            assertEquals(List.of(), conditions(pool.run(ofMinutes(4)), 2));
         }
     }
 

@@ -120,8 +120,10 @@ class EveryCallTest {
 
         assertTrue(calls.size() > 25, calls.keySet().toString());
         Map<String, String> others = otherThan(calls, "effect, no retry");
-        assertEquals(Set.of("Cluster.ready[]", "Lifecycle.ready[]", "Partitions.loaded[]"), others.keySet());
         assertEquals(Set.of("no effect, no retry"), Set.copyOf(others.values()), "these calls only wait");
+        // A shutdown withdraws the claims that it has not won yet.
+        others.keySet().removeIf(call -> call.matches("Leases\\.(claim|tryClaim).*"));
+        assertEquals(Set.of("Cluster.ready[]", "Lifecycle.ready[]", "Partitions.loaded[]"), others.keySet());
         assertTrue(scene.effects().contains("query"), scene.effects().toString());
     }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@SuppressWarnings("deprecation") // Tests the deprecated methods of Pool.
 class JoinedTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -25,56 +23,17 @@ class JoinedTest {
     void aNodeThatIsItsOnlySeedWaitsForNobody() {
         Cluster first = clusters.crash(1).crash(0).restart(0);
 
-        clusters.await(first.pool().joined(), Duration.ofSeconds(1));
+        clusters.await(first.ready(), Duration.ofSeconds(1));
 
-        assertEquals(List.of(first.self()), first.pool().liveMembers());
+        assertEquals(List.of(first.self()), first.liveMembers());
     }
 
     @Test
-    void aNewcomerWaitsForItsSeedAndThenHasTheState() {
-        clusters.run(MINUTE).crash(1).isolate(1);
-        clusters.await(clusters.cluster(0).state().map("m", Codec.TEXT).put("k", "v"), MINUTE);
-        Cluster newcomer = clusters.restart(1);
-        CompletableFuture<String> read = newcomer.pool()
-                .joined()
-                .thenApply(done -> newcomer.state().map("m", Codec.TEXT).get("k"));
-
-        clusters.run(MINUTE);
-        assertFalse(read.isDone());
-        assertEquals(2, clusters.cluster(0).members().size());
-        assertEquals(
-                List.of(clusters.cluster(0).self()), clusters.cluster(0).pool().liveMembers());
-
-        assertEquals("v", clusters.heal().await(read, MINUTE));
-    }
-
-    @Test
-    void aFailedJoinDoesNotCountAsJoined() {
-        SimulatedClusters two = SimulatedClusters.of(2).start().crash(0);
-        assertEquals(0, two.await(two.cluster(1).join("n0"), MINUTE).contacted());
-        CompletableFuture<Void> joined = two.cluster(1).pool().joined();
-        two.run(MINUTE);
-        assertFalse(joined.isDone());
-
-        two.await(two.restart(0).join("n1"), MINUTE);
-        two.await(joined, MINUTE);
-    }
-
-    @Test
-    void aCancelledJoinDoesNotCountAsJoined() {
-        SimulatedClusters two = SimulatedClusters.of(2).start().powerOff(0);
-        two.cluster(1).join("n0").cancel(false);
-        CompletableFuture<Void> joined = two.cluster(1).pool().joined();
-        two.run(MINUTE);
-        assertFalse(joined.isDone());
-    }
-
-    @Test
-    void aJoinThroughItselfOrAFailureInCompanyLeavesItJoined() {
+    void aJoinThroughItselfOrAFailureInCompanyLeavesItReady() {
         SimulatedClusters three = SimulatedClusters.of(3).start().crash(2);
         for (String seed : List.of("n0", "n1", "n2")) {
             three.await(three.cluster(0).join(seed), MINUTE);
-            three.await(three.cluster(0).pool().joined(), MINUTE);
+            three.await(three.cluster(0).ready(), MINUTE);
         }
     }
 

@@ -82,11 +82,10 @@ class SeedSourcesTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // Programs still call joined().
     void aFailingSourceIsNotAnEmptyList() {
         stopped = true;
         startWithPartitions(0);
-        CompletableFuture<Void> joined = pool.cluster(0).pool().joined();
+        CompletableFuture<Void> joined = pool.cluster(0).ready();
         pool.run(OUTAGE);
         assertEquals(0, held());
         assertFalse(joined.isDone());
@@ -144,12 +143,11 @@ class SeedSourcesTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // Programs still call joined().
     void aHungSourceGetsOneCallAndDelaysNoOtherSeed() {
         pool.crash(2).delaySeedSources(0, OUTAGE);
         pool.cluster(0).pool().seeds(Seeds.of("n1"), List.of(table));
         pool.awaitAgreement(ofSeconds(1));
-        pool.await(pool.cluster(0).pool().joined(), ofSeconds(11));
+        pool.await(pool.cluster(0).ready(), ofSeconds(11));
         pool.run(ofMinutes(19));
         assertEquals(1, calls);
     }

@@ -97,7 +97,7 @@ class ClaimJobsTest {
 
     @Test
     void aJobThatWaitsForAnUnreachableMemberNamesThatMember() {
-        clusters = LinkAccess.playRelease08(SimulatedClusters.of(3), node -> node == 1)
+        clusters = LinkAccess.withoutTunnels(SimulatedClusters.of(3), node -> node == 1)
                 .together()
                 .start()
                 .cutLink(0, 2);

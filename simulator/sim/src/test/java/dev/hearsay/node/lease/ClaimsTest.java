@@ -185,7 +185,7 @@ class ClaimsTest {
 
     @Test
     void aLiveMemberThatCannotBeReachedIsNamed() {
-        pool = LinkAccess.playRelease08(SimulatedClusters.of(4), node -> node == 2)
+        pool = LinkAccess.withoutTunnels(SimulatedClusters.of(4), node -> node == 2)
                 .together()
                 .start();
         pool.run(ofSeconds(5)).cutLink(1, 2);

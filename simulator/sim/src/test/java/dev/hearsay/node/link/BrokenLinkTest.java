@@ -181,7 +181,7 @@ class BrokenLinkTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void memberThatAnnouncesNoTunnelsIsNeitherAnEndNorARelay(int member) {
-        pool = LinkAccess.playRelease08(SimulatedClusters.of(3), node -> node == member)
+        pool = LinkAccess.withoutTunnels(SimulatedClusters.of(3), node -> node == member)
                 .together()
                 .start()
                 .cutLink(0, 1);
@@ -244,7 +244,7 @@ class BrokenLinkTest {
         // The relay conceals that the acceptor's certificates bind names.
         LinkAccess.tap(pool, (from, to, chunk) -> {
             int head = chunk.limit() - Long.BYTES - 1;
-            if (chunk.get(0) == Chunks.FIRST
+            if (chunk.get(0) == ChunkTypes.FIRST
                     && chunk.get(1) == Frame.Kind.TUNNEL.ordinal()
                     && chunk.get(head) == Tunnel.Signal.REACHED.ordinal()) {
                 chunk.put(head, (byte) Tunnel.Signal.OPENED.ordinal());
@@ -265,7 +265,7 @@ class BrokenLinkTest {
     void membersWhoseTagsFillTheMetadataUseARelay() {
         start(3, 1);
         for (Cluster each : pool.clusters()) {
-            pool.await(each.tag("k", "x".repeat(500)), ofSeconds(5));
+            pool.await(each.tag("k", "x".repeat(480)), ofSeconds(5));
         }
         pool.run(ofSeconds(5)).cutLink(0, 1).await(echo(0, 1, 1), ofSeconds(3));
     }

@@ -32,7 +32,8 @@ class DeadConnectionTest {
     void workingConnectionsAreKept() {
         Simulation sim = SimulatedClusters.of(5).together().start().simulation();
         sim.tcp().enable(false);
-        long before = sim.run(Duration.ofMinutes(1)).tcp().dials();
+        // Until the members agree on their lineage, they exchange whole lists over new connections.
+        long before = sim.run(Duration.ofMinutes(5)).tcp().dials();
         long dials = sim.run(Duration.ofMinutes(1)).tcp().dials() - before;
         assertEquals(0, dials);
     }

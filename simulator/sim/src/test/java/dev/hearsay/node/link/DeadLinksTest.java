@@ -123,7 +123,7 @@ class DeadLinksTest {
         assertTrue(handled.contains((byte) 3));
     }
 
-    /** Earlier releases close a failed link gracefully, so their kernel goes on sending. */
+    /** After a graceful close, the peer's kernel goes on sending. */
     @Test
     void aReceiverDropsWhatArrivesOnALinkThatItsSenderHasReplaced() {
         List<Byte> handled = handled();

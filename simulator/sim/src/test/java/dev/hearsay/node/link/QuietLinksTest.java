@@ -31,7 +31,7 @@ class QuietLinksTest {
     private int handshakes;
 
     private void start(SimulatedClustersBuilder builder) {
-        pool = LinkAccess.playRelease08(builder, node -> node == 2).together().start();
+        pool = LinkAccess.withoutTunnels(builder, node -> node == 2).together().start();
         pool.cluster(1).onRequest("set", request -> {
             handled.add((int) request.payload()[0]);
             return null;

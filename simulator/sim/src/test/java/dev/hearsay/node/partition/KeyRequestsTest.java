@@ -83,7 +83,7 @@ class KeyRequestsTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
-    void aMemberWithoutAHandoverCanSendRequests(SimulatedClustersBuilder builder) {
+    void aMemberWithoutAHandoffCanSendRequests(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder.together().tags(node -> Map.of("role", node < 2 ? "work" : "ask")));
         for (int node = 0; node < 2; node++) {
             shards.start(
@@ -137,7 +137,7 @@ class KeyRequestsTest {
         CompletableFuture<String> admitted = partitions.request(idle, WHO, "");
         shards.clusters.run(ofSeconds(9));
         assertFalse(admitted.isDone() || waiting.get(0).isDone());
-        assertFails(shards, admitted, RequestTimeoutException.class, "'n1' runs no handover 'default'");
+        assertFails(shards, admitted, RequestTimeoutException.class, "'n1' runs no handoff 'default'");
         assertFalse(timeoutOf(shards, admitted).mayHaveTakenEffect());
 
         partitions.close();

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What the handover sends when members arrive. */
+/** What the handoff sends when members arrive. */
 class NewcomerCostTest {
     private static final int COUNT = 128;
     private static final String REQUESTS = "hearsay.requests_out";

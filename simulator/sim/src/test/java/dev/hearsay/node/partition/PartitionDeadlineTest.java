@@ -106,52 +106,53 @@ class PartitionDeadlineTest {
     }
 
     @Test
-    void plainCloseGivesTheReleasesAsMuchTimeAsAShutdown() {
+    void closeGivesTheReleasesAsMuchTimeAsAShutdown() {
         begin(settings -> settings);
         spreadReleasesOver(ofSeconds(19));
-        assertPlainCloseLosesNothing(ofSeconds(20));
+        assertCloseLosesNothing(ofSeconds(20));
     }
 
     @Test
-    void plainCloseFollowsALongerShutdownTimeout() {
+    void closeFollowsALongerShutdownTimeout() {
         begin(settings -> settings);
         spreadReleasesOver(ofSeconds(40));
         clusters.cluster(0).gracefulLeave().timeout(ofMinutes(1));
-        assertPlainCloseLosesNothing(ofSeconds(41));
+        assertCloseLosesNothing(ofSeconds(41));
     }
 
     @Test
-    void plainCloseDuringAShutdownLetsTheReleasesFinish() {
+    void closeDuringAShutdownLetsTheReleasesFinish() {
         begin(settings -> settings);
         spreadReleasesOver(ofSeconds(17));
         var unused = clusters.cluster(0).shutdown();
         clusters.run(ofSeconds(3));
-        assertPlainCloseLosesNothing(ofSeconds(18));
+        assertCloseLosesNothing(ofSeconds(18));
     }
 
     @Test
-    void plainCloseKeepsAShorterShutdownTimeout() {
+    void closeKeepsAShorterShutdownTimeout() {
         begin(settings -> settings);
         spreadReleasesOver(ofSeconds(19));
         clusters.cluster(0).gracefulLeave().timeout(ofSeconds(10));
-        assertTrue(closePlainly(ofSeconds(10)).lostData());
+        assertTrue(close(ofSeconds(10)).lostData());
     }
 
     @Test
-    void plainCloseEndsInTimeAndReportsTheSlowerReleases() {
+    void closeEndsInTimeAndReportsTheSlowerReleases() {
         begin(settings -> settings);
         spreadReleasesOver(ofSeconds(30));
-        ShutdownReport report = closePlainly(ofSeconds(25));
+        // The default timeout, and the wait for the last onRelease.
+        ShutdownReport report = close(ofSeconds(25 + 5));
         assertTrue(report.lostData());
         assertTrue(report.lostPartitionStates() >= begunEmpty, report + ", but " + begunEmpty + " began empty");
     }
 
-    private void assertPlainCloseLosesNothing(Duration within) {
-        assertFalse(closePlainly(within).lostData());
+    private void assertCloseLosesNothing(Duration within) {
+        assertFalse(close(within).lostData());
         assertEquals(0, begunEmpty, "partitions that began without their state");
     }
 
-    private ShutdownReport closePlainly(Duration within) {
+    private ShutdownReport close(Duration within) {
         clusters.cluster(0).close();
         clusters.await(clusters.cluster(0).closed(), within);
         clusters.run(ofMinutes(1));

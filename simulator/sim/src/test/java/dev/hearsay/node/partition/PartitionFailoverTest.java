@@ -16,14 +16,13 @@ import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Handovers under pauses, crashes, and slow or cut links. */
+/** Handoffs under pauses, crashes, and slow or cut links. */
 class PartitionFailoverTest {
     @SimulatedTest(nodes = 5, seeds = 5)
     void aPausedMemberKeepsItsPartitionsAlsoFromANewcomer(SimulatedClustersBuilder builder) {
@@ -155,7 +154,7 @@ class PartitionFailoverTest {
         assertTrue(shards.awaitSettled(ofSeconds(32)).compareTo(ofSeconds(29)) > 0);
     }
 
-    /** A delay of zero is what earlier releases do. They take over from the paused member, but never from one that answers. */
+    /** Members without a delay take over from the paused member, but never from one that answers. */
     @SimulatedTest(nodes = 5, seeds = 5)
     void membersWithAndWithoutADelayHaveOneMap(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder).begin(3);
@@ -176,32 +175,6 @@ class PartitionFailoverTest {
                         .toList());
         shards.clusters.resume(2);
         shards.awaitSettled(ofSeconds(10));
-    }
-
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void anEarlierReleaseIsToldToLeaveASilentMembersPartitionsAlone(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.tags(node -> Map.of("role", node < 3 ? "work" : "ask")))
-                .begin(3, settings -> settings.among("role", "work"));
-        SimulatedClusters clusters = shards.clusters;
-        clusters.await(clusters.cluster(3).join("n0"), LONG);
-        awaitVerdict(clusters.pause(2), 2);
-        clusters.run(ofSeconds(1));
-        int partition = shards.maps.get(1).mine().stream()
-                .filter(shards.held.get(2)::contains)
-                .findFirst()
-                .orElseThrow();
-        // One item without state, no peers, and nothing behind them.
-        byte[] asked = ByteBuffer.allocate(39)
-                .putInt(Shards.COUNT)
-                .putLong(0)
-                .putInt(1)
-                .putChar((char) partition)
-                .putLong(Long.MAX_VALUE)
-                .array();
-        ByteBuffer reply = ByteBuffer.wrap(
-                clusters.await(clusters.cluster(3).request("n0", "hearsay.partitions.inventory/default", asked), LONG));
-        assertEquals(1, reply.getInt(12), "items");
-        assertEquals(2, reply.get(34), "reserved");
     }
 
     @SimulatedTest(nodes = 6, seeds = 3)
@@ -262,7 +235,7 @@ class PartitionFailoverTest {
         assertFalse(arrived.contains(-1), "a partition has begun without state");
     }
 
-    /** n1 lacks its relay just while the gossip says that n0 is back. The relay runs no handover. */
+    /** n1 lacks its relay just while the gossip says that n0 is back. The relay runs no handoff. */
     @SimulatedTest(nodes = 3, seeds = 5)
     void aVerdictAcrossACutLinkEndsWhenTheRelayReturns(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(twoHoldersAndRelays(builder)).begin(2, settings -> settings.among("role", "shard"));
@@ -325,7 +298,7 @@ class PartitionFailoverTest {
     }
 
     @SimulatedTest(nodes = 2, seeds = 2)
-    void aHandoverGoesOnAfterBothExecutorsHaveRejectedTasks(SimulatedClustersBuilder builder) {
+    void aHandoffGoesOnAfterBothExecutorsHaveRejectedTasks(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder).begin(1);
         SimulatedClusters clusters = shards.clusters;
         clusters.await(clusters.cluster(1).join("n0"), LONG);

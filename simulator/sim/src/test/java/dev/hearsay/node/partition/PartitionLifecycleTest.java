@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** How a handover begins and ends, and who takes part. */
+/** How a handoff begins and ends, and who takes part. */
 class PartitionLifecycleTest {
     @SimulatedTest(nodes = 3, seeds = 5)
     void aNodeWithSeedsAcquiresNothingBeforeTheyHaveAnswered(SimulatedClustersBuilder builder) {
@@ -86,7 +86,7 @@ class PartitionLifecycleTest {
     }
 
     @SimulatedTest(nodes = 2, seeds = 2)
-    void aClosedHandoverLeavesOnlyItsOwnMapAndCanComeBack(SimulatedClustersBuilder builder) {
+    void aClosedHandoffLeavesOnlyItsOwnMapAndCanComeBack(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder).begin(2);
         Partitions other = shards.clusters.cluster(0).partitions().name("other").build();
         shards.maps.remove(1).close();
@@ -161,7 +161,7 @@ class PartitionLifecycleTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
-    void aHandoverWithItsOwnExecutorDoesNotWaitForThatOfTheNode(SimulatedClustersBuilder builder) {
+    void aHandoffWithItsOwnExecutorDoesNotWaitForThatOfTheNode(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder.together());
         SimulatedClusters clusters = shards.clusters;
         shards.start(0, settings -> settings.among("role", "shard").executor(clusters.scheduler(0)));
@@ -213,7 +213,7 @@ class PartitionLifecycleTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
-    void aWarningNamesAnOwnerThatRunsNoHandover(SimulatedClustersBuilder builder) {
+    void aWarningNamesAnOwnerThatRunsNoHandoff(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder.together());
         Partitions first = shards.start(0);
         shards.start(1);
@@ -221,7 +221,7 @@ class PartitionLifecycleTest {
         assertEquals(List.of(), first.warnings());
         shards.clusters.run(ofSeconds(25));
         assertEquals(
-                List.of(first.map().ownedBy("n2").size() + " of 24 partitions belong to members that run no handover "
+                List.of(first.map().ownedBy("n2").size() + " of 24 partitions belong to members that run no handoff "
                         + "'default': n2. Select the members that do with amongHolders(), on all members"),
                 first.warnings());
 

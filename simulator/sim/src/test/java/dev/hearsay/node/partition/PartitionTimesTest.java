@@ -102,7 +102,7 @@ class PartitionTimesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void ownerWithoutAHandoverIsNamedAfter15To25Seconds(long seed) {
+    void ownerWithoutAHandoffIsNamedAfter15To25Seconds(long seed) {
         shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(2);
         pool = shards.clusters.run(ofMillis(seed * 3700 % 15_000));
         pool.cluster(2).seeds(Seeds.of("n0"));

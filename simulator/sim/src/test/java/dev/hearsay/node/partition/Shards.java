@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/** An application with a handover, for tests. Each release returns a new token, so a lost or stale state shows. */
+/** An application with a handoff, for tests. Each release returns a new token, so a lost or stale state shows. */
 public final class Shards {
     public static final int COUNT = 24;
     public static final Duration LONG = Duration.ofMinutes(5);

@@ -61,7 +61,7 @@ class PresenceTest {
     @Test
     void refusalReachesAllSubscribersAndLastsUntilTheNameReturns() {
         List<String> heard = new ArrayList<>();
-        presence.onRefusal(heard::add);
+        presence.onEnded(heard::add);
         clusters.crash(1).run(MINUTE);
 
         assertTrue(isGone(0));

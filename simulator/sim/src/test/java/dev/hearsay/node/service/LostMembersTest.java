@@ -93,7 +93,7 @@ class LostMembersTest {
         assertEquals(lost, report.unanswered().size());
         report.unanswered()
                 .forEach(absent ->
-                        assertEquals(keeps != Keeps.NOBODY, absent.toString().contains("split")));
+                        assertEquals(keeps != Keeps.NOBODY, absent.toString().contains("half of the cluster")));
 
         if (loss == Loss.DROPPED || loss == Loss.REJECTED) {
             List<List<ServiceInstance>> heard = new ArrayList<>();

@@ -12,11 +12,11 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.State;
+import dev.hearsay.api.internal.LeaveBudget;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
-import dev.hearsay.node.NodeCluster;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -53,13 +54,18 @@ class DepartureTest {
     private final Cluster leaver = pool.cluster(1);
     private final Map<String, Integer> outcomes = new TreeMap<>();
 
+    @BeforeEach
+    void skipTheDrainPeriod() {
+        leaver.gracefulLeave().drainPeriod(Duration.ZERO);
+    }
+
     /** Returns how long it took. */
     private Duration stop(Way way) {
         Duration began = pool.now();
         switch (way) {
             case LEAVE -> pool.await(leaver.leave(), MINUTE);
             case RESTART -> pool.await(leaver.announceRestart(MINUTE), MINUTE);
-            case CLOSE -> ((NodeCluster<?>) leaver).leaveOnClose(ofSeconds(30));
+            case CLOSE -> {}
         }
         leaver.close();
         pool.await(leaver.closed(), MINUTE);
@@ -225,12 +231,11 @@ class DepartureTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // Programs still set a budget.
     void stuckHandlerLeavesTimeForStateAndGoodbye() {
         leaver.onRequestAsync(WORK, request -> new CompletableFuture<>());
         everyTenMillis(3, i -> count(pool.cluster(0).send("n1", WORK, new byte[1])));
         leaver.beforeLeave(() -> map(1).put("last", "v".repeat(5000)));
-        leaver.gracefulLeave().budget(ofSeconds(8));
+        leaver.feature(LeaveBudget.class).budget(ofSeconds(8));
         pool.run(ofMillis(100));
         assertEquals(6, stop(Way.LEAVE).toSeconds());
         assertEquals(Map.of("ok", 1, "not run", 2), outcomes);
@@ -239,7 +244,6 @@ class DepartureTest {
 
     @ParameterizedTest
     @EnumSource
-    @SuppressWarnings("deprecation") // Programs still set a budget.
     void budgetHoldsWhenEveryStepIsStuck(Way way) {
         pool.clusters()
                 .forEach(each -> each.partitions()
@@ -249,14 +253,13 @@ class DepartureTest {
         pool.run(ofSeconds(5)).isolate(1);
         map(1).put("last", "v");
         leaver.gracefulLeave().admit(new CompletableFuture<>());
-        leaver.gracefulLeave().budget(ofSeconds(2));
+        leaver.feature(LeaveBudget.class).budget(ofSeconds(2));
         assertTrue(stop(way).compareTo(ofSeconds(2)) <= 0);
     }
 
     @Test
-    @SuppressWarnings("deprecation") // Programs still set a budget.
     void timeAfterADrainDoesNotCount() {
-        leaver.gracefulLeave().budget(ofSeconds(2));
+        leaver.feature(LeaveBudget.class).budget(ofSeconds(2));
         pool.await(leaver.gracefulLeave().drain(MINUTE), MINUTE);
         pool.run(ofSeconds(10)).await(map(1).put("last", "v".repeat(5000)), MINUTE);
         stop(Way.CLOSE);
@@ -343,7 +346,7 @@ class DepartureTest {
     }
 
     @Test
-    void slowHandlerFinishesBesideTheHandover() {
+    void slowHandlerFinishesBesideTheHandoff() {
         leaver.onRequestAsync(
                 WORK,
                 request -> delay(18_000)

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
@@ -42,11 +41,11 @@ class LastMemberTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 300, 20_000})
-    void stoppingAllAfterAReplacedCrashIsNoError(int millisApart) {
+    void newMemberDoesNotReplaceASilentOne(int millisApart) {
         startThree("n0,n1").powerOff(2).run(MINUTE);
         addFourth().run(MINUTE);
 
-        assertFalse(reportsLoss(millisApart, 3, 0, 1));
+        assertTrue(reportsLoss(millisApart, 3, 0, 1));
     }
 
     @Test
@@ -79,24 +78,6 @@ class LastMemberTest {
         pool.await(restarts ? last.announceRestart(MINUTE) : last.leave(), ofSeconds(8));
 
         assertEquals(lost, last.gracefulLeave().report().orElseThrow().lostData());
-    }
-
-    @Test
-    void shortJobDoesNotReplaceAMemberThatIsCutOff() {
-        startThree("n0,n1").isolate(2).run(MINUTE);
-        addFourth().run(ofSeconds(5));
-        assertFalse(reportsLoss(0, 3));
-        pool.run(MINUTE);
-
-        assertTrue(reportsLoss(5000, 0, 1));
-    }
-
-    @Test
-    void newMemberDoesNotReplaceASeedThatIsCutOff() {
-        startThree("n0,n1,n2").isolate(2).run(MINUTE);
-        addFourth().run(MINUTE);
-
-        assertTrue(reportsLoss(5000, 3, 0, 1));
     }
 
     @ParameterizedTest
@@ -135,32 +116,6 @@ class LastMemberTest {
 
             assertTrue(reportsLossAfter(MINUTE, 3), "after " + micros + " microseconds");
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"'n0,n2', true", "n0, false"})
-    void newMemberJudgesAReplacementByItsOwnSeeds(String seeds, boolean lost) {
-        pool = SimulatedClusters.of(5).seed(1).start();
-        pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of("n0")));
-        pool.run(ofSeconds(10)).isolate(2).run(MINUTE);
-        addFourth().run(MINUTE).cluster(4).seeds(Seeds.of(seeds));
-
-        assertEquals(lost, reportsLossAfter(ofSeconds(5), 0, 1, 3, 4));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 3})
-    void replacementThatJoinsBeforeTheVerdictCounts(int last) {
-        startThree("n0,n1").powerOff(2);
-        pool.await(() -> List.of(0, 1).stream().allMatch(node -> status(node, "n2") == Status.SUSPECT), MINUTE);
-        addFourth().await(() -> pool.cluster(1).member("n3").isPresent(), MINUTE);
-        assertEquals(Status.SUSPECT, status(0, "n2"));
-
-        assertFalse(reportsLossAfter(MINUTE, last == 0 ? 3 : 0, last == 1 ? 3 : 1, last));
-    }
-
-    private Status status(int node, String name) {
-        return pool.cluster(node).member(name).orElseThrow().status();
     }
 
     @Test
@@ -210,25 +165,6 @@ class LastMemberTest {
     }
 
     @Test
-    void nobodyIsReplacedWhileTheSeedsCannotBeLookedUp() {
-        startThree("n0").dns(name -> List.of(0, 1, 2)).cluster(1).seeds(Seeds.of("shop"));
-        pool.isolate(2).failLookups(1, true).run(MINUTE);
-        addFourth().run(MINUTE);
-
-        assertTrue(reportsLossAfter(MINUTE, 3, 0, 1));
-    }
-
-    @Test
-    void nobodyIsReplacedWhileAnUnknownSeedIsSilent() {
-        pool = SimulatedClusters.of(5).seed(1).start().isolate(4);
-        pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of("n0,n4")));
-        pool.run(MINUTE).partition(List.of(0, 1, 3), List.of(2, 4)).run(MINUTE);
-        addFourth();
-
-        assertTrue(reportsLossAfter(MINUTE, 3, 0, 1));
-    }
-
-    @Test
     void newMembersPassOnThatTheirSideIsTooSmall() {
         leaveFourthAlone();
         pool.restart(0).seeds(Seeds.of("n3"));
@@ -254,35 +190,6 @@ class LastMemberTest {
         }
 
         assertFalse(reportsLoss(0, 3));
-    }
-
-    @Test
-    void stoppingAllAfterARolloutHasReplacedACrashIsNoError() {
-        startThree("n0,n1").powerOff(2).run(MINUTE);
-        addFourth();
-        for (int node = 0; node < 2; node++) {
-            assertFalse(reportsLossAfter(ofSeconds(5), node));
-            pool.exit(node).restart(node).seeds(Seeds.of("n3"));
-        }
-
-        assertFalse(reportsLossAfter(MINUTE, 0, 1, 3));
-    }
-
-    @Test
-    void earlierJoinReplacesAMemberThatIsKilledDuringItsShutdown() {
-        startThree("n0,n1").cluster(2).gracefulLeave().drainPeriod(MINUTE);
-        var unused = addFourth().run(ofSeconds(5)).cluster(2).shutdown();
-        pool.run(ofSeconds(5)).powerOff(2);
-
-        assertFalse(reportsLossAfter(MINUTE, 3, 0, 1));
-    }
-
-    @Test
-    void replacedMemberCountsAgainAfterItsReturn() {
-        startThree("n0,n1").isolate(2).run(MINUTE);
-        addFourth().run(MINUTE).heal().run(MINUTE).isolate(2).run(MINUTE);
-
-        assertTrue(reportsLoss(5000, 3, 0, 1));
     }
 
     @ParameterizedTest

@@ -63,6 +63,11 @@ class ShutdownTest {
         return pool.now().minus(began);
     }
 
+    private Duration closeWithoutGoodbye(int node) {
+        ((NodeCluster<?>) pool.cluster(node)).closeWithoutGoodbye();
+        return close(node);
+    }
+
     private ShutdownReport report(int node) {
         return pool.cluster(node).gracefulLeave().report().orElseThrow();
     }
@@ -80,31 +85,52 @@ class ShutdownTest {
     }
 
     @Test
-    void plainCloseHandsWritesOverAndLooksLikeAFailure() {
+    void closeHandsWritesOverAndLeaves() {
         start(3, 1);
         write(1, 2000);
 
         assertEquals(0, close(1).toSeconds());
+
+        pool.await(() -> map(0).size() == 2000 && statusOfN1() == Status.LEFT, MINUTE);
+        assertFalse(report(1).lostData());
+    }
+
+    @Test
+    void closeWithoutGoodbyeHandsWritesOverAndLooksLikeAFailure() {
+        start(3, 1);
+        write(1, 2000);
+
+        assertEquals(0, closeWithoutGoodbye(1).toSeconds());
 
         pool.await(() -> map(0).size() == 2000 && statusOfN1() == Status.FAILED, MINUTE);
         assertFalse(report(1).lostData());
     }
 
     @Test
-    void plainCloseWithNothingToHandOverTakesNoTime() {
+    void closeKeepsARestartThatIsBeingAnnounced() {
         start(3, 1);
-        pool.run(ofSeconds(5));
+        pool.cluster(1).announceRestart(MINUTE);
 
-        assertEquals(0, close(1).toMillis());
+        close(1);
+
+        assertTrue(pool.run(ofSeconds(5)).cluster(0).member("n1").orElseThrow().restarting());
     }
 
     @Test
-    void plainCloseWithConfirmedWritesTakesAFewRoundTrips() {
+    void closeWithNothingToHandOverTakesOnlyItsGoodbye() {
+        start(3, 1);
+        pool.run(ofSeconds(5));
+
+        assertEquals(0, closeWithoutGoodbye(1).toMillis());
+    }
+
+    @Test
+    void handoffOfConfirmedWritesTakesAFewRoundTrips() {
         start(3, 1);
         write(1, 10);
         pool.run(ofSeconds(5));
 
-        assertTrue(close(1).toMillis() < 20);
+        assertTrue(closeWithoutGoodbye(1).toMillis() < 20);
     }
 
     @ParameterizedTest
@@ -113,7 +139,7 @@ class ShutdownTest {
         start(members, 1);
         for (int node = 0; node < members; node++) {
             write(node, 1);
-            assertTrue(close(node).toMillis() < 200, "n" + node);
+            assertTrue(close(node).toMillis() < 1000, "n" + node);
             assertFalse(report(node).lostData());
         }
         assertTrue(report(members - 1).lastMember());
@@ -241,7 +267,6 @@ class ShutdownTest {
         start(3, 1);
         Cluster leaver = pool.cluster(1);
         List<String> stopped = new ArrayList<>();
-        ((NodeCluster<?>) leaver).closeGracefully();
         serve(1, 10);
         leaver.services().register(Service.of("web", 80));
         leaver.onShutdown(() -> map(1).put("last", "v"));
@@ -262,7 +287,6 @@ class ShutdownTest {
     @Test
     void jobWithoutCallersSkipsTheDefaultDrain() {
         start(2, 1);
-        ((NodeCluster<?>) pool.cluster(1)).closeGracefully();
 
         assertEquals(0, close(1).toSeconds());
         assertEquals(Status.LEFT, statusOfN1());
@@ -303,12 +327,11 @@ class ShutdownTest {
             # when late | next call   | seconds of the request | of that call
             WAIT        | drain       | 5                      | 5
             WAIT        | leave       | 5                      | 5
-            WAIT        | plain close | 2                      | 2
-            WAIT        | plain close | 5                      | 3
+            WAIT        | close       | 5                      | 5
             WAIT        | drain       | 25                     | 21
             LEAVE       | drain       | 5                      | 5
             LEAVE       | leave       | 5                      | 5
-            LEAVE       | plain close | 5                      | 3
+            LEAVE       | close       | 5                      | 5
             LEAVE       | drain       | 25                     | 21
             """)
     void callAfterADrainWaitsForWorkThatHasBegunSince(WhenLate whenLate, String call, int reply, int seconds) {
@@ -331,17 +354,16 @@ class ShutdownTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 15})
-    void plainCloseEndsTheWaitOfALeaveForAJob(int secondsIntoTheLeave) {
+    void secondSignalOfAnAgentEndsALeaveWithoutItsGoodbye(int secondsIntoTheLeave) {
         start(2, 1);
         pool.cluster(1).gracefulLeave().admit(new CompletableFuture<>());
-        pool.cluster(1).beforeLeave(() -> map(1).put("last", "v"));
         pool.cluster(1).leave();
         pool.run(ofSeconds(secondsIntoTheLeave));
 
-        assertEquals(0, close(1).toSeconds());
+        pool.cluster(1).gracefulLeave().timeout(Duration.ofNanos(1));
+        assertEquals(0, closeWithoutGoodbye(1).toSeconds());
 
         pool.await(() -> statusOfN1() == Status.FAILED, MINUTE);
-        assertEquals(0, map(0).size());
     }
 
     @Test
@@ -368,7 +390,7 @@ class ShutdownTest {
     }
 
     @Test
-    void plainClosePassesInheritedWritesOn() {
+    void closePassesInheritedWritesOn() {
         for (int seed = 1; seed <= 6; seed++) {
             start(3, seed);
             write(1, 2000);

@@ -78,23 +78,23 @@ class SilentSuccessorTest {
     }
 
     @Test
-    void stopDoesNotWaitForHostsThatDiedLongAgo() {
+    void stopEndsByItsDeadlineBesideHostsThatDiedLongAgo() {
         pool.powerOff(0).run(MINUTE).powerOff(1).run(ofMinutes(6));
         write(2);
 
-        ShutdownReport report = stop(2, ofSeconds(3));
+        ShutdownReport report = stop(2, ofSeconds(25));
         assertEquals(1, report.unconfirmedWrites());
         assertEquals(!files, report.lostData());
     }
 
     @Test
-    void partitionsDoNotWaitForHostsThatDiedLongAgo() {
+    void partitionsAreLostAtTheDeadlineBesideHostsThatDiedLongAgo() {
         for (Cluster each : pool.clusters()) {
             each.partitions().count(8).onRelease(partition -> new byte[1]).build();
         }
         pool.run(ofSeconds(5)).powerOff(0).run(MINUTE).powerOff(1).run(ofMinutes(6));
 
-        assertEquals(8, stop(2, ofSeconds(3)).lostPartitionStates());
+        assertEquals(8, stop(2, ofSeconds(25)).lostPartitionStates());
     }
 
     @Test
@@ -118,15 +118,15 @@ class SilentSuccessorTest {
     }
 
     @Test
-    void stopDoesNotWaitForTheOnlyOtherHostAnHourAfterItsDeath() {
+    void stopEndsByItsDeadlineAnHourAfterTheOnlyOtherHostHasDied() {
         shrinkToTwo();
         pool.powerOff(0).run(ofMinutes(60));
         write(2);
 
-        assertEquals(1, stop(2, ofSeconds(3)).unconfirmedWrites());
+        assertEquals(1, stop(2, ofSeconds(25)).unconfirmedWrites());
     }
 
-    /** The cut ends after the move has given up: without a wait, or at its deadline. */
+    /** The cut ends early in the shutdown, or after the move has given up at its deadline. */
     @ParameterizedTest
     @CsvSource({"360, 3", "0, 21"})
     void partitionsFollowTheStateToASuccessorThatReturnsLate(int silentSeconds, int healSeconds) {

@@ -13,7 +13,6 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.Network;
-import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,7 +88,7 @@ class BulkPaceTest {
     }
 
     @Test
-    void rateOfEarlierReleasesStillCapsIfItIsSet() {
+    void rateCapsIfItIsSet() {
         SimulatedClusters pool = SimulatedClusters.of(3)
                 .state(StateConfig.DEFAULTS.withRate(8 << 20))
                 .together()
@@ -97,18 +96,6 @@ class BulkPaceTest {
         // 24 MB, of which the budget has saved a second's worth.
         long millis = load(pool, 375).toMillis();
         assertTrue(millis > 1_800, millis + " ms");
-    }
-
-    @Test
-    void largeClusterSendsNoLongRouteBesideAnEarlierRelease() {
-        SimulatedClusters pool = LinkAccess.playRelease08(SimulatedClusters.of(36), node -> node == 7)
-                .together()
-                .start();
-        load(pool, 20);
-        long fetched = pool.clusters().stream()
-                .mapToLong(each -> Long.parseLong(each.state().stats().get("wanted")))
-                .sum();
-        assertTrue(fetched > 20 * 30, fetched + " values were fetched");
     }
 
     private static Duration load(SimulatedClusters pool, int values) {

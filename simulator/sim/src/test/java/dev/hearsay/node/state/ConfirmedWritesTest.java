@@ -173,10 +173,10 @@ class ConfirmedWritesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"this release", "release 0.8", "bound names"})
+    @ValueSource(strings = {"this release", "no tunnels", "bound names"})
     void cutOfAnOpenLinkDelaysNoWriteUntilTheLinkIsFoundDead(String kind) {
         start(LinkAccess.bindNames(
-                LinkAccess.playRelease08(members(3), node -> kind.equals("release 0.8")),
+                LinkAccess.withoutTunnels(members(3), node -> kind.equals("no tunnels")),
                 node -> kind.equals("bound names")));
         await(map(at(0).confirmedByAll()).put("k", "old"));
         pool.cutLink(0, 1);

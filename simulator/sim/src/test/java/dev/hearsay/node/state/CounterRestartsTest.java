@@ -10,18 +10,13 @@ import dev.hearsay.api.StateBackup;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.StoreCopy;
-import dev.hearsay.wire.Capability;
-import dev.hearsay.wire.Tags;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -200,23 +195,6 @@ class CounterRestartsTest {
         restore(2, backup);
         await(sim.heal().cluster(2).join("n0"));
         assertCount(addedSinceClear ? 54 : 51);
-    }
-
-    @Test
-    void nothing_is_inherited_while_a_member_of_an_earlier_release_is_listed() {
-        inherit(100);
-        add(1, 1);
-        assertEquals(1, entries(StateKind.COUNTER, "c"));
-        Set<Capability> earlier = EnumSet.copyOf(Capability.ours());
-        earlier.remove(Capability.TICKETS);
-        sim.simulation().updateMeta(2, Tags.encode(Map.of(), earlier));
-        sim.run(SECOND.multipliedBy(5)).crash(2).run(Duration.ofMinutes(1));
-
-        add(1, 1);
-        restart(1);
-        add(1, 1);
-        assertCount(103);
-        assertEquals(3, entries(StateKind.COUNTER, "c"));
     }
 
     /** One member clears, so that no two clears can see the same count. The old state file is from before all clears. */

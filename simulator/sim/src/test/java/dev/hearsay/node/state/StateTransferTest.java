@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
+import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -99,7 +100,7 @@ class StateTransferTest {
     void a_broken_fetch_goes_on_where_it_was() {
         fill(0, 20_000, 900);
         CompletableFuture<Void> caughtUp = join();
-        clusters.await(() -> map(1).size() > 10_000, MINUTE);
+        clusters.await(() -> LocalState.of(clusters.cluster(1)).snapshot().size() > 10_000, MINUTE);
 
         clusters.isolate(1).run(Duration.ofSeconds(30));
         assertFalse(caughtUp.isDone());

@@ -22,10 +22,9 @@ public final class LinkAccess {
         clusters.tap = tap::written;
     }
 
-    /** Makes some members announce only what release 0.8 does. The predicate is asked at each start. */
-    public static SimulatedClustersBuilder playRelease08(SimulatedClustersBuilder builder, IntPredicate members) {
-        builder.withheld = node ->
-                members.test(node) ? Set.of(Capability.TUNNELS, Capability.LONG_ROUTES, Capability.WAVES) : Set.of();
+    /** Makes some members announce no tunnels. The predicate is asked at each start. */
+    public static SimulatedClustersBuilder withoutTunnels(SimulatedClustersBuilder builder, IntPredicate members) {
+        builder.withheld = node -> members.test(node) ? Set.of(Capability.TUNNELS) : Set.of();
         return builder;
     }
 

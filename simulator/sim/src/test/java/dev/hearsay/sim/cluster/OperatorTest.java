@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.State;
+import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.cluster.Operator.Stop;
 import java.time.Duration;
@@ -27,6 +28,7 @@ class OperatorTest {
                 .durable()
                 .seeds(0, 1, 2, 3, 4)
                 .start();
+        clusters.await(clusters.cluster(0).ready(), MINUTE);
         clusters.await(counter(clusters, 0).add(7), MINUTE);
         return clusters.run(MINUTE);
     }
@@ -71,7 +73,7 @@ class OperatorTest {
         operator.scaleTo(2, Stop.LEAVE).replace(1);
         assertEquals(List.of(0, 1, 1), started);
         assertFalse(clusters.simulation().node(2).isUp());
-        assertEquals(0, counter(clusters, 1).value());
+        assertEquals(0, LocalState.of(clusters.cluster(1)).snapshot().counter("c"));
         clusters.await(() -> counter(clusters, 1).value() == 7, MINUTE);
     }
 }

@@ -84,7 +84,7 @@ class SimulatedClustersTest {
         clusters.scheduler(1).execute(() -> ticks[0]++);
         clusters.run(Duration.ZERO);
         assertEquals(1, ticks[0]);
-        clusters.await(() -> seen(clusters.cluster(0), "n1") == Status.FAILED, MINUTE);
+        clusters.await(() -> seen(clusters.cluster(0), "n1") == Status.LEFT, MINUTE);
     }
 
     @Test

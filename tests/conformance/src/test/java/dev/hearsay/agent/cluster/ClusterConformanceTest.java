@@ -22,6 +22,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Suspected;
+import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -128,7 +129,9 @@ class ClusterConformanceTest {
             told.add(event);
         });
         JoinResult result = ground.await(nodes.get(1).join(seed(nodes.get(0))));
-        assertEquals(List.of(new JoinResult.Seed(seed(nodes.get(0)), seed(nodes.get(0)), true, 2, "")), result.seeds());
+        assertEquals(
+                List.of(new JoinResult.Seed(seed(nodes.get(0)), seed(nodes.get(0)), true, 2, "", false)),
+                result.seeds());
         ground.await("n0 hears of n1", () -> !told.isEmpty());
         assertEquals(MemberEvent.Kind.JOINED, told.get(0).kind());
         assertEquals("n1", told.get(0).member().name());
@@ -147,7 +150,12 @@ class ClusterConformanceTest {
         JoinResult result = ground.await(node.join("no-such-host.invalid"));
         assertEquals(
                 List.of(new JoinResult.Seed(
-                        "no-such-host.invalid", "", false, 0, "cannot resolve 'no-such-host.invalid': unknown host")),
+                        "no-such-host.invalid",
+                        "",
+                        false,
+                        0,
+                        "cannot resolve 'no-such-host.invalid': unknown host",
+                        false)),
                 result.seeds());
         assertEquals(0, ground.await(node.join(List.of())).seeds().size());
         Map<String, String> refused = Map.of(
@@ -180,8 +188,11 @@ class ClusterConformanceTest {
                 nodes.get(2).member("n1").orElseThrow().capabilities());
         Exception e =
                 assertThrows(IllegalArgumentException.class, () -> nodes.get(0).tags(Map.of("k", "v".repeat(600))));
+        // The announcement of the TCP transport takes four bytes.
+        int limit = Trailer.acceptsTcp(nodes.get(0).self().meta()) ? 483 : 487;
         assertEquals(
-                "the tags take 607 bytes encoded, and the capabilities after them 5: must be at most 512 (memberlist's limit for metadata)",
+                "the tags take 607 bytes encoded: must be at most " + limit + ", so shorten them by " + (607 - limit)
+                        + ". Hearsay needs the rest of a member's 512 bytes of metadata",
                 e.getMessage());
     }
 
@@ -252,17 +263,16 @@ class ClusterConformanceTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoever_leaves_has_left_and_whoever_closes_has_failed(Kind kind) throws Exception {
+    void whoever_leaves_has_left_and_whoever_crashes_has_failed(Kind kind) throws Exception {
         List<Cluster> nodes = together(kind, 4);
         ground.await(nodes.get(1).leave());
         ground.await("n1 has left", () -> status(nodes.get(0), "n1") == Status.LEFT);
         assertFalse(nodes.get(1).closed().isDone(), "it is there until it is closed");
         assertEquals(Status.LEFT, nodes.get(1).self().status());
         nodes.get(1).close();
+        nodes.get(1).close();
         ground.await(nodes.get(1).closed());
-        nodes.get(2).close();
-        nodes.get(2).close();
-        ground.await(nodes.get(2).closed());
+        ground.crash(2);
         ground.await(
                 "n2 has failed",
                 () -> status(nodes.get(0), "n2") == Status.FAILED && status(nodes.get(3), "n2") == Status.FAILED);
@@ -337,7 +347,7 @@ class ClusterConformanceTest {
                             .filter(each -> each.member().equals("n3"))
                             .forEach(seen::set)));
         }
-        nodes.get(3).close();
+        ground.crash(3);
         ground.await("n3 is suspected", () -> seen.get() != null);
         assertTrue(Set.of("n0", "n1", "n2").containsAll(seen.get().accusers()), seen.toString());
         assertFalse(seen.get().accusers().isEmpty());
@@ -377,8 +387,8 @@ class ClusterConformanceTest {
                 "the same, in the same order");
         var keys = ground.await(nodes.get(0).keys().list());
         assertEquals(
-                "Keyring is empty (encryption not enabled)", keys.messages().get("n1"));
-        assertEquals(2, keys.errors());
+                "Keyring is empty (encryption not enabled)", keys.messages().get("n0"));
+        assertEquals(1, keys.errors(), "a member without a key asks nobody");
         WireConfig before = nodes.get(0).wire();
         assertThrows(
                 IllegalArgumentException.class,

@@ -16,6 +16,9 @@ interface Ground extends AutoCloseable {
     /** Lets time pass until it holds. */
     void await(String what, BooleanSupplier condition);
 
+    /** Ends a node without a word to the others. */
+    void crash(int node);
+
     @Override
     void close();
 }

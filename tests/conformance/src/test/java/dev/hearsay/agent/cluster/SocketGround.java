@@ -5,6 +5,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Config;
 import dev.hearsay.net.Await;
+import dev.hearsay.net.Crash;
 import dev.hearsay.net.TestCa;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,8 @@ final class SocketGround implements Ground {
 
     SocketGround(int count, UnaryOperator<Hearsay.Builder> settings) {
         for (int i = 0; i < count; i++) {
-            Hearsay.Builder builder = Hearsay.builder().name("n" + i).bind("127.0.0.1", 0);
+            Hearsay.Builder builder =
+                    Hearsay.builder().name("n" + i).encrypt("none").bind("127.0.0.1", 0);
             if (WithoutUdpTest.CERTIFICATES != null) {
                 builder.tls(TestCa.config(Path.of(WithoutUdpTest.CERTIFICATES)));
             }
@@ -55,8 +57,13 @@ final class SocketGround implements Ground {
     }
 
     @Override
+    public void crash(int node) {
+        Crash.now(nodes.get(node));
+    }
+
+    @Override
     public void close() {
-        nodes.forEach(Cluster::close);
+        Crash.now(nodes);
         nodes.forEach(node -> node.closed().exceptionally(failure -> null).join());
     }
 }

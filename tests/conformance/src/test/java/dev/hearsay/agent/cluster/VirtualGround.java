@@ -48,5 +48,10 @@ final class VirtualGround implements Ground {
     }
 
     @Override
+    public void crash(int node) {
+        clusters.crash(node);
+    }
+
+    @Override
     public void close() {}
 }

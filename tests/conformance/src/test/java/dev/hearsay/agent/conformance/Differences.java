@@ -49,7 +49,7 @@ final class Differences {
             commands("bad-expressions", "Error retrieving members: the agent closed the connection", "bad expression"),
             agent("bad-expressions", "missing closing ): `(`", "bad expression", "query with a bad expression"),
             agent("info-figures", "\theap_used_mb\n", "info: names of figures"),
-            agent("tags-limit", "must be at most 512", "tags too long"),
+            agent("tags-limit", "must be at most 487", "tags too long"),
             agent("key-size", "Error installing key: key size must be 16, 24 or 32 bytes", "install a key of 3 bytes"),
             agent("join-errors", "Error joining the cluster: no seed answered: ", "join nobody"),
             agent("join-errors", "cannot resolve 'nosuch.invalid'", "join a name that does not exist"),
@@ -68,6 +68,11 @@ final class Differences {
                     "use a key",
                     "remove a key",
                     "remove a key that nobody has"),
+            agent(
+                    "keys-in-plain-text",
+                    "1/1 nodes reported failure",
+                    "list keys without encryption",
+                    "install a key without encryption"),
             commands("monitor-events", "\tPayload: \"here\"\n", "monitor"));
 
     private Differences() {}

@@ -254,6 +254,9 @@ final class Site implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(flags));
         all.add("-event-handler=query:h=" + dir.resolve("answer.sh"));
         all.add("-event-handler=user:note=" + dir.resolve("note.sh"));
+        if (ours && all.stream().noneMatch(flag -> flag.startsWith("-encrypt"))) {
+            all.add("-encrypt=none");
+        }
         String[] array = all.toArray(new String[0]);
         agents.put(
                 name,

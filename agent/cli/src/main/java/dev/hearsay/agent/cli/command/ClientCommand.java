@@ -6,12 +6,14 @@ import dev.hearsay.agent.cli.args.FlagValues;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.agent.state.TokenFile;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /**
@@ -33,7 +35,8 @@ public abstract class ClientCommand extends PlainCommand {
             names = "-rpc-auth",
             order = 101,
             paramLabel = "TOKEN",
-            description = "The agent's RPC token, if it has one. Default: $SERF_RPC_AUTH.")
+            description =
+                    "An admin token, if the agent has tokens. Default: $SERF_RPC_AUTH, else the content of the file $HEARSAY_TOKEN_FILE.")
     private String rpcAuthFlag = "";
 
     protected ClientCommand(PrintStream out, PrintStream err) {
@@ -57,8 +60,17 @@ public abstract class ClientCommand extends PlainCommand {
     }
 
     protected final RpcClient connect(InetSocketAddress at) throws IOException, RpcException {
-        return RpcClient.connect(
-                at, rpcAuthFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_AUTH", "") : rpcAuthFlag);
+        return RpcClient.connect(at, token());
+    }
+
+    private String token() throws RpcException {
+        String given = rpcAuthFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_AUTH", "") : rpcAuthFlag;
+        String file = System.getenv().getOrDefault("HEARSAY_TOKEN_FILE", "");
+        try {
+            return given.isEmpty() && !file.isEmpty() ? TokenFile.read(Path.of(file)) : given;
+        } catch (IOException e) {
+            throw new RpcException("cannot use HEARSAY_TOKEN_FILE, " + file + ": " + e.getMessage());
+        }
     }
 
     @Override

@@ -265,9 +265,7 @@ public final class LockCommand extends ClientCommand {
             long sentNanos = System.nanoTime();
             long sentMillis = System.currentTimeMillis();
             Poll poll = leases.poll();
-            if (poll.term().isZero() && (atLeastNanos > 0 || !termFlag.isEmpty())) {
-                problem = "-at-least and -term need an agent of release 0.4 or later";
-            } else if (poll.state() == State.HELD) {
+            if (poll.state() == State.HELD) {
                 Duration left = poll.remaining();
                 promise = new Promise(poll.token(), sentNanos + left.toNanos(), sentMillis + left.toMillis());
                 decided.complete(null);

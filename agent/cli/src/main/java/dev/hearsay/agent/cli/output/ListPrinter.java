@@ -15,7 +15,7 @@ public final class ListPrinter {
 
     private final PrintStream out;
     private final boolean json;
-    private final String empty;
+    private final Map<String, Object> frame;
     private final List<List<String>> rows = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
     private int rowChars;
@@ -25,18 +25,23 @@ public final class ListPrinter {
     public ListPrinter(PrintStream out, boolean json, Map<String, Object> frame) {
         this.out = out;
         this.json = json;
-        this.empty = GoJson.show(frame);
+        this.frame = frame;
     }
 
     /** Adds an element to the JSON. */
     public void element(Object element) {
-        text.append(begun ? "," : empty.substring(0, empty.lastIndexOf(']')));
+        text.append(begun ? "," : opening());
         text.append(("\n" + GoJson.show(element)).replace("\n", "\n    "));
         begun = true;
         if (text.length() >= BLOCK_CHARS) {
             out.print(text);
             text.setLength(0);
         }
+    }
+
+    private String opening() {
+        String empty = GoJson.show(frame);
+        return empty.substring(0, empty.lastIndexOf(']'));
     }
 
     /** Adds a row to the table. */
@@ -59,7 +64,7 @@ public final class ListPrinter {
     /** Prints the rest. */
     public void finish() {
         if (json) {
-            out.println(begun ? text + "\n  ]\n}" : empty);
+            out.println(begun ? text + "\n  ]\n}" : GoJson.show(frame));
         } else if (!rows.isEmpty()) {
             printRows();
         }

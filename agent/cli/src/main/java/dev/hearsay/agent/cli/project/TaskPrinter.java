@@ -2,9 +2,9 @@ package dev.hearsay.agent.cli.project;
 
 import dev.hearsay.agent.CommandName;
 import dev.hearsay.agent.PlainText;
+import dev.hearsay.agent.assistants.TasksBody;
 import dev.hearsay.agent.cli.output.Columns;
 import dev.hearsay.agent.http.json.Json;
-import dev.hearsay.agent.http.routes.TasksBody;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.tasks.Board;

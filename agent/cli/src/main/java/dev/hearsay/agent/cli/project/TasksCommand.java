@@ -22,6 +22,7 @@ import dev.hearsay.agent.tasks.Overview;
 import dev.hearsay.agent.tasks.Refusal;
 import dev.hearsay.agent.tasks.Task;
 import dev.hearsay.node.text.UnicodeText;
+import java.io.CharConversionException;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -29,14 +30,12 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
@@ -163,12 +162,9 @@ public final class TasksCommand extends ProjectCommand {
             out.println(ProjectMember.folder(dataDir(), project));
             return 0;
         }
-        // Only a member learns the claims of an earlier release, or of a machine that the flags name.
+        // Only a member learns the claims of a machine that the flags name.
         if (verb == TaskVerb.CHECK && !flags().containsKey(Setting.JOIN)) {
-            Optional<List<Claims>> listed = ListedClaims.read(dataDir(), project, this::warn);
-            if (listed.isPresent()) {
-                return check(listed.get(), project, printer);
-            }
+            return check(ListedClaims.read(dataDir(), project, this::warn), project, printer);
         }
         if (verb == TaskVerb.ADOPT) {
             MovedBoards.adopt(dataDir(), Path.of(word(1)), project);
@@ -313,8 +309,8 @@ public final class TasksCommand extends ProjectCommand {
                         file + " has more than " + MAX_IMPORT_MEGABYTES + " MiB, which is the limit. Split it");
             }
             return UnicodeText.decode(bytes);
-        } catch (CharacterCodingException e) {
-            throw new IOException(file + " is neither UTF-8 nor UTF-16. Save it as UTF-8", e);
+        } catch (CharConversionException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
         }
     }
 

@@ -55,7 +55,10 @@ public final class KeysCommand extends ClientCommand {
             description = "Removes this key from all members. It must not be in use.")
     private String removeFlag = "";
 
-    @Option(names = "-list", description = "Shows the keys, and how many members have each.")
+    @Option(
+            names = "-list",
+            description =
+                    "Shows the keys, and how many members have each. An agent without tokens shows only fingerprints.")
     private boolean listFlag;
 
     public KeysCommand(PrintStream out, PrintStream err) {
@@ -88,7 +91,7 @@ public final class KeysCommand extends ClientCommand {
             }
             return key;
         } catch (IOException e) {
-            throw new UsageException("standard input cannot be read as text: it must have a key, as keygen prints it");
+            throw new UsageException("standard input must have a key, as keygen prints it, but " + e.getMessage());
         }
     }
 

@@ -269,7 +269,7 @@ class SimCommandsTest {
         Path bad = folder.resolve("bad.yaml");
         Files.write(bad, new byte[] {(byte) 0xff, 0});
         assertEquals(1, run("run", bad.toString()));
-        assertTrue(said().startsWith("Error: " + bad + " is neither UTF-8"), said());
+        assertTrue(said().startsWith("Error: " + bad + ": it is neither UTF-8"), said());
         Path json = folder.resolve("bad.json");
         Files.writeString(json, "{}");
         err.reset();

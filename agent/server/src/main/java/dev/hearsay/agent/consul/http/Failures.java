@@ -7,7 +7,7 @@ import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateOverrun;
-import dev.hearsay.node.service.CatalogUnknown;
+import dev.hearsay.node.feature.NoDataYet;
 import java.io.IOException;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -36,7 +36,7 @@ final class Failures {
             return Reply.text(403, "Permission denied: " + message);
         }
         if (failure instanceof ServicesUnavailable
-                || failure instanceof CatalogUnknown
+                || failure instanceof NoDataYet
                 || failure instanceof NodeLeavingException) {
             return Reply.text(503, message);
         }

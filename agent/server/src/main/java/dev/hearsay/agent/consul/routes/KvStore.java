@@ -13,7 +13,7 @@ import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView.Item;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Bytes;
-import dev.hearsay.node.state.KeyText;
+import dev.hearsay.node.state.view.KeyText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -6,8 +6,8 @@ import dev.hearsay.agent.consul.http.Request;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.ServiceInstance;
-import dev.hearsay.node.presence.Doubt;
 import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.presence.PossibleSplit;
 import dev.hearsay.node.service.NodeServices;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +32,10 @@ final class Selection {
                 .requireKnown(cluster.services().allInstances(name), wanted);
     }
 
-    /** Returns all members, or refuses while the agent cannot tell who they are. */
+    /** Returns all members. */
     static List<ClusterMember> allMembers(Cluster cluster) {
-        cluster.feature(NodeServices.class).requireCatalog();
         // Routers pick from these, so a newcomer adds the members whose last known instances it has.
-        Doubt doubt = cluster.feature(NodePresence.class).doubt();
+        PossibleSplit doubt = cluster.feature(NodePresence.class).possibleSplit();
         return Stream.concat(cluster.members().stream(), doubt.unlisted().values().stream())
                 .toList();
     }

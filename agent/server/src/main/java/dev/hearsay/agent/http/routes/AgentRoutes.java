@@ -119,6 +119,7 @@ final class AgentRoutes {
                 ConditionKind.STATE_FULL.text(),
                 ConditionKind.STATE_NEARLY_FULL.text(),
                 ConditionKind.ENTRIES_RETURNED.text(),
+                ConditionKind.ENTRIES_SET_ASIDE.text(),
                 ConditionKind.VALUES_UNREADABLE.text());
 
         static ConditionBody of(Condition condition, Token token) {

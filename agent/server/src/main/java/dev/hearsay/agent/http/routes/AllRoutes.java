@@ -31,7 +31,7 @@ public final class AllRoutes {
         routes.addAll(new LeaseRoutes(context.cluster()).routes());
         routes.addAll(new ServiceRoutes(context.cluster(), context.agent()).routes());
         routes.addAll(new RegistrationRoutes(context.cluster()).routes());
-        routes.addAll(new AssistantRoutes(context).routes());
+        routes.addAll(context.agent().extraRoutes().of(context));
         routes.addAll(new ModelRoutes(context.cluster(), context.agent().settings()).routes());
         routes.addAll(new StreamRoutes(context).routes());
         routes.add(OpenApi.route(routes));

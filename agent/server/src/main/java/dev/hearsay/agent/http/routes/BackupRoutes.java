@@ -13,7 +13,7 @@ import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
-import dev.hearsay.node.state.BackupNotNow;
+import dev.hearsay.node.state.backup.BackupNotNow;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

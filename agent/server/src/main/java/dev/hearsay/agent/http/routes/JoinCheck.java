@@ -40,7 +40,8 @@ public final class JoinCheck {
         }
     }
 
-    static void require(RunningAgent agent) throws Problem {
+    /** Refuses with 503 unless the agent has joined, which it may wait some seconds for. */
+    public static void require(RunningAgent agent) throws Problem {
         if (!agent.hasCatalog()) {
             throw new Problem(503, "unavailable", "the agent is still joining: try again").retryAfter(1);
         }

@@ -1,8 +1,7 @@
 package dev.hearsay.agent.http.routes;
 
-import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.config.AgentSettings;
-import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.PacketWatcher;
 import dev.hearsay.node.runtime.Reading;
@@ -39,16 +38,9 @@ public interface RunningAgent {
     /** Returns the agent's settings. */
     AgentSettings settings();
 
-    /** Returns the token that clients must present now; empty for none. */
-    String token();
+    /** Returns the tokens that clients must present, and with them the certificate. */
+    Tokens tokens();
 
-    /** Returns the named tokens and the certificate. */
-    default HttpSecurity security() {
-        return HttpSecurity.NONE;
-    }
-
-    /** Opens the node's task board. A node can have only one, so a process that has opened it returns that. */
-    default Board openBoard(Cluster cluster) {
-        return Board.open(cluster);
-    }
+    /** Returns what the process serves besides the server's own routes. */
+    ExtraRoutes extraRoutes();
 }

@@ -138,7 +138,6 @@ final class ServiceRoutes {
             // Prometheus keeps its targets after an error, and drops them after an empty list.
             throw new Problem(503, "unavailable", "the agent is still joining: try again");
         }
-        cluster.feature(NodeServices.class).requireCatalog();
         List<ServiceInstance> targets = requested(call, true).stream()
                 .filter(filter(call))
                 .filter(instance -> instance.port() != 0)

@@ -3,8 +3,8 @@ package dev.hearsay.agent.http.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.agent.access.AuditLog;
-import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.access.Token;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.http.json.Problem;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -13,7 +13,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -34,33 +33,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessRules {
     private final boolean loopback;
-    private final Supplier<String> token;
-    private final HttpSecurity security;
+    private final Tokens tokens;
     private final AuditLog audit = new AuditLog();
     private boolean admitsWithoutToken;
 
-    /**
-     * Guards a server at this address.
-     *
-     * @param token gives the current token; empty for none
-     */
-    public AccessRules(InetSocketAddress at, Supplier<String> token, HttpSecurity security) {
-        this.security = security;
+    /** Guards a server at this address. */
+    public AccessRules(InetSocketAddress at, Tokens tokens) {
         this.loopback = at.getAddress().isLoopbackAddress();
-        this.token = token;
+        this.tokens = tokens;
         this.admitsWithoutToken = loopback;
     }
 
     /** Drops the third rule. Only for content that holds no secret and changes nothing. */
     static AccessRules withoutToken(InetSocketAddress at) {
-        AccessRules rules = new AccessRules(at, () -> "", HttpSecurity.NONE);
+        AccessRules rules = new AccessRules(at, Tokens.NONE);
         rules.admitsWithoutToken = true;
         return rules;
     }
 
     /** Puts TLS in front of an accepted connection, if HTTPS is on. */
     public void secure(Channel channel) {
-        security.secure(channel);
+        tokens.security().secure(channel);
     }
 
     public AuditLog audit() {
@@ -137,20 +130,14 @@ public final class AccessRules {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(name);
         return name.equalsIgnoreCase("localhost")
                 || (address != null && address.isLoopbackAddress())
-                || security.hasCertificateFor(name);
+                || tokens.security().hasCertificateFor(name);
     }
 
-    /** Compares in constant time. */
     private @Nullable Token find(@Nullable String given) {
-        String main = token.get();
-        if (main.isEmpty() && !security.hasAccessFile()) {
+        if (tokens.isEmpty()) {
             return admitsWithoutToken ? Token.NOT_NEEDED : null;
         }
-        if (given == null || given.isEmpty()) {
-            return null;
-        }
-        Token named = security.find(given);
-        return named == null && MessageDigest.isEqual(given.getBytes(UTF_8), main.getBytes(UTF_8)) ? Token.MAIN : named;
+        return given == null ? null : tokens.forHttp(given);
     }
 
     private static @Nullable String credentials(HttpHeaders headers, String scheme) {

@@ -6,7 +6,7 @@ import dev.hearsay.agent.access.RouteScopes;
 import dev.hearsay.agent.access.Token;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.node.service.CatalogUnknown;
+import dev.hearsay.node.feature.NoDataYet;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.codec.http.HttpRequest;
@@ -174,7 +174,7 @@ public final class Dispatcher implements AutoCloseable {
             response.close();
         } catch (Forbidden e) {
             refuse(Problem.forbidden(e), response);
-        } catch (CatalogUnknown e) {
+        } catch (NoDataYet e) {
             refuse(new Problem(503, "unavailable", e), response);
         } catch (Problem problem) {
             refuse(problem, response);

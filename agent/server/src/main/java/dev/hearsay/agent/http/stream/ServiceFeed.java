@@ -6,7 +6,7 @@ import dev.hearsay.agent.remote.InstanceChange;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
-import dev.hearsay.node.service.CatalogUnknown;
+import dev.hearsay.node.feature.NoDataYet;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class ServiceFeed implements AutoCloseable {
     private static List<String> names(Services services) {
         try {
             return services.names();
-        } catch (CatalogUnknown e) {
+        } catch (NoDataYet e) {
             return services.registrations().stream()
                     .map(each -> each.service().name())
                     .toList();
@@ -63,7 +63,7 @@ public final class ServiceFeed implements AutoCloseable {
     private static List<ServiceInstance> instances(Services services, String name) {
         try {
             return services.allInstances(name);
-        } catch (CatalogUnknown e) {
+        } catch (NoDataYet e) {
             return List.of();
         }
     }

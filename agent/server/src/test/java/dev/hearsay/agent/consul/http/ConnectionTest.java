@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Tokens;
 import dev.hearsay.agent.http.server.AccessRules;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -38,9 +38,7 @@ class ConnectionTest {
         routes.command("PUT", "slow", request -> slow);
         routes.command("PUT", "echo", request -> CompletableFuture.completedFuture(Reply.raw(request.body())));
         server = new Connections(
-                new AccessRules(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> "", HttpSecurity.NONE),
-                routes);
+                new AccessRules(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Tokens.NONE), routes);
     }
 
     @Test

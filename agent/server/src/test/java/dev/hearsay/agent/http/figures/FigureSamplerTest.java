@@ -13,6 +13,8 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Health;
+import dev.hearsay.core.HealthReason;
+import dev.hearsay.core.Reach;
 import dev.hearsay.core.Vitals;
 import dev.hearsay.core.state.StateVitals;
 import dev.hearsay.node.NodeCluster;
@@ -50,8 +52,8 @@ class FigureSamplerTest {
     }
 
     private Reading reading(long nanos) {
-        Health health = new Health(Health.Reason.LAG, 3 * SECOND, SECOND / 2, SECOND / 4);
-        Vitals vitals = new Vitals(1, health, 10, 2, 3, suspicions, 6, 0, 0, 0, 0);
+        Health health = new Health(HealthReason.LAG, 3 * SECOND, SECOND / 2, SECOND / 4);
+        Vitals vitals = new Vitals(1, health, Reach.REACHED, 10, 2, 3, suspicions, 6, 0, 0, 0, 0);
         StateVitals state = new StateVitals(0, 0, 0, 7, 8, 9, 0, 0, false);
         return new Reading(
                 nanos,

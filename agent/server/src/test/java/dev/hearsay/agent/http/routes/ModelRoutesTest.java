@@ -51,7 +51,7 @@ class ModelRoutesTest {
         return Hearsay.builder()
                 .name(name)
                 .bind("127.0.0.1", 0)
-                .leaveOnClose(Duration.ZERO)
+                .drain(Duration.ZERO)
                 .start();
     }
 

@@ -45,14 +45,20 @@ import org.junit.jupiter.api.Test;
 
 /** The OpenAPI document says what the server does, and the page for operators names every route. */
 @Tag("slow")
-class OpenApiTest {
+public class OpenApiTest {
     private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     @Test
-    void everyRouteIsInTheDocumentAndEveryPathInItIsARoute() throws Exception {
+    void theDocumentAndThePageForOperatorsNameEveryRoute() throws Exception {
+        checkDocuments(context -> List.of());
+    }
+
+    /** Checks the OpenAPI document and the manual against a server that also has these routes. */
+    public static void checkDocuments(ExtraRoutes extra) throws Exception {
         try (Site site = new Site()) {
+            site.host.extraRoutes = extra;
             JsonNode document = site.get("/v1/openapi.json").json();
             Set<String> documented = new TreeSet<>();
             for (var path : document.get("paths").properties()) {
@@ -62,30 +68,13 @@ class OpenApiTest {
             }
             assertEquals(paths(site), documented);
             assertEquals("3.1.0", document.get("openapi").asText());
-        }
-    }
-
-    @Test
-    void everyReferenceInTheDocumentLeadsSomewhere() throws Exception {
-        try (Site site = new Site()) {
-            JsonNode document = site.get("/v1/openapi.json").json();
             List<String> references = document.findValuesAsText("$ref");
             assertTrue(references.size() > 20, references.toString());
             for (String reference : references) {
                 assertFalse(document.at(reference.substring(1)).isMissingNode(), reference);
             }
-        }
-    }
-
-    @Test
-    void thePageForOperatorsNamesEveryRoute() throws Exception {
-        Path root = Path.of("").toAbsolutePath();
-        while (!Files.isDirectory(root.resolve("docs"))) {
-            root = root.getParent();
-        }
-        String page = Files.readString(root.resolve("docs/reference/http-api.md"));
-        try (Site site = new Site()) {
-            for (String route : paths(site)) {
+            String page = Files.readString(Path.of("../../docs/reference/http-api.md"));
+            for (String route : documented) {
                 assertTrue(page.contains("`" + route + "`"), route + " is not in docs/reference/http-api.md");
             }
         }
@@ -230,16 +219,16 @@ class OpenApiTest {
     }
 
     /** Asks, and holds the answer against the document. */
-    static final class Session {
+    public static final class Session {
         private final HttpServer server;
         private final JsonNode document;
 
-        Session(HttpServer server, JsonNode document) {
+        public Session(HttpServer server, JsonNode document) {
             this.server = server;
             this.document = document;
         }
 
-        JsonNode ask(int status, String method, String target, String body) throws Exception {
+        public JsonNode ask(int status, String method, String target, String body) throws Exception {
             Answer answer = send(server, method, target, body);
             assertEquals(status, answer.status(), target + answer.response().body());
             String path = Site.routes(server).stream()

@@ -13,6 +13,7 @@ import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.Sketch;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.merge.OldFile;
 import dev.hearsay.core.state.spread.Partners;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.LinkedHashMap;
@@ -54,6 +55,7 @@ public final class Exchange {
     private final Counters counters;
     private final Prng random;
     private final ExchangePace pace;
+    private final OldFile oldFile;
     /** Members to catch up with, each with the number of the last exchange that began too early to count. */
     private final Map<String, Integer> awaited = new LinkedHashMap<>();
 
@@ -64,7 +66,7 @@ public final class Exchange {
     /** Set if the open exchange only lists what the other side lacks, and fetches nothing. */
     private @Nullable Inspection inspection;
     /** The other side's horizon and clock. */
-    private StateFrame.Settled theirs = new StateFrame.Settled(0, 0, 0);
+    private StateFrame.Settled theirs = new StateFrame.Settled(0, 0);
 
     private int lastNumber;
     private long begunAt;
@@ -89,6 +91,7 @@ public final class Exchange {
         this.partners = context.partners();
         this.counters = context.state().counters();
         this.random = random;
+        this.oldFile = context.merging().oldFile();
         this.pace = new ExchangePace(context.state(), context.unreplicated(), context.time(), periodNanos);
     }
 
@@ -138,7 +141,7 @@ public final class Exchange {
     }
 
     private boolean rests(long now) {
-        return pace.rests(now) && awaited.isEmpty();
+        return pace.rests(now) && awaited.isEmpty() && !oldFile.hasDoubts();
     }
 
     /** Asks members for their clocks if the pool's time is in doubt. Every release answers a summary with its clock. */
@@ -247,6 +250,7 @@ public final class Exchange {
         refusalsBefore = context.merging().refusals();
         context.unreplicated().checkpoint();
         pace.onBegin(now);
+        oldFile.onExchangeBegun();
         counters.count(Counter.STATE_EXCHANGES);
         context.sending().packet(with.address(), context.summary(begun.number, false, now), out);
         return begun;
@@ -282,6 +286,7 @@ public final class Exchange {
         close();
         context.unreplicated().confirmCheckpoint();
         theirs = summary.settled();
+        oldFile.onDifference(theirs.dropped(), List.of());
         context.time().onAnswer(running.with.name(), theirs.wallMillis(), begunAt, now);
         Inspection waiting = inspection;
         caughtUp(running, now, out);
@@ -316,6 +321,7 @@ public final class Exchange {
             return;
         }
         theirs = cells.settled();
+        oldFile.onHorizon(theirs.dropped(), now);
         context.time().onAnswer(running.with.name(), theirs.wallMillis(), begunAt, now);
         StateTable table = context.state().table();
         boolean none = cells.cells().isEmpty();
@@ -323,6 +329,7 @@ public final class Exchange {
         if (difference != null) {
             List<Entry> onlyHere = table.findAll(difference.here());
             context.unreplicated().confirmExcept(onlyHere);
+            oldFile.onDifference(theirs.dropped(), onlyHere);
             context.unreplicated().onDifference(difference.here(), difference.there());
             if (inspection != null) {
                 close();
@@ -333,7 +340,10 @@ public final class Exchange {
                 begun.fetchNext(out);
                 finishIfDone(now, out);
             }
-        } else if (none && cells.count() <= table.size() && inspection == null) {
+        } else if (none
+                && cells.count() <= table.size()
+                && inspection == null
+                && !oldFile.isWitness(theirs.dropped())) {
             // The other side has fewer entries, and starts a full fetch itself.
             close();
         } else if (none || !running.askForMore(cells, out)) {
@@ -371,6 +381,10 @@ public final class Exchange {
     public void onChunk(long stream, StateFrame.Chunk chunk, long now, Outbox out) {
         Fetch running = stream() == stream ? fetch : null;
         int hops = running instanceof FullFetch ? StateFrame.Pushed.OLD : StateFrame.Pushed.OLD - 1;
+        if (running instanceof FullFetch full) {
+            oldFile.onHorizon(chunk.settled().dropped(), now);
+            oldFile.onChunk(chunk.settled().dropped(), chunk.entries(), full.isAtStart());
+        }
         context.receiver().receive(chunk.entries(), hops, now, out);
         if (running instanceof DifferenceFetch difference && difference.overflows(chunk) && pauses(now)) {
             close();
@@ -417,6 +431,7 @@ public final class Exchange {
         context.tombstones().onExchanged();
         boolean complete = context.merging().refusals() == refusalsBefore;
         if (complete) {
+            context.merging().onCaughtUp(now, out);
             HybridClock clock = context.state().clock();
             context.time().onSynced(clock.latestMillis(now), now);
             out.emit(new Event.StateSynced(context.unreplicated().shared(clock.time(now))));

@@ -20,7 +20,7 @@ final class ExchangePace {
     /** The pause between exchanges in a flood, in intervals. A guess. */
     private static final int FLOOD_INTERVALS = 4;
 
-    /** The longest pause, and the fewest exchanges in a grace period. Members of earlier releases rely on both. */
+    /** The longest pause, and the fewest exchanges in a grace period. */
     private static final long MAX_PAUSE_NANOS = 30_000_000_000L;
 
     private static final int MIN_EXCHANGES_PER_GRACE = 32;
@@ -124,8 +124,6 @@ final class ExchangePace {
 
     /** Notes a summary with which another member begins or answers an exchange. */
     void onSummary(StateFrame.Summary summary) {
-        // A member of an earlier release that has a horizon must hear how far it may advance it.
-        used |= summary.settled().horizon() > 0;
         if (summary.sum() != table.sum()) {
             pause = 0;
         }

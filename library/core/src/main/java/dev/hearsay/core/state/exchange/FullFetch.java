@@ -23,6 +23,11 @@ final class FullFetch extends Fetch {
         resumed = last != null;
     }
 
+    /** Returns whether the next chunk is the first. */
+    boolean isAtStart() {
+        return last == null;
+    }
+
     void fetchNext(Outbox out) {
         stream = context.sending().request(with.address(), new StateFrame.FetchAll(last), out);
     }

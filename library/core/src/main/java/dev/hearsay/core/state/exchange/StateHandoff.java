@@ -46,6 +46,9 @@ public final class StateHandoff {
     /** The first offer is small, so that even a slow link shows progress soon: within a second at 130 kbit/s. */
     private static final int FIRST_OFFER_BYTES = 16 << 10;
 
+    /** How many members with equal data are remembered. Any other may lack something. */
+    private static final int MAX_EQUAL = 64;
+
     private enum Step {
         /** The node is not leaving. */
         STAYING,
@@ -74,6 +77,11 @@ public final class StateHandoff {
 
     /** The processes that have been responsive ever since the handoff last began with data. */
     private Map<String, Integer> candidates = new LinkedHashMap<>();
+
+    /** The processes that have shown this node's sum since its data had this count of changes, the latest last. */
+    private final Map<String, Integer> equal = new LinkedHashMap<>();
+
+    private long equalAt;
 
     /** The entries that the successor lacks, and the chunk that is on its way. */
     private final Deque<Entry> lacking = new ArrayDeque<>(0);
@@ -229,6 +237,27 @@ public final class StateHandoff {
         return responsive.size() - candidates.size();
     }
 
+    /** Notes the sum of a member's state, from an ack or a summary. */
+    public void onSum(Member from, long sum) {
+        if (sum != table.sum() || table.dataChanges() == 0) {
+            return;
+        }
+        if (equalAt != table.dataChanges()) {
+            equalAt = table.dataChanges();
+            equal.clear();
+        }
+        equal.remove(from.name());
+        equal.put(from.name(), partners.process(from));
+        if (equal.size() > MAX_EQUAL) {
+            equal.remove(equal.keySet().iterator().next());
+        }
+    }
+
+    /** Returns whether that process of a member has had all of the data that this node has. */
+    public boolean wasEqualTo(String member, int process) {
+        return equalAt == table.dataChanges() && Integer.valueOf(process).equals(equal.get(member));
+    }
+
     /** Returns whether the state has more than facts. */
     public boolean hasData() {
         return table.entries().values().stream().anyMatch(StateHandoff::isData);
@@ -312,8 +341,7 @@ public final class StateHandoff {
         if (step != Step.OFFERING || answered != stream || successor == null) {
             return;
         }
-        // Members of earlier releases reply with a tombstone for each entry that they take for deleted.
-        if (reply.more() || !reply.entries().isEmpty()) {
+        if (reply.more()) {
             unfit.add(successor.name());
             compare(now, out);
             return;

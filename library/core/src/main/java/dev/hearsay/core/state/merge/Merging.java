@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what happens to an entry that this node receives or writes. It is the only way into the table.
  *
- * <p>An entry is removed for a greater version or for its expiry, never for its time or for being unknown to others.
- * A damaged one is first reported with {@link Event.StateSetAside}.
+ * <p>An entry is removed for a greater version or for its expiry. A damaged one, or one that an {@link OldFile} would
+ * revive, is first reported with {@link Event.StateSetAside}.
  */
 public final class Merging {
     /** The result of a merge. */
@@ -50,7 +50,8 @@ public final class Merging {
     private final StateTable table;
     private final HybridClock clock;
     private final Quarantine quarantine;
-    private final LegacyOrder legacy;
+    private final StoredCorrections corrections;
+    private final OldFile oldFile;
     private final Counters counters;
     private long mark = 1;
     private long horizon;
@@ -66,19 +67,33 @@ public final class Merging {
         this.clock = context.clock();
         this.counters = context.counters();
         this.quarantine = quarantine;
-        this.legacy = new LegacyOrder(context);
+        this.corrections = new StoredCorrections(context);
+        this.oldFile = new OldFile(context, this::horizon);
+    }
+
+    public OldFile oldFile() {
+        return oldFile;
+    }
+
+    /** Notes that an exchange has brought all of a member's entries, which may decide about an {@link OldFile}. */
+    public void onCaughtUp(long now, Outbox out) {
+        for (Entry entry : oldFile.onCaughtUp(now)) {
+            out.emit(
+                    new Event.StateSetAside(entry, "the state file is old, and the cluster has probably deleted them"));
+            out.emit(drop(entry));
+        }
     }
 
     /** Returns a new own version with the floor, if any, that ranks it above all that this node has held under its id. */
     Entry rank(Entry version) {
         Entry held = table.find(version.id());
         Entry ranked = held == null ? version : version.superseding(held);
-        return ranked.withFloor(mark + 1).withFloor(legacy.floorFor(version));
+        return ranked.withFloor(mark + 1).withFloor(corrections.floorFor(version));
     }
 
     /** Returns the corrections of release 0.3 that are obsolete once this node has replaced that version. */
     public List<Entry> obsoleteCorrections(@Nullable Entry replaced) {
-        Collection<Entry> all = replaced == null ? List.of() : legacy.corrections(replaced);
+        Collection<Entry> all = replaced == null ? List.of() : corrections.corrections(replaced);
         return all.isEmpty()
                 ? List.of()
                 : all.stream().filter(each -> !each.deleted()).toList();
@@ -131,6 +146,11 @@ public final class Merging {
         horizon = 0;
     }
 
+    /** Takes the horizon of an earlier process of this node, short of any restored tombstone. */
+    public void resumeHorizon(long stamp) {
+        horizon = Math.max(horizon, Math.min(stamp, table.firstEndStamp() - 1));
+    }
+
     /** Notes that an earlier process of this node may have dropped tombstones up to that stamp. */
     public void restoreHorizon(long stamp) {
         earlierHorizon = stamp;
@@ -159,8 +179,9 @@ public final class Merging {
             refusals++;
             return Outcome.REFUSED;
         }
+        oldFile.onVersion(entry);
         Entry known = table.find(entry.id());
-        if (LegacyOrder.isDropNotice(entry) || (known != null && !legacy.supersedes(entry, known, now))) {
+        if (StoredCorrections.isDropNotice(entry) || (known != null && !corrections.supersedes(entry, known, now))) {
             return Outcome.KNOWN;
         }
         if (known == null && entry.endStamp() <= horizon) {
@@ -187,7 +208,7 @@ public final class Merging {
     /** Puts an entry into the table without checking it. */
     public void put(Entry entry, Outbox out) {
         Event.StateChanged change = table.put(entry);
-        legacy.onPut(entry);
+        corrections.onPut(entry);
         if (entry.endStamp() <= horizon) {
             drop(entry);
             change = new Event.StateChanged(change.before(), null, change.slot());
@@ -241,11 +262,12 @@ public final class Merging {
     }
 
     /**
-     * Verifies an entry before it is sent to another member. Drops it and returns false if it was damaged in memory.
+     * Verifies an entry before it is sent to another member. Returns false if it is doubtful, or was damaged in
+     * memory. A damaged one is dropped.
      */
     public boolean sound(Entry entry, Outbox out) {
         if (entry.intact()) {
-            return true;
+            return !oldFile.doubts(entry);
         }
         refusals++;
         quarantine(entry, Reason.CORRUPT, out);
@@ -283,7 +305,7 @@ public final class Merging {
                         : entry.time() == entry.stamp());
         return fits
                 && switch (id.kind()) {
-                    case StateKind.CORRECTION -> LegacyOrder.isValidCorrection(entry);
+                    case StateKind.CORRECTION -> StoredCorrections.isValidCorrection(entry);
                     case StateKind.FACT, StateKind.MAP -> id.owner() == 0;
                     case StateKind.SET -> id.owner() != 0 && entry.value().length() == 0;
                     case StateKind.COUNTER ->

@@ -106,7 +106,8 @@ public final class OwnShares {
                 .toArray();
         // The number stays odd, and so is never 0.
         owner += 2;
-        dropTicket();
+        ticket = new long[0];
+        continued.clear();
         return hashes;
     }
 
@@ -116,11 +117,5 @@ public final class OwnShares {
         return !version.deleted()
                 && version.expires() == 0
                 && (version.id().kind() == StateKind.SET || (share != null && share.isWhole()));
-    }
-
-    /** Stops adding to inherited shares. They keep their counts. */
-    public void dropTicket() {
-        ticket = new long[0];
-        continued.clear();
     }
 }

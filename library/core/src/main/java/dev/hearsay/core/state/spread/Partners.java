@@ -2,7 +2,6 @@ package dev.hearsay.core.state.spread;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
-import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -39,7 +38,6 @@ public final class Partners {
     /** The other members in the order of {@link #successors}, cached for one {@link #version}. */
     private List<Member> circle = List.of();
 
-    private boolean routable;
     private long circleVersion;
 
     public Partners(NodeContext node, @Nullable Membership membership, long bytesPerSecond) {
@@ -109,16 +107,8 @@ public final class Partners {
         if (circleVersion != version()) {
             circleVersion = version();
             circle = circle();
-            routable = circle.size() <= Gossip.MAIL
-                    || circle.stream().allMatch(member -> peers.can(member, Ability.LONG_ROUTES));
         }
         return circle;
-    }
-
-    /** Returns the route of a batch: all successors, or none if one of them would drop so long a route. */
-    List<Member> route() {
-        List<Member> all = successors();
-        return routable ? all : List.of();
     }
 
     /** Returns all partners in the member list, including those that have failed or left. */

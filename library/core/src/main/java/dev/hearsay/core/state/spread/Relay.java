@@ -39,7 +39,7 @@ final class Relay {
     /** How many rounds a batch may take to fill. Each batch costs a connection. A guess. */
     private static final int GATHER_ROUNDS = 5;
 
-    /** The largest batch that every member passes on whole, also one of release 0.4. */
+    /** The largest batch that every member passes on whole. */
     private static final int MAX_BATCH_BYTES = 2 * Chunks.BYTES;
 
     /** The size of a load's first batch. On a slow link, larger ones would hold up probes and the renewal of leases. */
@@ -121,7 +121,7 @@ final class Relay {
         // A writer that a slow link holds back stays below the rate, but its load goes on.
         boolean bulk = !writeRate.halfFull(now) || backlog >= batchBytes / 2;
         writeRate.drain(sending.bytes(write));
-        if (!bulk || partners.route().isEmpty()) {
+        if (!bulk || partners.successors().isEmpty()) {
             return false;
         }
         // A waiting writer is slowed before two batches have gathered, however small its writes are.
@@ -207,7 +207,7 @@ final class Relay {
 
     private Batch ownBatch() {
         // Each batch costs a connection, but each member on a route delays it by its whole transfer.
-        long shortRoute = MAX_BATCH_BYTES / Math.max(1, partners.route().size() / 2);
+        long shortRoute = MAX_BATCH_BYTES / Math.max(1, partners.successors().size() / 2);
         long most = sending.isCapped() ? batchBytes : Math.max(batchBytes, shortRoute);
         long bytes = Math.min(most, Math.max(LEAST_BATCH_BYTES, linkBytes));
         List<Entry> entries = sending.heads().firstChunk(gathered.values(), bytes);
@@ -220,7 +220,8 @@ final class Relay {
         backlog -= taken;
         // It shrinks no faster than the backlog, or writers that have waited could be refused.
         headStart = Math.max(Math.max(0, headStart - taken), Math.min(maxHeadStart, bytes - batchBytes));
-        return new Batch(entries, partners.route().stream().map(Relay::nameHash).toList(), true);
+        return new Batch(
+                entries, partners.successors().stream().map(Relay::nameHash).toList(), true);
     }
 
     private void transfer(Batch batch, long now, Outbox out) {

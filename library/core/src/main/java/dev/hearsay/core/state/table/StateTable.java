@@ -79,6 +79,7 @@ public final class StateTable {
     private long latestGone;
 
     private long sum;
+    private long dataChanges;
     private long bytes;
     private long tombstoneBytes;
     private int live;
@@ -195,6 +196,7 @@ public final class StateTable {
         byHash.set(slot, entry.hash());
         sketch.onAdded(entry.hash());
         sum += entry.hash();
+        dataChanges += StateKind.isData(entry.id().kind()) ? 1 : 0;
         bytes += entry.bytes();
         countFact(entry, 1);
         live += entry.deleted() ? 0 : 1;
@@ -305,6 +307,11 @@ public final class StateTable {
 
     public long sum() {
         return sum;
+    }
+
+    /** Returns how many versions of data, as opposed to facts, were ever put here. */
+    public long dataChanges() {
+        return dataChanges;
     }
 
     public int size() {

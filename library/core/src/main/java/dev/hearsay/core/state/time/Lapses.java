@@ -29,19 +29,14 @@ public final class Lapses {
 
     private final StateConfig config;
     private final StateTable table;
-    private final EarlierReleases earlier;
 
-    public Lapses(StateContext context, EarlierReleases earlier) {
+    public Lapses(StateContext context) {
         this.config = context.config();
         this.table = context.table();
-        this.earlier = earlier;
     }
 
     /** Returns the new versions that this node is about to write, each with its lapse if it has one. */
     public List<Entry> dated(List<Entry> versions) {
-        if (versions.isEmpty() || earlier.arePresent()) {
-            return versions;
-        }
         List<Entry> dated = new ArrayList<>(versions.size());
         for (Entry version : versions) {
             dated.add(mayLapse(version) ? version.hidingUntil(lapse(version, table.find(version.id()))) : version);

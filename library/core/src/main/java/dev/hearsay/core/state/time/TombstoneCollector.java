@@ -59,7 +59,6 @@ public final class TombstoneCollector {
     private final Merging merging;
     private final PoolTime time;
     private final Partners partners;
-    private final EarlierReleases earlier;
     private final ClockTrust trust;
     private final Sweep sweep;
     private final Shortage shortage = new Shortage();
@@ -91,12 +90,7 @@ public final class TombstoneCollector {
 
     /** @param absenceNanos the longest absence after which deleted keys stay deleted */
     public TombstoneCollector(
-            StateContext context,
-            Merging merging,
-            PoolTime time,
-            Partners partners,
-            EarlierReleases earlier,
-            long absenceNanos) {
+            StateContext context, Merging merging, PoolTime time, Partners partners, long absenceNanos) {
         this.config = context.config();
         this.clock = context.clock();
         this.table = context.table();
@@ -104,7 +98,6 @@ public final class TombstoneCollector {
         this.time = time;
         this.partners = partners;
         this.sweep = new Sweep(config);
-        this.earlier = earlier;
         this.trust = new ClockTrust(context, time, partners);
         this.minAgeMillis = config.graceNanos() / NANOS_PER_MILLI + config.skewNanos() / NANOS_PER_MILLI;
         this.marginMillis = Math.min(minAgeMillis, 2 * clock.skewMillis());
@@ -119,7 +112,7 @@ public final class TombstoneCollector {
 
     /** Returns what others are told of this node's horizon and clock. */
     public StateFrame.Settled settled(long now) {
-        return StateFrame.Settled.droppedUpTo(merging.horizon(), time.machineMillis(now));
+        return new StateFrame.Settled(merging.horizon(), time.machineMillis(now));
     }
 
     /** See {@link StateFrame.Summary#steadySeconds}. */
@@ -164,7 +157,7 @@ public final class TombstoneCollector {
      * @param known the version that the table has
      */
     public Outcome merge(Entry entry, boolean intact, @Nullable Entry known, long now, Outbox out) {
-        if (known == null && !earlier.arePresent() && hasPassed(entry.lapseStamp(), entry, now)) {
+        if (known == null && hasPassed(entry.lapseStamp(), entry, now)) {
             return Outcome.OVER;
         }
         long wallMillis = clock.wallMillis(now);
@@ -314,21 +307,16 @@ public final class TombstoneCollector {
         return dropped;
     }
 
-    /** Drops up to {@code most} lapsed entries, and returns whether that was all. Beside earlier releases, none lapses. */
+    /** Drops up to {@code most} lapsed entries, and returns whether that was all. */
     private boolean dropLapsed(int most, long now, Outbox out) {
-        boolean pins = earlier.arePresent();
         int left = most;
         for (Entry first = table.firstLapsing();
-                first != null && (pins || hasPassed(first.lapseStamp(), first, now));
+                first != null && hasPassed(first.lapseStamp(), first, now);
                 first = table.firstLapsing()) {
             if (left-- == 0) {
                 return false;
             }
-            if (!pins) {
-                merging.dropLapsed(first, out);
-            } else if (merging.sound(first, out)) {
-                merging.put(first.pinned(), out);
-            }
+            merging.dropLapsed(first, out);
         }
         return true;
     }

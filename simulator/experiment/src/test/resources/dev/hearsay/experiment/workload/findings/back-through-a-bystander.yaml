@@ -1,4 +1,4 @@
-# A holder could reach only a member without a handover, and heard of its verdict after the failover delay.
+# A holder could reach only a member without a handoff, and heard of its verdict after the failover delay.
 # Demands: PARTITION_EXCLUSIVE from 0s
 name: back-through-a-bystander
 seed: 1614066753

@@ -1,4 +1,4 @@
-# An owner without a handover left two holders of a split to the next owner. The checker gave that one no time.
+# An owner without a handoff left two holders of a split to the next owner. The checker gave that one no time.
 name: holders-left-to-next-owner
 seed: 2117416182
 duration: 1140s

@@ -1,4 +1,4 @@
-# A member without a handover returned 18 s after a split. The checker counted the warning's time from the split.
+# A member without a handoff returned 18 s after a split. The checker counted the warning's time from the split.
 name: warning-after-late-return
 seed: 1173334531
 duration: 961s

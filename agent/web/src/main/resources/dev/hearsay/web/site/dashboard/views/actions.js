@@ -68,7 +68,7 @@ async function forceLeave(app, name, prune, result) {
     [
       "All members will treat it as gone for good, and stop trying to reach it.",
       prune ? "They will forget it at once, along with its tags and history." : "They will list it as left for about a day.",
-      "This stops no process. If the member is still running, it will refute the news.",
+      "This stops no process. Make sure that it has stopped, and is not running beyond a split.",
     ],
     "Force leave",
   );

@@ -1,0 +1,56 @@
+package dev.hearsay.agent.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hearsay.agent.state.TokenFile;
+import java.security.MessageDigest;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one set of tokens that guards RPC, HTTP and Consul's API. Each call sees the tokens that are in force, and compares in
+ * constant time. Thread-safe.
+ *
+ * @param main gives the token of {@code token_file}, {@code http_token_file} or {@code http_token}; empty for none
+ * @param rpcAuth gives the token of {@code rpc_auth}; empty for none
+ * @param security has the named tokens
+ */
+public record Tokens(Supplier<String> main, Supplier<String> rpcAuth, HttpSecurity security) {
+    public static final Tokens NONE = new Tokens(() -> "", () -> "", HttpSecurity.NONE);
+
+    /** Returns whether no token is configured. Only then may a client on loopback do without one. */
+    public boolean isEmpty() {
+        return own().isEmpty() && !security.hasAccessFile();
+    }
+
+    /** Returns an admin token for the agent's event handlers; empty for none. */
+    public String own() {
+        String auth = rpcAuth.get();
+        return auth.isEmpty() ? main.get() : auth;
+    }
+
+    /**
+     * Returns the token that a client of HTTP has presented, or null. Serf allows any text as {@code rpc_auth}, so that counts
+     * only if it is as hard to guess as the others.
+     */
+    public @Nullable Token forHttp(String given) {
+        Token found = find(given);
+        return found == null && TokenFile.isValid(given) && matches(given, rpcAuth) ? Token.RPC_AUTH : found;
+    }
+
+    /** Returns the token that a client of RPC has presented, or null. RPC has no scopes, so only admin tokens count. */
+    public @Nullable Token forRpc(String given) {
+        Token found = matches(given, rpcAuth) ? Token.RPC_AUTH : find(given);
+        return found != null && found.scope() == Scope.ADMIN ? found : null;
+    }
+
+    private @Nullable Token find(String given) {
+        Token named = security.find(given);
+        return named == null && matches(given, main) ? Token.MAIN : named;
+    }
+
+    private static boolean matches(String given, Supplier<String> wanted) {
+        return !given.isEmpty()
+                && MessageDigest.isEqual(given.getBytes(UTF_8), wanted.get().getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.hearsay.core.membership;
+
+import dev.hearsay.core.Bytes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a push/pull asks about the clusters that its two sides come from. The defaults merge with anybody, as Serf does.
+ * The lab runs only those, so its script does not contain {@link OwnLineage}.
+ */
+public interface MergeRule {
+    MergeRule ANY_CLUSTER = new MergeRule() {};
+
+    default boolean hasSeeds() {
+        return false;
+    }
+
+    /** Returns the bytes for a push/pull; none without a lineage. */
+    default Bytes encode(Call call) {
+        return Bytes.EMPTY;
+    }
+
+    /** Returns whether the next periodic exchange should be a full one, and counts it. */
+    default boolean takeNews() {
+        return false;
+    }
+
+    /**
+     * Returns why this node does not merge with these members, and what ends that; null if it does.
+     *
+     * @param call why this node has called them; null if they have called
+     */
+    default @Nullable String refuse(List<Claim> claims, Bytes encoded, @Nullable Call call) {
+        return null;
+    }
+
+    /** Returns whether a lineage belongs to a {@link Call#CHOICE}. */
+    default boolean isChoice(Bytes encoded) {
+        return false;
+    }
+
+    /** Merges the lineage that came with these members. */
+    default void merge(List<Claim> claims, Bytes encoded, long now) {}
+}

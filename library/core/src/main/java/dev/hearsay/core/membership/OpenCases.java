@@ -1,0 +1,137 @@
+package dev.hearsay.core.membership;
+
+import dev.hearsay.core.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node holds against other members, in one record for each. The record goes when the member refutes, is listed as
+ * dead or left, or is forgotten. Its three parts are independent:
+ *
+ * <pre>
+ *   part           begins with                                  also ends
+ *   suspicion      an accusation
+ *   held verdict   a verdict on a member that may be alive      when a probe fails, or after 10 s
+ *   challenge      a sign that the member has failed            when the member answers
+ * </pre>
+ */
+final class OpenCases {
+    private static final long HOLD_NANOS = 10_000_000_000L;
+
+    private static final class PossibleSplit {
+        @Nullable Suspicion suspicion;
+
+        Message.@Nullable Dead verdict;
+        long verdictAt;
+        boolean challenged;
+
+        boolean holdsVerdict(long incarnation, long now) {
+            return verdict != null && verdict.incarnation() == incarnation && now - verdictAt < HOLD_NANOS;
+        }
+    }
+
+    /** By name, with the suspects in the order of their suspicions. The member table bounds it. */
+    private final Map<String, PossibleSplit> doubts = new LinkedHashMap<>();
+
+    private int suspects;
+
+    // ---- suspicions
+
+    int suspects() {
+        return suspects;
+    }
+
+    /** Returns a copy of all suspicions, the oldest first. */
+    List<Suspicion> suspicions() {
+        List<Suspicion> all = new ArrayList<>(suspects);
+        for (PossibleSplit doubt : doubts.values()) {
+            if (doubt.suspicion != null) {
+                all.add(doubt.suspicion);
+            }
+        }
+        return all;
+    }
+
+    @Nullable Suspicion suspicion(String member) {
+        PossibleSplit doubt = doubts.get(member);
+        return doubt == null ? null : doubt.suspicion;
+    }
+
+    /** Returns whether the member is a suspect that {@link Suspicion#wasRefused}. */
+    boolean wasRefused(String member) {
+        Suspicion suspicion = suspicion(member);
+        return suspicion != null && suspicion.wasRefused();
+    }
+
+    /** Adds a suspicion, or replaces that of an earlier incarnation. */
+    void suspect(Suspicion suspicion) {
+        PossibleSplit doubt = open(suspicion.member());
+        if (doubt.suspicion == null) {
+            suspects++;
+            // Moves the record to the end.
+            doubts.remove(suspicion.member());
+            doubts.put(suspicion.member(), doubt);
+        }
+        doubt.suspicion = suspicion;
+    }
+
+    // ---- held verdicts
+
+    /** Returns the held verdict on the member's listed incarnation; null if there is none. */
+    Message.@Nullable Dead heldVerdict(Member member, long now) {
+        PossibleSplit doubt = doubts.get(member.name());
+        return doubt != null && doubt.holdsVerdict(member.incarnation(), now) ? doubt.verdict : null;
+    }
+
+    /** Holds a verdict. Returns false, and changes nothing, if one on the same incarnation is held already. */
+    boolean holdVerdict(Message.Dead verdict, long now) {
+        PossibleSplit doubt = open(verdict.node());
+        if (doubt.holdsVerdict(verdict.incarnation(), now)) {
+            return false;
+        }
+        doubt.verdict = verdict;
+        doubt.verdictAt = now;
+        return true;
+    }
+
+    void dropHeldVerdict(String member) {
+        PossibleSplit doubt = doubts.get(member);
+        if (doubt != null) {
+            doubt.verdict = null;
+        }
+    }
+
+    // ---- challenges
+
+    boolean isChallenged(String member) {
+        PossibleSplit doubt = doubts.get(member);
+        return doubt != null && doubt.challenged;
+    }
+
+    void challenge(String member) {
+        open(member).challenged = true;
+    }
+
+    void endChallenge(String member) {
+        PossibleSplit doubt = doubts.get(member);
+        if (doubt != null) {
+            doubt.challenged = false;
+        }
+    }
+
+    // ---- the whole record
+
+    void forget(String member) {
+        PossibleSplit doubt = doubts.remove(member);
+        if (doubt != null && doubt.suspicion != null) {
+            suspects--;
+        }
+    }
+
+    private PossibleSplit open(String member) {
+        return doubts.computeIfAbsent(member, name -> new PossibleSplit());
+    }
+}

@@ -1,0 +1,228 @@
+package dev.hearsay.core.membership;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Fnv;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Lineage.Stage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps this node's {@link Lineage}. A new process draws an id, and gives it up for those of the cluster that it joins.
+ * Clusters that merge keep the ids of both. Until {@link #begin} the node has no lineage, like a member of Serf.
+ */
+public final class OwnLineage implements MergeRule {
+    /** A digest does not cover the lineage, so a change is passed on in so many full exchanges. That reaches most members. */
+    private static final int NEWS_ROUNDS = 3;
+
+    /** The node's shared state. */
+    public interface State {
+        /** Returns the stamp up to which tombstones have been dropped. */
+        long horizon();
+
+        /** Returns the last sync of the state file that the entries come from, while that file may prove old; else 0. */
+        long fileSynced();
+
+        /** Called when this node is new, and joins through a member with that {@link #fileSynced}. */
+        void onJoined(long fileSynced, long now);
+
+        /**
+         * Called when the node merges with a member that has a lineage.
+         *
+         * @param related whether both come from one cluster
+         */
+        void onMet(boolean related, long horizon, long now);
+    }
+
+    /**
+     * What a state file keeps; nothing if it has never been in a cluster. The lowest three bits of each number are 0, and
+     * the file may use them.
+     */
+    public record Stored(List<Long> ids, List<Long> seeds) {}
+
+    private final NodeContext node;
+    private @Nullable State state;
+    private Stored stored = new Stored(List.of(), List.of());
+    private boolean searching;
+    private boolean hasMetStarters;
+    private boolean hasMet;
+    private Marks ids = Marks.NONE;
+    private Marks seeds = Marks.NONE;
+    private Marks clusterSeeds = Marks.NONE;
+    private Marks knownSeeds = Marks.NONE;
+    private int newsRounds;
+
+    public OwnLineage(NodeContext node) {
+        this.node = node;
+    }
+
+    /** Begins with the lineage of the state file, or else with that random id. */
+    public void begin(State shared, Stored file, long random) {
+        state = shared;
+        stored = file;
+        ids = Marks.of(file.ids().isEmpty() ? List.of(random & ~7L) : file.ids());
+        clusterSeeds = Marks.of(file.seeds());
+        knownSeeds = clusterSeeds;
+    }
+
+    /** Gives the lineage up. The node then merges whole with any cluster. */
+    public void end() {
+        state = null;
+    }
+
+    /** Adds configured seeds, by names that are equal at all members. */
+    public void addSeeds(Collection<String> names) {
+        seeds = seeds.union(Marks.of(names.stream()
+                .map(name -> Prng.mix(Fnv.text(Fnv.START, name)) & ~7L)
+                .toList()));
+    }
+
+    @Override
+    public boolean hasSeeds() {
+        return state != null && !seeds.isEmpty();
+    }
+
+    /** Notes that the node begins to look for its cluster. */
+    public void onSearching() {
+        searching = true;
+    }
+
+    /** Notes that the search is over. If the node has bootstrapped, its seeds now lead to the cluster of its file. */
+    public void onReady(boolean bootstrapped) {
+        searching = false;
+        if (bootstrapped && stage() == Stage.MOVED) {
+            clusterSeeds = clusterSeeds.union(seeds);
+            settle();
+        } else if (hasMetStarters) {
+            settle();
+        }
+    }
+
+    private Stage stage() {
+        if (stored.ids().isEmpty()) {
+            return searching ? Stage.STARTING : Stage.NEW;
+        }
+        boolean stayed = hasMet || seeds.isEmpty() || seeds.values().stream().anyMatch(stored.seeds()::contains);
+        return stayed ? Stage.SETTLED : Stage.MOVED;
+    }
+
+    private Lineage own(Call call) {
+        Stage stage = stage();
+        return new Lineage(
+                stage,
+                state == null ? 0 : state.horizon(),
+                ids,
+                call,
+                seeds,
+                stage.isNew() ? clusterSeeds.union(seeds) : clusterSeeds,
+                knownSeeds.union(seeds),
+                state == null ? 0 : state.fileSynced());
+    }
+
+    /** Returns what the state file should keep. */
+    public Stored stored() {
+        return stored;
+    }
+
+    @Override
+    public Bytes encode(Call call) {
+        return state == null ? Bytes.EMPTY : own(call).encode();
+    }
+
+    @Override
+    public boolean takeNews() {
+        boolean news = state != null && (!hasMet || newsRounds > 0);
+        newsRounds = Math.max(0, newsRounds - 1);
+        return news;
+    }
+
+    @Override
+    public @Nullable String refuse(List<Claim> claims, Bytes encoded, @Nullable Call call) {
+        Lineage theirs = state == null ? null : Lineage.decode(encoded);
+        if (theirs == null
+                || (call == null ? Lineage.mayMerge(theirs, own(Call.ROUTINE)) : Lineage.mayMerge(own(call), theirs))
+                || haveMerged(claims)) {
+            return null;
+        }
+        if (stage() == Stage.MOVED || theirs.stage() == Stage.MOVED) {
+            return (stage() == Stage.MOVED ? "this" : "that")
+                    + " member's seeds have changed, and have not led to the cluster that its state file is from."
+                    + " Correct its seeds, or remove its state file. To take the file's data along, use 'hearsay join'";
+        }
+        return "the members are from different clusters, and do not have the same seeds. A host may have moved, or a"
+                + " seed's address may be reused. Correct the seeds. To merge the clusters, use 'hearsay join'";
+    }
+
+    @Override
+    public boolean isChoice(Bytes encoded) {
+        Lineage lineage = Lineage.decode(encoded);
+        return lineage != null && lineage.call() == Call.CHOICE;
+    }
+
+    /** Returns whether both sides list two processes. One is not enough: its seeds may have led it to both. */
+    private boolean haveMerged(List<Claim> claims) {
+        int shared = 0;
+        for (Claim claim : claims) {
+            Member known = node.table().find(claim.node());
+            int process = node.peers().process(claim.meta());
+            shared += known != null && process != 0 && process == node.peers().process(known.meta()) ? 1 : 0;
+        }
+        return shared >= 2;
+    }
+
+    @Override
+    public void merge(List<Claim> claims, Bytes encoded, long now) {
+        if (state == null || claims.stream().allMatch(claim -> claim.node().equals(node.name()))) {
+            return;
+        }
+        Lineage own = own(Call.ROUTINE);
+        Lineage theirs = Lineage.decode(encoded);
+        if (theirs == null) {
+            clusterSeeds = own.stage() == Stage.SETTLED ? clusterSeeds : clusterSeeds.union(seeds);
+        } else {
+            if (!theirs.stage().isNew() || theirs.horizon() > 0) {
+                state.onMet(ids.overlaps(theirs.ids()), theirs.horizon(), now);
+            }
+            if (own.stage().isNew() && theirs.horizon() <= theirs.fileSynced()) {
+                state.onJoined(theirs.fileSynced(), now);
+            }
+            merge(own, theirs);
+        }
+        if (theirs != null && own.stage() == Stage.STARTING && theirs.stage() == Stage.STARTING) {
+            hasMetStarters = true;
+        } else {
+            settle();
+        }
+    }
+
+    private void merge(Lineage own, Lineage theirs) {
+        boolean joins = isNewTo(own, theirs) && !isNewTo(theirs, own);
+        boolean admits = isNewTo(theirs, own) && !isNewTo(own, theirs);
+        Lineage first = joins ? theirs : own;
+        Lineage second = admits ? own : theirs;
+        ids = first.ids().union(second.ids());
+        clusterSeeds = first.clusterSeeds().union(second.clusterSeeds()).union(seeds.intersection(theirs.seeds()));
+        knownSeeds = first.knownSeeds().union(second.knownSeeds()).union(seeds).union(theirs.seeds());
+        if (!ids.equals(first.ids())
+                || !clusterSeeds.equals(first.clusterSeeds())
+                || !knownSeeds.equals(first.knownSeeds())) {
+            newsRounds = NEWS_ROUNDS;
+        }
+    }
+
+    /** Returns whether a member gives its lineage up for the other's. A moved host would otherwise connect two clusters. */
+    private static boolean isNewTo(Lineage member, Lineage other) {
+        return member.stage().isNew()
+                ? other.stage() != Stage.MOVED
+                : member.stage() == Stage.MOVED && !member.ids().overlaps(other.ids());
+    }
+
+    private void settle() {
+        hasMet = true;
+        List<Long> all = new ArrayList<>(clusterSeeds.values());
+        all.addAll(seeds.values());
+        stored = new Stored(ids.values(), all);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.hearsay.core.membership;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Message;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Keeps packets from connecting two clusters. Packets have no {@link Lineage}, and the former cluster of a moved host
+ * still pings it by name. So no news goes with a stranger's ping or its ack. Once a push/pull has shown that cluster to
+ * be another, its members get no answer, and declare the host failed.
+ */
+public final class Strangers {
+    /** Beyond so many addresses, the oldest is forgotten. */
+    private static final int MAX_FOREIGN = 4096;
+
+    private final MemberTable table;
+    private final Membership membership;
+    private final Set<Address> foreign = new LinkedHashSet<>();
+
+    Strangers(NodeContext node, Membership membership) {
+        this.table = node.table();
+        this.membership = membership;
+    }
+
+    /** Notes the members of a cluster that this node does not merge with. */
+    public void onRefused(List<Claim> claims) {
+        for (Claim claim : claims) {
+            if (claim.state().live() && foreign.add(claim.address()) && foreign.size() > MAX_FOREIGN) {
+                foreign.remove(foreign.iterator().next());
+            }
+        }
+    }
+
+    /** Returns whether the address belongs to such a cluster. That ends when a member of this one is live there. */
+    public boolean isForeign(Address address) {
+        if (foreign.isEmpty() || !foreign.contains(address)) {
+            return false;
+        }
+        Member member = table.find(address);
+        if (member != null && member.claimed().live()) {
+            foreign.remove(address);
+            return false;
+        }
+        return true;
+    }
+
+    /** Returns whether an unlisted member has sent the ping. A node without seeds takes any cluster that finds it. */
+    public boolean isStranger(Address from, Message.Ping ping) {
+        return membership.mergeRule().hasSeeds()
+                && (ping.source().isEmpty() ? table.find(from) : table.find(ping.source())) == null;
+    }
+}

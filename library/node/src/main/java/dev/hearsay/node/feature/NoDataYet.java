@@ -1,0 +1,24 @@
+package dev.hearsay.node.feature;
+
+import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Verdict;
+
+/** A read has no answer, because the member lacks data that its cluster may have. */
+public class NoDataYet extends HearsayStateException {
+    private static final long serialVersionUID = 1;
+
+    protected NoDataYet(Verdict verdict, String message) {
+        super(verdict, message);
+    }
+
+    static IllegalStateException searching(String member, String reason) {
+        return new NoDataYet(
+                Verdict.NOT_NOW,
+                "member '" + member + "' does not have its cluster's data yet: " + reason
+                        + ". Wait for ready(), or try again");
+    }
+
+    static IllegalStateException stopped(String member) {
+        return new NoDataYet(Verdict.REFUSED, "member '" + member + "' has stopped before it had its cluster's data");
+    }
+}

@@ -1,0 +1,432 @@
+package dev.hearsay.node.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.message.Refusal;
+import dev.hearsay.api.message.Request;
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.core.Address;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.presence.NodePresence;
+import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.wire.binary.BinaryReader;
+import dev.hearsay.wire.binary.BinaryWriter;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Connects a {@link PartitionHandoff} to the node's requests, timers and application. Runs on the loop, unless stated otherwise. */
+final class HandoffDriver implements HandoffOutbox {
+    /** How long the last calls of {@code onRelease} may delay the end of a node: half of what {@code close()} waits. */
+    private static final long LAST_RELEASES_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** How often the second half of a leave looks for handlers that nobody waits for. A guess. */
+    private static final long INTERRUPT_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    // The first byte of a granted take's reply.
+    private static final int STATE = 2;
+    private static final int SIZE_ONLY = 3;
+
+    /** A take that waits for {@code onRelease}. */
+    private record Take(int allowance, CompletableFuture<byte[]> reply) {}
+
+    private final Host host;
+    private final HandoffSettings settings;
+    private final NodePresence presence;
+    private final Routes routes;
+    private final HandoffRelays relays;
+    private final HandoffLog log;
+    private final Application application;
+    private final PartitionHandoff machine;
+    private final Map<Long, Take> takes = new HashMap<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** Completes with {@link #ended}, or earlier if the states are stranded. */
+    private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+    private long lastTake;
+    private boolean timedOut;
+    private volatile int unsettled;
+
+    HandoffDriver(Host host, HandoffSettings settings, PartitionMap map, Counters<HandoffLog.Count> counters) {
+        this.host = host;
+        this.settings = settings;
+        this.routes = new Routes(host);
+        this.relays = new HandoffRelays(host, routes);
+        this.log = new HandoffLog(host, settings, counters);
+        this.application = new Application(host, settings, log, this::onLoadEnded);
+        this.machine = new PartitionHandoff(host.name(), settings, host.messages(), map, now(), this);
+        this.presence = host.context().feature(NodePresence.class);
+        var unused = ended.thenRun(presence.onEnded(
+                member -> host.loop().execute(() -> input(() -> machine.onGone(member)))));
+    }
+
+    private HandoffClock.Time now() {
+        return new HandoffClock.Time(host.loop().nanoTime(), host.context().poolMillis());
+    }
+
+    private InventoryCodec codec() {
+        return new InventoryCodec(host.loop().nanoTime());
+    }
+
+    private void input(Runnable input) {
+        machine.beforeInput(now());
+        input.run();
+        machine.afterInput();
+        unsettled = machine.unsettled();
+    }
+
+    // ---- inputs
+
+    /** Any thread. */
+    List<String> warnings() {
+        return log.warnings();
+    }
+
+    /** See {@link PartitionHandoff#unsettled}. Any thread. */
+    int unsettled() {
+        return settings.withoutData() ? 0 : unsettled;
+    }
+
+    String obstacle() {
+        return log.obstacle();
+    }
+
+    /** Any thread. */
+    void addGauges(Counters<HandoffLog.Gauge> gauges, List<Integer> owned) {
+        application.addGauges(gauges, owned);
+    }
+
+    boolean isLoaded(int partition) {
+        return machine.holds(partition) && application.isLoaded(partition);
+    }
+
+    boolean hasFailedToLoad(int partition) {
+        return application.keepsFailingWithoutData(partition);
+    }
+
+    private void onLoadEnded(int partition) {
+        input(() -> machine.onLoadEnded(partition));
+    }
+
+    void onPause(long nanos) {
+        input(() -> machine.onPause(nanos));
+    }
+
+    void onAlone(boolean alone) {
+        input(() -> machine.onAlone(alone));
+    }
+
+    /** Takes the place of a closed handoff with the same name, which may not have finished. */
+    void succeed(HandoffDriver earlier) {
+        earlier.input(() -> {
+            if (machine.succeed(earlier.machine)) {
+                application.succeed(earlier.application);
+                application.partitions().forEach(this::release);
+            }
+        });
+    }
+
+    void follow(PartitionMap map, Arrival.Stage stage) {
+        if (host.members().self().restarting()) {
+            stop();
+        }
+        boolean retagged = host.members().isRetagged();
+        input(() -> machine.follow(map, host.members().all(), stage, retagged));
+    }
+
+    CompletableFuture<byte[]> onInventory(Request<byte[]> request) {
+        Inventory asked = codec().decode(request.payload());
+        if (host.context().isNameTaken()) {
+            // The asker takes this process for the name's holder, and would acquire that member's partitions.
+            return CompletableFuture.failedFuture(new Refusal("name_taken", "another member has this name"));
+        }
+        relays.set(asked.sender(), request.from());
+        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        input(() -> reply.complete(codec().encode(machine.onInventory(asked.sender(), asked))));
+        return reply;
+    }
+
+    CompletableFuture<byte[]> onTake(Request<byte[]> request) {
+        Inventory wanted = codec().decode(request.payload());
+        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        long number = ++lastTake;
+        takes.put(number, new Take(wanted.allowance(), reply));
+        input(() -> {
+            if (!machine.onTake(number, wanted.sender(), wanted)) {
+                takes.remove(number);
+                reply.complete(new byte[0]);
+            }
+        });
+        return reply;
+    }
+
+    CompletableFuture<byte[]> onRequest(Request<byte[]> request) {
+        KeyCall call = KeyCall.decode(request.payload());
+        int partition = machine.map().partition(call.key());
+        KeyCall.Handler<?, ?> handler = settings.handlers().get(call.name());
+        boolean nested = handler != null && handler.isNested(call);
+        if (!machine.holds(partition) && !(nested && application.awaitsEarlierHandlers(partition))) {
+            input(() -> machine.hurry(partition));
+            application.hurry(partition);
+            return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(
+                    machine.likelyHolder(partition).orElse("")));
+        }
+        return handler == null
+                ? CompletableFuture.completedFuture(KeyCall.Outcome.NO_HANDLER.reply(""))
+                : application.serve(partition, request, () -> handler.handle(call, partition, request));
+    }
+
+    boolean hasExplicitTimeout() {
+        return settings.explicitLeaveTimeout() != null;
+    }
+
+    boolean hasEnded() {
+        return ended.isDone();
+    }
+
+    boolean ending() {
+        return machine.ending();
+    }
+
+    /**
+     * Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up.
+     *
+     * @param mayStrand whether states without an heir stay until {@link #discardWithoutHeir}
+     */
+    CompletableFuture<Void> leave(long budgetNanos, boolean mayStrand) {
+        if (timedOut) {
+            return CompletableFuture.completedFuture(null);
+        }
+        long nanos = settings.leaveNanos(budgetNanos);
+        application.beginLeave();
+        // A handler that starts between two takes delays the next releases, so handlers get only half of the time.
+        Runnable cancel = host.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
+        var unused = ended.thenRun(cancel);
+        input(() -> machine.leave(nanos, mayStrand && !settings.withoutData()));
+        return await(mayStrand ? left : ended, nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
+    }
+
+    private void redirectRequests() {
+        if (hasHeir()) {
+            application.refuseRequests();
+            interruptAbandonedHandlers();
+        }
+    }
+
+    private void interruptAbandonedHandlers() {
+        if (!ended.isDone() && !host.loop().stopped()) {
+            application.interruptAbandonedHandlers();
+            host.loop().schedule(this::interruptAbandonedHandlers, INTERRUPT_POLL_NANOS);
+        }
+    }
+
+    private boolean hasHeir() {
+        return machine.map().members().stream().anyMatch(member -> !member.equals(host.name()));
+    }
+
+    /** Ends a leave as its timeout does. */
+    void timeOut() {
+        input(machine::timeOut);
+        timedOut = !isStranded();
+    }
+
+    boolean isStranded() {
+        return machine.isStranded();
+    }
+
+    /** Discards the stranded states, unless a member has entered the map. */
+    void discardWithoutHeir() {
+        if (isStranded()) {
+            input(machine::discardWithoutHeir);
+        }
+    }
+
+    /** Discards the stranded states that are still here. */
+    void abandonStranded() {
+        if (isStranded()) {
+            input(() -> machine.stop(Discard.LEAVE_TIMEOUT));
+        }
+    }
+
+    /** Ends all work at once, instead of serving each partition until its next owner takes it. */
+    void releaseAll() {
+        input(machine::releaseAll);
+    }
+
+    /** Like {@link #leave}, but the work ends at once. */
+    CompletableFuture<Void> close() {
+        releaseAll();
+        discardWithoutHeir();
+        return leave(Long.MAX_VALUE, false);
+    }
+
+    void stop() {
+        input(() -> machine.stop(Discard.STOPPED));
+    }
+
+    /** The node has stopped. Completes when the last {@code onRelease} has returned, or after a few seconds. */
+    CompletableFuture<Void> onNodeStopped(long budgetNanos) {
+        stop();
+        return await(ended, Math.min(budgetNanos, LAST_RELEASES_NANOS));
+    }
+
+    private CompletableFuture<Void> await(CompletableFuture<Void> end, long nanos) {
+        CompletableFuture<Void> over = end.copy();
+        Runnable giveUp = () -> {
+            log.releasesOverdue(application.partitions().size(), nanos);
+            over.complete(null);
+        };
+        return over.isDone() ? over : over.thenRun(host.loop().schedule(giveUp, nanos));
+    }
+
+    // ---- outputs
+
+    /** Makes an input of an outcome. It runs as a task of its own, because a future would swallow what it throws. */
+    private <T> void inputAfter(CompletableFuture<T> future, Consumer<T> onValue, Consumer<Throwable> onFailure) {
+        var unused = future.whenComplete((value, failure) -> host.loop()
+                .execute(() -> input(
+                        failure == null
+                                ? () -> onValue.accept(value)
+                                : () -> onFailure.accept(Promises.cause(failure)))));
+    }
+
+    @Override
+    public void ask(Question question, Inventory inventory) {
+        inputAfter(
+                relays.request(question.member(), Routes.INVENTORY + settings.name(), () -> codec().encode(inventory))
+                        .thenApply(reply -> codec().decode(reply)),
+                answer -> machine.onAnswer(question, answer),
+                failure -> {
+                    if (Routes.absent(failure)) {
+                        machine.onNoHandler(question);
+                    } else {
+                        machine.onUnanswered(question, String.valueOf(failure.getMessage()));
+                    }
+                });
+    }
+
+    @Override
+    public void take(Transfers.Transfer transfer, Inventory wanted) {
+        inputAfter(
+                relays.request(transfer.copy.member(), Routes.TAKE + settings.name(), () -> codec().encode(wanted)),
+                reply -> {
+                    if (reply.length == 0) {
+                        machine.onNotTaken(transfer, null);
+                    } else if (reply[0] == STATE) {
+                        machine.onTaken(transfer, Arrays.copyOfRange(reply, 1, reply.length));
+                    } else if (announcedSize(reply) > transfer.allowance()) {
+                        machine.onTooLarge(transfer, announcedSize(reply));
+                    } else {
+                        machine.onNotTaken(transfer, transfer.copy.member() + " has sent a malformed reply");
+                    }
+                },
+                failure -> machine.onNotTaken(transfer, String.valueOf(failure.getMessage())));
+    }
+
+    private static int announcedSize(byte[] reply) {
+        BinaryReader in = new BinaryReader("the reply", reply);
+        return in.u8() == SIZE_ONLY && in.remaining() >= Integer.BYTES ? in.i32() : 0;
+    }
+
+    @Override
+    public void dial(String member) {
+        presence.dial(member, 0);
+    }
+
+    @Override
+    public void compareMembers(String member) {
+        host.context().links().compareMembers(relays.nextHop(member));
+    }
+
+    @Override
+    public void contact(Address address) {
+        host.loop().command(() -> {
+            if (host.members().self().status() == ClusterMember.Status.ALIVE) {
+                host.loop().rejoin(address, true, outcome -> {});
+            }
+        });
+    }
+
+    @Override
+    public void give(long request, int partition, byte[] state, boolean repeated) {
+        Take take = requireNonNull(takes.remove(request));
+        boolean fits = state.length <= Partitions.MAX_STATE_BYTES;
+        if (!fits && !repeated) {
+            log.discarded(partition, Discard.TOO_LARGE);
+        }
+        byte[] grant = grant(fits ? state : Slot.NO_STATE, take.allowance);
+        var unused = (repeated ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
+                .thenAccept(take.reply::complete);
+    }
+
+    private static byte[] grant(byte[] state, int allowance) {
+        return state.length <= allowance
+                ? BinaryWriter.tagged(STATE, state)
+                : new BinaryWriter().u8(SIZE_ONLY).i32(state.length).toArray();
+    }
+
+    @Override
+    public void acquire(int partition, List<byte[]> states) {
+        application.acquire(partition, states);
+    }
+
+    @Override
+    public void release(int partition) {
+        Consumer<byte[]> onReleased = state -> {
+            application.onReleased(partition);
+            machine.onReleased(partition, state);
+        };
+        inputAfter(application.release(partition, hasHeir()), onReleased, failure -> onReleased.accept(Slot.NO_STATE));
+    }
+
+    @Override
+    public void discarded(int partition, byte[] state, Discard why) {
+        if (state.length > 0) {
+            log.discarded(partition, why);
+        }
+    }
+
+    @Override
+    public void failedOver(String member) {
+        log.failedOver(member);
+    }
+
+    @Override
+    public void stalled(String obstacle) {
+        log.stalled(obstacle);
+    }
+
+    @Override
+    public void absentOwners(List<String> members, PartitionMap map) {
+        log.absentOwners(members, map);
+    }
+
+    @Override
+    public void stranded() {
+        unsettled = machine.unsettled();
+        left.complete(null);
+    }
+
+    @Override
+    public void ended() {
+        unsettled = 0;
+        log.flush();
+        ended.complete(null);
+        left.complete(null);
+    }
+
+    @Override
+    public void schedule(Timer timer) {
+        host.loop()
+                .schedule(
+                        () -> input(() -> machine.onTimer(timer)),
+                        Math.max(0, timer.at() - host.loop().nanoTime()));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.hearsay.node.partition;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The application's side of a handoff; see {@link dev.hearsay.api.partition.Partitions.Builder}.
+ *
+ * @param withoutData whether {@code onRelease} never returns a state, so that an unfinished release loses nothing
+ * @param handlers of requests to keys, by name
+ */
+record HandoffSettings(
+        String name,
+        BiConsumer<Integer, byte[]> onAcquire,
+        IntFunction<byte[]> onRelease,
+        boolean withoutData,
+        @Nullable BinaryOperator<byte[]> onConflict,
+        boolean amongService,
+        Map<String, KeyCall.Handler<?, ?>> handlers,
+        @Nullable Duration explicitLeaveTimeout,
+        Duration failoverDelay,
+        int concurrency,
+        int loadConcurrency) {
+    private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(20);
+
+    Duration leaveTimeout() {
+        return explicitLeaveTimeout != null ? explicitLeaveTimeout : DEFAULT_LEAVE_TIMEOUT;
+    }
+
+    /** Returns the time for a leave. The default grows with the shutdown's budget, which is unlimited above a day. */
+    long leaveNanos(long budgetNanos) {
+        long nanos = leaveTimeout().toNanos();
+        return explicitLeaveTimeout == null && budgetNanos <= Duration.ofDays(1).toNanos()
+                ? Math.max(nanos, budgetNanos)
+                : nanos;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.hearsay.node.state.confirm;
+
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks a member to merge and store entries.
+ *
+ * @param member who is asked. Any other receiver forwards the request to that member
+ * @param confirmers the sender's {@link Confirmers#digest}, if the sender has to hear of members that it lacks; otherwise 0
+ * @param wanted a map's key whose version the reply must carry; null for none
+ */
+record ConfirmRequest(
+        String member, long confirmers, @Nullable EntryId wanted, List<Entry> entries) {}

@@ -1,0 +1,121 @@
+package dev.hearsay.node.state.confirm;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.state.store.StateStore;
+import dev.hearsay.node.state.transfer.LocalReplica;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Gives entries to one member and gets its receipt, in one round trip. It has both ends, and runs on the loop. */
+final class EntryExchange {
+    static final RequestType<byte[], byte[]> REQUEST =
+            RequestType.of("hearsay.confirm").withTimeout(Duration.ofSeconds(10));
+
+    private final FeatureContext context;
+    private final LocalReplica state;
+    private final @Nullable StateStore store;
+    private @Nullable Confirmers confirmers;
+
+    EntryExchange(FeatureContext context, LocalReplica state, @Nullable StateStore store) {
+        this.context = context;
+        this.state = state;
+        this.store = store;
+    }
+
+    Confirmers confirmers() {
+        List<ClusterMember> members = context.members().all();
+        if (confirmers == null || !confirmers.isFrom(members)) {
+            confirmers = new Confirmers(context.members().self(), members);
+        }
+        return confirmers;
+    }
+
+    /** Sends a request to its member or to a forwarder, and reports the reply in a later turn. */
+    void ask(String receiver, ConfirmRequest request, Consumer<ConfirmReply> then) {
+        if (receiver.equals(context.name())) {
+            answer(request, reply -> context.loop().command(() -> then.accept(reply)));
+            return;
+        }
+        context.whenDone(context.request(receiver, REQUEST, ConfirmCodec.encode(request)), (reply, failure) -> {
+            if (failure == null) {
+                ConfirmReply decoded = ConfirmCodec.decodeReply(reply);
+                // A forwarder does this too, and so repairs the list of a member that the writer cannot reach.
+                if (!confirmers().accountsFor(decoded.members())) {
+                    context.links().compareMembers(receiver);
+                }
+                then.accept(decoded);
+            } else {
+                then.accept(ConfirmReply.of(Standing.UNREACHABLE));
+            }
+        });
+    }
+
+    /** Answers or forwards a member's request. */
+    CompletableFuture<byte[]> onRequest(byte[] bytes) {
+        ConfirmRequest request = ConfirmCodec.decodeRequest(bytes);
+        if (request == null) {
+            throw new IllegalArgumentException("the payload is not a request to confirm entries");
+        }
+        CompletableFuture<byte[]> result = new CompletableFuture<>();
+        ask(request.member(), request, reply -> result.complete(ConfirmCodec.encode(reply)));
+        return result;
+    }
+
+    /** The reply may come on the store's thread. */
+    private void answer(ConfirmRequest request, Consumer<ConfirmReply> then) {
+        EntryId wanted = request.wanted();
+        // A writer gossips its own entries, but a reader may bring a version that nobody else spreads.
+        boolean merged = state.config().enabled() && merge(request.entries(), wanted != null);
+        request.entries().forEach(state.recentEntries()::add);
+        Entry version = wanted == null ? null : state.entries().get(wanted);
+        if (!merged) {
+            then.accept(ConfirmReply.of(Standing.REFUSED, version));
+        } else if (wanted != null && state.value(wanted) == null) {
+            then.accept(ConfirmReply.of(state.hasCaughtUp() ? Standing.CONFIRMED : Standing.NOT_YET, version));
+        } else if (store == null) {
+            then.accept(receipt(request, version));
+        } else {
+            ConfirmReply receipt = receipt(request, version);
+            store.whenKept(
+                    failure -> then.accept(failure == null ? receipt : ConfirmReply.of(Standing.REFUSED, version)));
+        }
+    }
+
+    private ConfirmReply receipt(ConfirmRequest request, @Nullable Entry version) {
+        boolean leaving = context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0;
+        boolean sameConfirmers = request.confirmers() == 0 || request.confirmers() == confirmers().digest;
+        return new ConfirmReply(
+                leaving ? Standing.LEAVING : Standing.CONFIRMED,
+                sameConfirmers ? List.of() : List.copyOf(confirmers().running),
+                version == null ? List.of() : List.of(version));
+    }
+
+    /** Merges entries in one turn, after which readers see them. Returns false if this member has to refuse any. */
+    private boolean merge(List<Entry> entries, boolean isRead) {
+        int[] missing = {entries.size()};
+        if (!entries.isEmpty()) {
+            context.loop().turn((node, now, out) -> {
+                for (Entry entry : entries) {
+                    // A read loses nothing if a version that has ended stays out of a full state.
+                    if (node.state().merge(entry, isRead, now, out) || (isRead && !entry.holds(state.poolMillis()))) {
+                        missing[0]--;
+                    }
+                }
+            });
+        }
+        return missing[0] == 0;
+    }
+
+    /** Merges the version that a reply carries. Returns false if this member has to refuse it. */
+    boolean merge(ConfirmReply reply) {
+        return merge(reply.entries(), true);
+    }
+}

@@ -1,0 +1,218 @@
+package dev.hearsay.node.state.watch;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.StateChange;
+import dev.hearsay.api.StateListener;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.SharedState;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.BufferPool;
+import dev.hearsay.node.runtime.HeapBudget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the changes of a turn, and gives each watcher those that it wants. On the loop, unless said otherwise. */
+public final class StateWatchers {
+    /** Keys that came and went may take an eighth of the state's memory at each watcher. A guess. */
+    private static final int TRANSIENT_DIVISOR = 8;
+
+    private final FeatureContext context;
+    private final BufferPool backlogs;
+    private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
+    private final AtomicLong skipped = new AtomicLong();
+    private final List<StateNews> turn = new ArrayList<>();
+
+    /** Null until the first subscription. */
+    private volatile @Nullable VisibleChanges changes;
+
+    private @Nullable SharedState core;
+
+    private final class Watcher {
+        final Predicate<StateChange> wanted;
+        final StateListener listener;
+        final ListenerQueue<StateNews> queue;
+        final BufferPool.Account backlog = backlogs.open();
+        final boolean early;
+        final Runnable release = this::release;
+        volatile boolean closed;
+
+        /** The news that waits until the listener may read the state. Null if there is none. */
+        @Nullable ConflatingBuffer held;
+
+        Watcher(Predicate<StateChange> wanted, StateListener listener, boolean early) {
+            this.early = early;
+            this.wanted = wanted;
+            this.listener = listener;
+            this.queue = new ListenerQueue<>(
+                    news -> news.tell(listener),
+                    listener::onGap,
+                    new ConflatingBuffer(
+                            Cluster.Listener.MAX_PENDING,
+                            context.setup().state().maxBytes() / TRANSIENT_DIVISOR,
+                            backlog),
+                    context.callbacks(),
+                    skipped,
+                    this::onClose);
+        }
+
+        /** Only the progress of a fetch passes a closed gate. */
+        void offer(List<StateNews> all) {
+            if (early || (held == null && !context.lifecycle().reads().postpones(release))) {
+                queue.offerNews(all);
+                return;
+            }
+            if (held == null) {
+                held = new ConflatingBuffer(0, 0, backlog);
+            }
+            for (StateNews news : all) {
+                if (news instanceof StateNews.Progress progress && !progress.complete()) {
+                    queue.offer(news);
+                } else {
+                    // It skips only versions that the listener cannot have read, which is no gap.
+                    var unused = held.add(news);
+                }
+            }
+        }
+
+        void release() {
+            if (held != null) {
+                queue.offerNews(
+                        Stream.generate(held::poll).takeWhile(Objects::nonNull).toList());
+                held = null;
+            }
+        }
+
+        private void onClose() {
+            closed = true;
+            backlog.close();
+            watchers.remove(this);
+        }
+
+        /** Delivers one value of the contents, under the rules by which the queue delivers a change. */
+        void deliver(StateChange value) {
+            try {
+                if (!closed) {
+                    listener.onChange(value);
+                }
+            } catch (RuntimeException | Error e) {
+                context.callbacks().failures().failed(value, e);
+            }
+        }
+    }
+
+    public StateWatchers(FeatureContext context) {
+        HeapBudget budget = context.loop().budget();
+        this.context = context;
+        this.backlogs = BufferPool.ofListeners(budget, budget.bytes(HeapBudget.Share.WATCHERS));
+    }
+
+    public void begin(SharedState state) {
+        core = state;
+    }
+
+    private synchronized VisibleChanges startChanges() {
+        VisibleChanges started = changes;
+        if (started == null) {
+            started = new VisibleChanges(context, turn::add, this::onTurnEnd);
+            changes = started;
+            context.loop().command(this::onTurnEnd);
+        }
+        return started;
+    }
+
+    /** Subscribes a listener, which hears changes once it may read the state. Any thread; the filter runs on the loop. */
+    public Cluster.Subscription add(Predicate<StateChange> wanted, StateListener listener) {
+        return add(new Watcher(wanted, listener, false));
+    }
+
+    /** Subscribes a listener that hears all changes, also before the member has its cluster's data. Any thread. */
+    public Cluster.Subscription addEarly(StateListener listener) {
+        return add(new Watcher(change -> true, listener, true));
+    }
+
+    private Cluster.Subscription add(Watcher watcher) {
+        watchers.add(watcher);
+        startChanges();
+        return watcher.queue;
+    }
+
+    /** Like {@link #add}, but the listener first gets the values in a part of the entries. */
+    public Cluster.Subscription addWithContents(
+            Function<NavigableMap<EntryId, Entry>, Iterable<Entry>> part,
+            Predicate<StateChange> wanted,
+            StateListener listener) {
+        Watcher watcher = new Watcher(wanted, listener, false);
+        context.loop().command(() -> {
+            SharedState state = requireNonNull(core);
+            StateChanges reader = startChanges().freeze(state);
+            NavigableMap<EntryId, Entry> entries = state.snapshot();
+            handOut();
+            watchers.add(watcher);
+            watchers.removeIf(each -> each.closed);
+            watcher.offer(List.of(
+                    new StateNews.Contents(() -> reader.tellContents(part.apply(entries), entries, watcher::deliver))));
+        });
+        return watcher.queue;
+    }
+
+    public void onChanged(Event.StateChanged event) {
+        VisibleChanges started = changes;
+        if (started != null) {
+            started.onChanged(event, requireNonNull(core), !watchers.isEmpty());
+        }
+    }
+
+    public void stop() {
+        VisibleChanges started = changes;
+        if (started != null) {
+            started.stop();
+        }
+    }
+
+    public void onProgress(Event.StateProgress progress) {
+        turn.add(new StateNews.Progress(progress.entries(), progress.total(), progress.complete()));
+    }
+
+    /** Hands out the turn's news and the expiries that are due. Call it once readers see the changes. */
+    public void onTurnEnd() {
+        VisibleChanges started = changes;
+        if (started != null && core != null && !context.loop().stopped()) {
+            started.followTime(core);
+        }
+        handOut();
+    }
+
+    private void handOut() {
+        if (turn.isEmpty()) {
+            return;
+        }
+        for (Watcher watcher : watchers) {
+            List<StateNews> wanted = new ArrayList<>();
+            for (StateNews news : turn) {
+                if (!(news instanceof StateNews.Changed changed) || watcher.wanted.test(changed.change())) {
+                    wanted.add(news);
+                }
+            }
+            watcher.offer(wanted);
+        }
+        turn.clear();
+    }
+
+    /** Returns how many changes all watchers have skipped. Any thread. */
+    public long skipped() {
+        return skipped.get();
+    }
+}

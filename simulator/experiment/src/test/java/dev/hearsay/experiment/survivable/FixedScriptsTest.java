@@ -1,0 +1,81 @@
+package dev.hearsay.experiment.survivable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.experiment.survivable.Script.Action;
+import dev.hearsay.experiment.survivable.Script.Fault;
+import dev.hearsay.experiment.survivable.Script.Pace;
+import dev.hearsay.experiment.survivable.Script.Seeding;
+import dev.hearsay.experiment.survivable.Script.Step;
+import dev.hearsay.experiment.survivable.Script.Trait;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Scripts that once failed. They are written out, because a change of the generator gives their numbers other scripts. */
+@Tag("slow")
+class FixedScriptsTest {
+    @Test
+    void partitionsOfALeaverSurviveThePowerLossOfASuccessor() {
+        SurvivableRun.Result result = SurvivableRun.run(new Script(
+                -9101925621553914814L,
+                Seeding.ALL_REPLICAS,
+                EnumSet.of(
+                        Trait.REQUESTS,
+                        Trait.WATCHER,
+                        Trait.CLOSES_PARTITIONS_FIRST,
+                        Trait.OWN_SHUTDOWN_SEQUENCE,
+                        Trait.CONFIRMS_WRITES,
+                        Trait.JOINS_LATE,
+                        Trait.SCHEDULES,
+                        Trait.ENTITIES),
+                64,
+                4,
+                4,
+                new Pace(50, 3, 18, 3, 62),
+                List.of(
+                        new Step(20, Action.START, List.of(0, 1)),
+                        new Step(1085, Action.START, List.of(2)),
+                        new Step(9381, Action.STOP, List.of(0)),
+                        new Step(3, Action.START, List.of(3)),
+                        new Step(11701, Action.STOP, List.of(1))),
+                new Fault(Fault.Kind.POWER_OFF, 1, 2, 3, 147, 0),
+                Setup.PLAIN,
+                Mishaps.NONE,
+                List.of()));
+
+        assertEquals(Optional.empty(), result.violation(), result::history);
+    }
+
+    /** n3 still waits for its silent seed when it meets n1's rival copies. */
+    @Test
+    void newcomerMergesTheCopiesOfALeaverFromBeyondALongSplit() {
+        SurvivableRun.Result result = SurvivableRun.run(new Script(
+                -5214594433210094977L,
+                Seeding.ALL_REPLICAS,
+                EnumSet.of(
+                        Trait.TOPIC,
+                        Trait.WATCHER,
+                        Trait.EVICTS_BATCHES,
+                        Trait.CLOSES_PARTITIONS_FIRST,
+                        Trait.JOINS_LATE,
+                        Trait.ENTITIES),
+                64,
+                64,
+                5,
+                new Pace(11, 83, 11, 2000, 1),
+                List.of(
+                        new Step(4, Action.START, List.of(0, 1, 2)),
+                        new Step(632_331, Action.STOP, List.of(0, 1)),
+                        new Step(10_335, Action.START, List.of(3)),
+                        new Step(3759, Action.STOP, List.of(2))),
+                new Fault(Fault.Kind.ISOLATE, 1, -1, 1, -632_316, 645_700),
+                new Setup(false, 0, 0, 10_000, false),
+                Mishaps.NONE,
+                List.of(Exclusion.LONG_OUTAGE, Exclusion.CLAIM_ON_EACH_SIDE)));
+
+        assertEquals(Optional.empty(), result.violation(), result::history);
+    }
+}

@@ -1,0 +1,370 @@
+package dev.hearsay.node.join;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.core.Config;
+import dev.hearsay.node.ClusterFacade;
+import dev.hearsay.node.NodeCluster;
+import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.StoreCopy;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which groups of members merge. All have state files, and forget a failed member after five minutes. */
+@Tag("slow")
+class ClusterMergesTest {
+    private static final String ALL = "n0 n1 n2 n3: a b";
+    private static final String PRODUCTION = "n0 n1: a";
+    private static final String STAGING = "n2 n3: b";
+
+    /** What n0 and n2 have in the end: their live members, and their keys. */
+    private record Row(String name, String atN0, String atN2, Consumer<Hosts> story) {}
+
+    private static Row merges(String name, Consumer<Hosts> story) {
+        return new Row(name, ALL, ALL, story);
+    }
+
+    private static Stream<Row> mustMerge() {
+        return Stream.of(
+                merges(
+                        "groups that bootstrapped apart from one list",
+                        hosts -> hosts.apart("n0 n2", "n0 n2", "n0 n2", "n0 n2")),
+                merges("from one name in DNS", hosts -> hosts.apart("all", "all", "all", "all")),
+                merges(
+                        "from lists that leave the member out",
+                        hosts -> hosts.apart("n1 n2 n3", "n0 n2 n3", "n0 n1 n3", "n0 n1 n2")),
+                merges("from seeds that have none themselves", hosts -> hosts.apart("", "n0 n2", "", "n0 n2")),
+                merges("from lists that only overlap", hosts -> hosts.apart("n0 n1", "n0 n2", "n2 n3", "n2 n3")),
+                merges(
+                        "the sides of a split that have forgotten each other",
+                        hosts -> hosts.startAll("n0", "n0", "n0", "n0").split(ofMinutes(10))),
+                merges(
+                        "those of a chain of seeds",
+                        hosts -> hosts.startAll("", "n0", "n1", "n2").split(ofMinutes(10))),
+                merges("sides that were replaced during the split", hosts -> {
+                    hosts.startAll("all", "all", "all", "all").pool.isolate(2, 3);
+                    hosts.stop(0, 1, 2, 3).wipe(0, 1, 2, 3).apart("all", "all", "all", "all");
+                }),
+                merges(
+                        "a late pod with the only file",
+                        hosts -> hosts.startAll("all", "all", "all", "all")
+                                .put(3, "a")
+                                .stop(0, 1, 2, 3)
+                                .wipe(0, 1, 2)
+                                .start("all", 0, 1, 2)
+                                .put(0, "b")
+                                .start("all", 3)),
+                merges(
+                        "the same behind a chain of seeds",
+                        hosts -> hosts.startAll("", "n0", "n1", "n2")
+                                .put(3, "a")
+                                .stop(0, 1, 2, 3)
+                                .wipe(0, 1, 2)
+                                .start("", 0)
+                                .start("n0", 1)
+                                .start("n1", 2)
+                                .put(0, "b")
+                                .start("n2", 3)),
+                merges("a rolling change of seeds", hosts -> {
+                    hosts.startAll("n0", "n0", "n0", "n0").put(0, "a").put(0, "b");
+                    IntStream.range(0, 4).forEach(i -> hosts.stop(i).start("all", i));
+                }),
+                merges(
+                        "a change of seeds while all are off",
+                        hosts -> hosts.startAll("n0", "n0", "n0", "n0")
+                                .put(0, "a")
+                                .put(0, "b")
+                                .stop(0, 1, 2, 3)
+                                .wipe(3)
+                                .start("all", 0, 1, 2, 3)),
+                merges(
+                        "a wiped member whose seed is gone",
+                        hosts -> hosts.start("", 0)
+                                .start("n0", 1, 2, 4)
+                                .start("n4", 3)
+                                .put(0, "a")
+                                .put(0, "b")
+                                .run(ofMinutes(1))
+                                .stop(4, 3)
+                                .wipe(3)
+                                .start("n4", 3)),
+                merges("a wiped founder that a newcomer finds first", hosts -> {
+                    hosts.start("", 0)
+                            .start("n0", 2, 3)
+                            .put(0, "b")
+                            .stop(0)
+                            .wipe(0)
+                            .pool
+                            .isolate(2, 3);
+                    hosts.start("", 0).start("n0", 1).put(0, "a").pool.heal();
+                }),
+                merges(
+                        "a member that ran alone before it got seeds",
+                        hosts -> hosts.start("n1", 1, 2, 3)
+                                .put(1, "b")
+                                .start("", 0)
+                                .put(0, "a")
+                                .stop(0)
+                                .start("n1", 0)),
+                merges(
+                        "a newcomer with seeds that nobody has",
+                        hosts -> hosts.start("n0", 0, 1, 2)
+                                .put(0, "a")
+                                .put(0, "b")
+                                .start("n5 n1 n2", 3)),
+                merges("newcomers with other seeds that meet each other first", hosts -> {
+                    hosts.start("n0", 0, 1).put(0, "a").put(0, "b").pool.isolate(2, 3);
+                    for (int machine : List.of(2, 3)) {
+                        Cluster newcomer = hosts.pool.restart(machine);
+                        newcomer.lifecycle().bootstrap(Bootstrap.NEVER);
+                        newcomer.seeds(Seeds.of("n1", "n2"));
+                    }
+                    hosts.run(ofSeconds(30)).pool.heal();
+                }),
+                merges("a wiped member without seeds", hosts -> {
+                    hosts.start("n0", 0, 1, 2).put(0, "a").put(0, "b").start("", 3);
+                    hosts.join(3, "n0");
+                    hosts.run(ofSeconds(20)).stop(3).wipe(3).start("", 3);
+                }),
+                merges("an operator's join", hosts -> hosts.two("n0", "n2").join(1, "n3")),
+                merges("a member without a lineage, as of Serf or 0.9.0", hosts -> {
+                    hosts.two("n0", "n2");
+                    ((ClusterFacade) hosts.pool.cluster(1))
+                            .feature(NodeSharedState.class)
+                            .mergeWithAnyCluster();
+                    hosts.pool.cluster(1).seeds(Seeds.of("n3"));
+                }));
+    }
+
+    private static Stream<Row> mustNotMerge() {
+        String joined = "n2 n3 n4: b";
+        return Stream.of(
+                new Row(
+                        "a reused seed address, and a rollout without files",
+                        PRODUCTION,
+                        "n2 n3 n5: b",
+                        hosts -> hosts.reuseSeed()
+                                .stop(1)
+                                .wipe(1)
+                                .start("n4 n0", 1)
+                                .stop(0)
+                                .wipe(0)
+                                .start("n4 n1", 0)),
+                new Row(
+                        "a moved host",
+                        PRODUCTION,
+                        STAGING,
+                        hosts -> hosts.two("n0", "n2").leaveProduction().start("n2", 4)),
+                new Row(
+                        "a moved host between founders without seeds",
+                        PRODUCTION,
+                        STAGING,
+                        hosts -> hosts.start("", 0, 2)
+                                .start("n0", 1)
+                                .start("n2", 3)
+                                .put(0, "a")
+                                .put(2, "b")
+                                .leaveProduction()
+                                .start("n2", 4)),
+                new Row("a moved host with -join", PRODUCTION, STAGING, hosts -> {
+                    Cluster host = hosts.two("n0", "n2").leaveProduction().pool.restart(4);
+                    host.seeds(Seeds.of("n2"));
+                    var attempt = ((NodeCluster<?>) host).joinSeeds(List.of("n2"), false);
+                    assertEquals(0, hosts.pool.await(attempt, ofSeconds(5)).contacted());
+                }),
+                new Row(
+                        "a moved host that is a seed of both",
+                        PRODUCTION,
+                        STAGING,
+                        hosts -> hosts.two("n0 host", "n2 guest")
+                                .start("n0 host", 4)
+                                .stop(4)
+                                .start("n2 guest", 4)),
+                new Row(
+                        "a wiped host, at once",
+                        PRODUCTION,
+                        joined,
+                        hosts -> hosts.two("n0", "n2").leaveProduction().wipe(4).start("n2", 4)),
+                new Row(
+                        "a wiped host, after its failure",
+                        PRODUCTION,
+                        joined,
+                        hosts -> hosts.two("n0", "n2")
+                                .leaveProduction()
+                                .run(ofSeconds(20))
+                                .wipe(4)
+                                .start("n2", 4)),
+                new Row(
+                        "a wiped host, while production changes",
+                        PRODUCTION,
+                        joined,
+                        hosts -> hosts.two("n0", "n2")
+                                .leaveProduction()
+                                .wipe(4)
+                                .start("n2", 4)
+                                .stop(1)
+                                .start("n0", 1)),
+                new Row("a wiped host that production calls first", PRODUCTION, joined, hosts -> {
+                    hosts.two("n0", "n2").leaveProduction().wipe(4).pool.partition(List.of(4), List.of(2, 3));
+                    hosts.start("n2", 4).run(ofMinutes(1)).pool.heal();
+                }),
+                new Row("a reused seed address", PRODUCTION, "n2 n3 n5: b", hosts -> hosts.reuseSeed()),
+                new Row(
+                        "a reused seed address, and a restart",
+                        PRODUCTION,
+                        "n2 n3 n5: b",
+                        hosts -> hosts.reuseSeed().stop(1).start("n4 n0", 1)),
+                new Row(
+                        "an operator takes the file along, and no member",
+                        PRODUCTION,
+                        "n2 n3 n4: a b",
+                        hosts -> hosts.two("n0", "n2")
+                                .leaveProduction()
+                                .start("n2", 4)
+                                .join(4, "n2")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void groupsOfOneClusterMerge(long seed) {
+        mustMerge().forEach(row -> check(row, seed));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void clustersWhoseSeedsLeadElsewhereStayApart(long seed) {
+        mustNotMerge().forEach(row -> check(row, seed));
+    }
+
+    private static void check(Row row, long seed) {
+        try (SimulatedClusters pool = pool(seed)) {
+            Hosts hosts = new Hosts(pool);
+            row.story.accept(hosts);
+            hosts.run(ofMinutes(3));
+
+            assertEquals(List.of(row.atN0, row.atN2), List.of(hosts.view(0), hosts.view(2)), row.name);
+        }
+    }
+
+    @Test
+    void aMovedHostIsNotReadyAndSaysWhatEndsThat() {
+        try (SimulatedClusters pool = pool(1)) {
+            new Hosts(pool).two("n0", "n2").leaveProduction().start("n2", 4).run(ofMinutes(1));
+
+            String reason = pool.cluster(4).lifecycle().reason();
+            assertTrue(reason.contains("this member's seeds have changed"), reason);
+            assertTrue(reason.contains("remove its state file"), reason);
+        }
+    }
+
+    private static SimulatedClusters pool(long seed) {
+        return SimulatedClusters.of(6)
+                .seed(seed)
+                .config(Config.lan().toBuilder().reapFailedAfter(ofMinutes(5)).build())
+                .durable()
+                .start();
+    }
+
+    /** Six machines that are off at first. */
+    private static final class Hosts {
+        final SimulatedClusters pool;
+
+        Hosts(SimulatedClusters pool) {
+            this.pool = pool;
+            pool.dns(name -> name.equals("all") ? List.of(0, 1, 2, 3) : List.of(4));
+            stop(0, 1, 2, 3, 4, 5);
+        }
+
+        Hosts run(Duration time) {
+            pool.run(time);
+            return this;
+        }
+
+        Hosts start(String seeds, int... machines) {
+            for (int machine : machines) {
+                pool.restart(machine).seeds(seeds.isEmpty() ? Seeds.of() : Seeds.of(seeds.split(" ")));
+            }
+            return run(ofSeconds(20));
+        }
+
+        Hosts startAll(String... seeds) {
+            IntStream.range(0, seeds.length).forEach(i -> start(seeds[i], i));
+            return this;
+        }
+
+        Hosts stop(int... machines) {
+            IntStream.of(machines).forEach(pool::crash);
+            return this;
+        }
+
+        Hosts wipe(int... machines) {
+            IntStream.of(machines).forEach(machine -> pool.restoreStore(machine, StoreCopy.EMPTY));
+            return this;
+        }
+
+        Hosts put(int machine, String key) {
+            pool.await(pool.cluster(machine).state().map("keys", Codec.TEXT).put(key, ""), ofSeconds(10));
+            return run(ofSeconds(5));
+        }
+
+        void join(int machine, String address) {
+            assertEquals(
+                    1,
+                    pool.await(pool.cluster(machine).join(address), ofSeconds(10))
+                            .contacted());
+        }
+
+        void apart(String... seeds) {
+            pool.isolate(2, 3);
+            startAll(seeds).put(0, "a").put(2, "b").pool.heal();
+        }
+
+        void split(Duration time) {
+            pool.isolate(2, 3);
+            put(0, "a").put(2, "b").run(time).pool.heal();
+        }
+
+        /** Starts production on n0 and n1, and staging on n2 and n3. */
+        Hosts two(String production, String staging) {
+            return start(production, 0, 1).start(staging, 2, 3).put(0, "a").put(2, "b");
+        }
+
+        Hosts leaveProduction() {
+            return start("n0", 4).stop(4);
+        }
+
+        /** The address of production's seed n4 goes to staging's n5. */
+        Hosts reuseSeed() {
+            two("n0 n4", "n2").start("n0 n4", 4).stop(4).wipe(4).run(ofSeconds(30));
+            pool.restartAs(4, 5).seeds(Seeds.of("n2"));
+            return run(ofSeconds(20));
+        }
+
+        String view(int machine) {
+            Cluster cluster = pool.cluster(machine);
+            return cluster.liveMembers().stream()
+                            .map(ClusterMember::name)
+                            .sorted()
+                            .collect(Collectors.joining(" ")) + ": "
+                    + String.join(
+                            " ", cluster.state().map("keys", Codec.TEXT).all().keySet());
+        }
+    }
+}
