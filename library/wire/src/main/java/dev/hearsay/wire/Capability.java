@@ -51,7 +51,10 @@ public enum Capability {
     LONG_ROUTES("long-routes"),
 
     /** See {@link Peers.Ability#WAVES}. */
-    WAVES("waves");
+    WAVES("waves"),
+
+    /** It answers requests about shared state on links. */
+    STATE_LINKS("state-links");
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS, REQUEST_HEADERS)));

@@ -60,19 +60,19 @@ class TrailerTest {
 
     @Test
     void the_short_form_of_capabilities_is_read_but_not_written() {
-        assertEquals(Capability.ours(), decode(WEB + "48530101ee").capabilities());
+        assertEquals(decode(WEB + "48530102ef1e"), decode(WEB + "48530101ee"));
         assertTrue(Tags.encode(Map.of("k", "x".repeat(480)), Capability.ours())
                 .hex()
-                .endsWith("48530102ef1e"));
+                .endsWith("48530102ef3e"));
         assertEquals(
-                "ff80" + "48530102ef1e",
+                "ff80" + "48530102ef3e",
                 Tags.encode(Map.of(), Capability.ours()).toString());
     }
 
     @Test
     void longer_sets_and_bits_without_a_meaning_here_are_ignored() {
-        assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "ffe0ffff"));
-        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "00a0"));
+        assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "ff00ffff"));
+        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530103" + "0000a0"));
         assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530100"));
     }
 
