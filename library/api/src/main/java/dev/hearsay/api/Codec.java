@@ -61,13 +61,13 @@ public interface Codec<V> {
 
     /**
      * Returns a codec for JSON in UTF-8. It uses Jackson 3, or else Jackson 2, which the application must bring. It ignores unknown fields,
-     * orders maps by key, and writes times in ISO 8601. Keep it in a constant: each call sets up a mapper.
+     * orders maps by key, and writes times in ISO 8601.
      *
      * @throws IllegalStateException without Jackson
      */
     static <V> Codec<V> json(Class<V> type) {
         requireNonNull(type, "type is null");
-        return JacksonCodec.of(JacksonCodec.newMapper(Codec.class.getClassLoader()), type);
+        return JacksonCodec.of(JacksonCodec.defaultMapper(), type);
     }
 
     /**

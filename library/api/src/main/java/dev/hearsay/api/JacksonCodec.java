@@ -1,5 +1,8 @@
 package dev.hearsay.api;
 
+import static java.util.Objects.requireNonNull;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -13,7 +16,15 @@ final class JacksonCodec {
     private static final String JACKSON_3 = "tools.jackson.databind.";
     private static final String JACKSON_2 = "com.fasterxml.jackson.databind.";
 
+    /** Setting a mapper up takes as long as hundreds of reads, and it caches what it learns about each class. */
+    private static final AtomicReference<@Nullable Object> DEFAULT_MAPPER = new AtomicReference<>();
+
     private JacksonCodec() {}
+
+    /** Returns the one mapper of all codecs that are given none. */
+    static Object defaultMapper() {
+        return requireNonNull(DEFAULT_MAPPER.updateAndGet(made -> made == null ? newMapper(Codec.class.getClassLoader()) : made));
+    }
 
     /** Returns a codec that uses a mapper of either version. */
     @SuppressWarnings("unchecked") // The mapper reads the type that the caller names.

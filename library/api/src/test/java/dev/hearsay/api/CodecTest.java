@@ -1,5 +1,6 @@
 package dev.hearsay.api;
 
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -39,6 +40,11 @@ class CodecTest {
                 assertThrows(IllegalArgumentException.class, () -> broken.decode(new byte[3]))
                         .getCause());
         assertThrows(IllegalArgumentException.class, () -> broken.encode("text"));
+    }
+
+    @Test
+    void theDefaultMapperIsSetUpOnce() {
+        assertSame(JacksonCodec.defaultMapper(), JacksonCodec.defaultMapper());
     }
 
     @Test

@@ -54,6 +54,16 @@ public final class Fnv {
         return rest(hash, bytes.content(), 0);
     }
 
+    /** Returns the hash as it was before {@link #bytes(long, Bytes)} added these bytes. */
+    public static long without(long hash, Bytes bytes) {
+        long before = hash;
+        for (int i = bytes.length() - 1; i >= 0; i--) {
+            // The prime's inverse modulo 2^64.
+            before = (before * 0xCE965057AFF6957BL) ^ (bytes.at(i) & 0xFF);
+        }
+        return before;
+    }
+
     private static long rest(long hash, byte[] bytes, int from) {
         long next = hash;
         // Without calls, because a new JVM hashes megabytes before it inlines them.

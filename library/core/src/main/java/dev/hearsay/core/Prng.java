@@ -54,6 +54,13 @@ public final class Prng {
         return z ^ z >>> 31;
     }
 
+    /** Undoes {@link #mix}. The factors are the inverses of its factors modulo 2^64. */
+    public static long unmix(long z) {
+        z = (z ^ z >>> 31 ^ z >>> 62) * 0x319642B2D24D8EC3L;
+        z = (z ^ z >>> 27 ^ z >>> 54) * 0x96DE1B173F119089L;
+        return z ^ z >>> 30 ^ z >>> 60;
+    }
+
     private static long bits(int high, int low) {
         return ((long) high << Integer.SIZE) | (low & 0xFFFFFFFFL);
     }

@@ -117,7 +117,9 @@ public final class StateService {
     public static int size(StateView view, StateType type, String collection) {
         return switch (type) {
             case FACT, MAP, SET ->
-                (int) items(view, type, collection, Bytes.EMPTY).count();
+                type != StateType.FACT && view instanceof EntriesView entries
+                        ? entries.size(type.kind(), collection)
+                        : (int) items(view, type, collection, Bytes.EMPTY).count();
             case REGISTER -> view.register(collection).size();
             case COUNTER -> 1;
         };

@@ -211,12 +211,13 @@ public final class Entry {
         for (int i = fields; i < last; i++) {
             bytes[i] = (byte) (millis >>> ((last - 1 - i) * Byte.SIZE));
         }
+        long unfinished = hashBeforeExtra();
         for (int salt = 0; ; salt++) {
             bytes[last] = (byte) salt;
             Bytes added = Bytes.of(bytes);
-            long sealed = hash(id, stamp, deleted(), time(), writer, expires(), value(), added);
+            long sealed = hashAfterValue(unfinished, added);
             if ((sealed < 0) == (millis == PINNED) || salt == 0xFF) {
-                return new Entry(id, stamp, deleted(), time(), writer, expires(), value(), added, sealed);
+                return new Entry(id, stamp, deleted(), time(), writer, expires(), value, added, sealed);
             }
         }
     }
@@ -264,8 +265,8 @@ public final class Entry {
             buffer.putLong(field);
         }
         Bytes added = Bytes.adopt(buffer.array());
-        long sealed = hash(id, stamp, deleted(), time(), writer, expires(), value(), added);
-        return new Entry(id, stamp, deleted(), time(), writer, expires(), value(), added, sealed);
+        long sealed = hashAfterValue(hashBeforeExtra(), added);
+        return new Entry(id, stamp, deleted(), time(), writer, expires(), value, added, sealed);
     }
 
     /** Returns an equal entry that uses the id object of an earlier version, so that a node keeps each key once. */
@@ -295,7 +296,7 @@ public final class Entry {
         while (length > BEFORE_SHARE && fields[length - 1] == 0) {
             length--;
         }
-        return new Entry(id, stamp, deleted(), time(), writer, expires(), count, Bytes.EMPTY, 0)
+        return sealed(id, stamp, deleted(), time(), writer, expires(), count)
                 .withExtra(Arrays.copyOf(fields, length));
     }
 
@@ -432,5 +433,10 @@ public final class Entry {
 
     private static long hashAfterValue(long hash, Bytes extra) {
         return Prng.mix(Fnv.bytes(hash, extra));
+    }
+
+    /** Undoes {@link #hashAfterValue}, so that a new extra need not read the value again. */
+    private long hashBeforeExtra() {
+        return Fnv.without(Prng.unmix(hash), extra());
     }
 }

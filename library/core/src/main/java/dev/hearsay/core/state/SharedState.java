@@ -1,5 +1,6 @@
 package dev.hearsay.core.state;
 
+import dev.hearsay.core.state.table.SortedView;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
@@ -557,7 +558,7 @@ public final class SharedState {
     }
 
     /** Returns all entries at this moment, without a copy. The map never changes, and any thread may read it. */
-    public NavigableMap<EntryId, Entry> snapshot() {
+    public SortedView<Entry> snapshot() {
         return table.snapshot();
     }
 

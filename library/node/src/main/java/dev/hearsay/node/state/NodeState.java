@@ -147,7 +147,7 @@ public final class NodeState implements State, Feature {
     @Override
     public Subscription watchWithContents(StateListener listener) {
         requireNonNull(listener, "listener is null");
-        return state.watchers().addWithContents(Map::values, change -> true, listener);
+        return state.watchers().addWithContents(listener);
     }
 
     @Override

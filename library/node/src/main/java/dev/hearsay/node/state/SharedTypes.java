@@ -72,18 +72,12 @@ public final class SharedTypes {
 
         @Override
         public Subscription watch(BiConsumer<String, Optional<V>> listener) {
-            return state.watchers().add(this::concerns, decoding(listener));
+            return state.watchers().addForMap(name, false, decoding(listener));
         }
 
         @Override
         public Subscription watchWithContents(BiConsumer<String, Optional<V>> listener) {
-            return state.watchers()
-                    .addWithContents(
-                            all -> Views.collection(all, StateKind.MAP, name), this::concerns, decoding(listener));
-        }
-
-        private boolean concerns(StateChange change) {
-            return change.type() == StateType.MAP && change.collection().equals(name);
+            return state.watchers().addForMap(name, true, decoding(listener));
         }
 
         private StateListener decoding(BiConsumer<String, Optional<V>> listener) {
@@ -105,7 +99,7 @@ public final class SharedTypes {
         @Override
         public SortedMap<String, V> all() {
             SortedMap<String, V> values = new TreeMap<>();
-            state.view().map(name).forEach((key, value) -> {
+            state.view().forEach(name, (key, value) -> {
                 V decoded = state.unreadable().decodeOrOmit(codec, value, () -> "'" + key + "' in map '" + name + "'");
                 if (decoded != null) {
                     values.put(key, decoded);

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries in numbered slots, with an index for look-ups and a tree for ranges. Snapshots share their memory with the
+ * Entries in numbered slots, with an index for look-ups and trees for ranges. Snapshots share their memory with the
  * original, so the node and its readers need only one copy of each structure.
  *
  * <p>One thread changes it. Any thread may read a snapshot that was handed over safely.
@@ -21,20 +21,24 @@ final class EntrySlots {
     private final IdIndex index;
     private IdTree sorted;
 
+    /** The ids that are not tombstones. It is the same tree until the first deletion. */
+    private IdTree undeleted;
+
     EntrySlots(long seed) {
-        this(seed, new PersistentArray<>(), new IdIndex(), IdTree.EMPTY);
+        this(seed, new PersistentArray<>(), new IdIndex(), IdTree.EMPTY, IdTree.EMPTY);
     }
 
-    private EntrySlots(long seed, PersistentArray<Entry> slots, IdIndex index, IdTree sorted) {
+    private EntrySlots(long seed, PersistentArray<Entry> slots, IdIndex index, IdTree sorted, IdTree undeleted) {
         this.seed = seed;
         this.slots = slots;
         this.index = index;
         this.sorted = sorted;
+        this.undeleted = undeleted;
     }
 
     /** Returns the entries as they are. Later changes do not show in it. */
     EntrySlots snapshot() {
-        return new EntrySlots(seed, slots.snapshot(), index.snapshot(), sorted);
+        return new EntrySlots(seed, slots.snapshot(), index.snapshot(), sorted, undeleted);
     }
 
     /** Returns the slot of an id, or {@link SlotIndex#NONE}. */
@@ -90,24 +94,35 @@ final class EntrySlots {
     void add(int slot, Entry entry) {
         slots.set(slot, entry);
         index.add(entry.id().hash(seed), slot);
+        boolean shared = undeleted == sorted;
         sorted = sorted.plus(entry.id());
+        if (!entry.deleted()) {
+            undeleted = shared ? sorted : undeleted.plus(entry.id());
+        }
     }
 
     /** Puts a version into the slot of its id. */
     void replace(int slot, Entry entry) {
+        if (at(slot).deleted() != entry.deleted()) {
+            undeleted = entry.deleted() ? undeleted.minus(entry.id()) : undeleted.plus(entry.id());
+        }
         slots.set(slot, entry);
     }
 
     /** Frees a slot that is in use. */
     void remove(int slot) {
-        EntryId id = at(slot).id();
+        Entry entry = at(slot);
         slots.set(slot, null);
-        index.remove(id.hash(seed), slot);
-        sorted = sorted.minus(id);
+        index.remove(entry.id().hash(seed), slot);
+        boolean shared = undeleted == sorted;
+        sorted = sorted.minus(entry.id());
+        if (!entry.deleted()) {
+            undeleted = shared ? sorted : undeleted.minus(entry.id());
+        }
     }
 
-    IdTree sorted() {
-        return sorted;
+    IdTree sorted(boolean withTombstones) {
+        return withTombstones ? sorted : undeleted;
     }
 
     int size() {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> what a slot holds
  */
-final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMap<EntryId, V> {
+public final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMap<EntryId, V> {
     private record Bound(EntryId id, boolean inclusive) {
         boolean admitsAfter(EntryId other) {
             return other.compareTo(id) >= (inclusive ? 0 : 1);
@@ -40,18 +40,25 @@ final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMa
 
     private final EntrySlots slots;
     private final IntFunction<V> values;
+    private final boolean withTombstones;
     private final Bound from;
     private final Bound to;
 
     SortedView(EntrySlots slots, IntFunction<V> values) {
-        this(slots, values, START, END);
+        this(slots, values, true, START, END);
     }
 
-    private SortedView(EntrySlots slots, IntFunction<V> values, Bound from, Bound to) {
+    private SortedView(EntrySlots slots, IntFunction<V> values, boolean withTombstones, Bound from, Bound to) {
         this.slots = slots;
         this.values = values;
+        this.withTombstones = withTombstones;
         this.from = from;
         this.to = to;
+    }
+
+    /** Returns this range without its tombstones, which then cost a walk nothing. */
+    public SortedView<V> undeleted() {
+        return new SortedView<>(slots, values, false, from, to);
     }
 
     @Override
@@ -59,7 +66,7 @@ final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMa
         int slot = key instanceof EntryId id && from.admitsAfter(id) && to.admitsBefore(id)
                 ? slots.slot(id)
                 : SlotIndex.NONE;
-        return slot == SlotIndex.NONE ? null : values.apply(slot);
+        return slot == SlotIndex.NONE || (!withTombstones && slots.at(slot).deleted()) ? null : values.apply(slot);
     }
 
     @Override
@@ -77,7 +84,7 @@ final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMa
         return new AbstractSet<>() {
             @Override
             public int size() {
-                if (from.id.equals(START.id) && to.id.equals(END.id)) {
+                if (withTombstones && from.id.equals(START.id) && to.id.equals(END.id)) {
                     return slots.size();
                 }
                 int size = 0;
@@ -96,7 +103,7 @@ final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMa
 
     /** Walks the range leaf by leaf. */
     private final class Cursor implements Iterator<Map.Entry<EntryId, V>> {
-        private List<EntryId> run = slots.sorted().runAfter(from.id, from.inclusive);
+        private List<EntryId> run = slots.sorted(withTombstones).runAfter(from.id, from.inclusive);
         private int at;
 
         @Override
@@ -115,7 +122,7 @@ final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMa
         EntryId nextId() {
             EntryId id = run.get(at++);
             if (at == run.size()) {
-                run = slots.sorted().runAfter(id, false);
+                run = slots.sorted(withTombstones).runAfter(id, false);
                 at = 0;
             }
             return id;
@@ -128,7 +135,7 @@ final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMa
     }
 
     private @Nullable EntryId last() {
-        EntryId id = slots.sorted().lastBefore(to.id, to.inclusive);
+        EntryId id = slots.sorted(withTombstones).lastBefore(to.id, to.inclusive);
         return id != null && from.admitsAfter(id) ? id : null;
     }
 
@@ -202,7 +209,7 @@ final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMa
 
     @Override
     public SortedView<V> headMap(EntryId id, boolean inclusive) {
-        return to.admitsBefore(id) ? new SortedView<>(slots, values, from, new Bound(id, inclusive)) : this;
+        return to.admitsBefore(id) ? new SortedView<>(slots, values, withTombstones, from, new Bound(id, inclusive)) : this;
     }
 
     @Override
@@ -212,7 +219,7 @@ final class SortedView<V> extends AbstractMap<EntryId, V> implements NavigableMa
 
     @Override
     public SortedView<V> tailMap(EntryId id, boolean inclusive) {
-        return from.admitsAfter(id) ? new SortedView<>(slots, values, new Bound(id, inclusive), to) : this;
+        return from.admitsAfter(id) ? new SortedView<>(slots, values, withTombstones, new Bound(id, inclusive), to) : this;
     }
 
     @Override

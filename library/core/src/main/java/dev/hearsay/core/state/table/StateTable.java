@@ -148,7 +148,7 @@ public final class StateTable {
     }
 
     /** Returns all entries at this moment, without a copy. The map never changes, and any thread may read it. */
-    public NavigableMap<EntryId, Entry> snapshot() {
+    public SortedView<Entry> snapshot() {
         EntrySlots version = slots.snapshot();
         return new SortedView<>(version, version::at);
     }

@@ -30,19 +30,25 @@ class SortedViewTest {
         List<EntryId> ids = new ArrayList<>(IntStream.range(0, KEYS)
                 .mapToObj(i -> new EntryId(StateKind.SET, "s" + i % 2, Bytes.of((byte) (i / 6)), i % 3 - 1))
                 .toList());
-        for (int pass = 0; pass < 3; pass++) {
+        for (int pass = 0; pass < 6; pass++) {
             Collections.shuffle(ids, random);
             for (EntryId id : ids) {
-                if (model.containsKey(id)) {
+                if (pass == 2 || pass == 5) {
                     table.remove(model.remove(id));
                 } else {
-                    table.put(model.computeIfAbsent(id, absent -> Entry.of(id, 1, 1, 0, Bytes.EMPTY)));
+                    // The first filling has no tombstones, so that both trees begin as one.
+                    boolean deleted = pass > 0 && random.nextBoolean();
+                    model.put(id, deleted ? Entry.tombstone(id, pass, 1) : Entry.of(id, pass, 1, 0, Bytes.EMPTY));
+                    table.put(model.get(id));
                 }
-                if (model.size() % 25 == 0) {
+                if (random.nextInt(50) == 0 || model.isEmpty()) {
                     List<EntryId> bounds = List.of(id, ids.get(random.nextInt(KEYS)));
                     EntryId from = Collections.min(bounds);
                     EntryId to = Collections.max(bounds);
                     assertEquals(readings(model, from, to), readings(table.entries(), from, to));
+                    NavigableMap<EntryId, Entry> undeleted = new TreeMap<>(model);
+                    undeleted.values().removeIf(Entry::deleted);
+                    assertEquals(readings(undeleted, from, to), readings(table.snapshot().undeleted(), from, to));
                 }
             }
         }

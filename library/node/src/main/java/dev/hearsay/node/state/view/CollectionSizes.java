@@ -18,7 +18,7 @@ import org.pcollections.TreePSet;
  */
 public final class CollectionSizes {
     /** The sizes of an empty state. */
-    public static final CollectionSizes NONE = new CollectionSizes(TreePMap.empty());
+    public static final CollectionSizes NONE = new CollectionSizes(TreePMap.empty(), 0, Size.EMPTY.ends);
 
     /** The end of a key that is not there, and of one that does not expire. */
     private static final long ABSENT = Long.MIN_VALUE;
@@ -42,6 +42,10 @@ public final class CollectionSizes {
             return end.millis == ABSENT ? this : new Size(keys - 1, end.millis == NEVER ? ends : ends.minus(end));
         }
 
+        long firstEnd() {
+            return ends.isEmpty() ? NEVER : ends.first().millis;
+        }
+
         int at(long wallMillis) {
             return ends.isEmpty()
                     ? keys
@@ -52,8 +56,16 @@ public final class CollectionSizes {
     /** By the first id of each collection. */
     private final TreePMap<EntryId, Size> sizes;
 
-    private CollectionSizes(TreePMap<EntryId, Size> sizes) {
+    /** The keys of all collections, expired or not. */
+    private final int keys;
+
+    /** The first end in each collection that has one, with the collection's first id. */
+    private final TreePSet<End> firstEnds;
+
+    private CollectionSizes(TreePMap<EntryId, Size> sizes, int keys, TreePSet<End> firstEnds) {
         this.sizes = sizes;
+        this.keys = keys;
+        this.firstEnds = firstEnds;
     }
 
     /**
@@ -75,10 +87,20 @@ public final class CollectionSizes {
         }
         EntryId collection = EntryId.first(id.kind(), id.collection());
         EntryId key = id.owner() == 0 ? id : EntryId.first(id.kind(), id.collection(), id.key());
-        Size size = sizes.getOrDefault(collection, Size.EMPTY)
-                .minus(new End(Math.max(before, others), key))
-                .plus(new End(Math.max(after, others), key));
-        return new CollectionSizes(size.keys == 0 ? sizes.minus(collection) : sizes.plus(collection, size));
+        Size old = sizes.getOrDefault(collection, Size.EMPTY);
+        Size size = old.minus(new End(Math.max(before, others), key)).plus(new End(Math.max(after, others), key));
+        return new CollectionSizes(
+                size.keys == 0 ? sizes.minus(collection) : sizes.plus(collection, size),
+                keys - old.keys + size.keys,
+                firstEndsAfter(collection, old.firstEnd(), size.firstEnd()));
+    }
+
+    private TreePSet<End> firstEndsAfter(EntryId collection, long before, long after) {
+        if (before == after) {
+            return firstEnds;
+        }
+        TreePSet<End> others = firstEnds.minus(new End(before, collection));
+        return after == NEVER ? others : others.plus(new End(after, collection));
     }
 
     private static boolean counts(int kind) {
@@ -122,6 +144,11 @@ public final class CollectionSizes {
 
     /** Returns the number of keys in all collections at that time. */
     int total(long wallMillis) {
-        return sizes.values().stream().mapToInt(size -> size.at(wallMillis)).sum();
+        int total = keys;
+        for (End first : firstEnds.headSet(new End(wallMillis, null), true)) {
+            Size size = sizes.getOrDefault(first.key, Size.EMPTY);
+            total -= size.keys - size.at(wallMillis);
+        }
+        return total;
     }
 }

@@ -1,5 +1,6 @@
 package dev.hearsay.node.state.view;
 
+import java.util.function.BiConsumer;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.StateType;
@@ -74,13 +75,33 @@ public final class EntriesView implements StateView {
     @Override
     public SortedMap<String, byte[]> map(String name) {
         requireNonNull(name, "name is null");
-        return arrays(Views.map(entries, name, wallMillis));
+        SortedMap<String, byte[]> values = new TreeMap<>();
+        forEach(name, values::put);
+        return values;
+    }
+
+    /** Visits the keys of a map, each with a copy of its value. */
+    public void forEach(String map, BiConsumer<String, byte[]> action) {
+        for (Entry entry : Views.collection(entries, StateKind.MAP, map)) {
+            if (entry.holds(wallMillis)) {
+                action.accept(KeyText.text(entry.id().key()), entry.value().toArray());
+            }
+        }
     }
 
     @Override
     public List<byte[]> set(String name) {
         requireNonNull(name, "name is null");
-        return arrays(Views.set(entries, name, wallMillis));
+        List<byte[]> elements = new ArrayList<>();
+        Bytes last = null;
+        for (Entry entry : Views.collection(entries, StateKind.SET, name)) {
+            // Each member that has added an element has its own entry.
+            if (entry.holds(wallMillis) && !entry.id().key().equals(last)) {
+                last = entry.id().key();
+                elements.add(last.toArray());
+            }
+        }
+        return elements;
     }
 
     @Override

@@ -19,10 +19,18 @@ public final class KeyText {
     private static final char LAST_ESCAPE = 0xDCFF;
     private static final int BYTE = 0xFF;
 
+    /** What an ordinary decoder makes of a malformed byte. */
+    private static final char REPLACEMENT = 0xFFFD;
+
     private KeyText() {}
 
     /** Returns the text of a key. */
     public static String text(Bytes key) {
+        String plain = key.text();
+        return plain.indexOf(REPLACEMENT) < 0 ? plain : escaped(key);
+    }
+
+    private static String escaped(Bytes key) {
         ByteBuffer in = ByteBuffer.wrap(key.toArray());
         CharBuffer out = CharBuffer.allocate(in.remaining());
         CharsetDecoder decoder = StandardCharsets.UTF_8

@@ -1,5 +1,6 @@
 package dev.hearsay.node.state.view;
 
+import dev.hearsay.core.state.table.SortedView;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -11,9 +12,9 @@ public final class PublishedEntries {
     /** On the loop: with the changes of this turn. */
     private CollectionSizes sizes = CollectionSizes.NONE;
 
-    private record Version(NavigableMap<EntryId, Entry> entries, CollectionSizes sizes) {}
+    private record Version(NavigableMap<EntryId, Entry> entries, NavigableMap<EntryId, Entry> undeleted, CollectionSizes sizes) {}
 
-    private volatile Version published = new Version(Collections.emptyNavigableMap(), sizes);
+    private volatile Version published = new Version(Collections.emptyNavigableMap(), Collections.emptyNavigableMap(), sizes);
 
     /**
      * On the loop: applies a change.
@@ -29,8 +30,8 @@ public final class PublishedEntries {
      *
      * @param snapshot the entries after all changes that were applied
      */
-    public void publish(NavigableMap<EntryId, Entry> snapshot) {
-        published = new Version(snapshot, sizes);
+    public void publish(SortedView<Entry> snapshot) {
+        published = new Version(snapshot, snapshot.undeleted(), sizes);
     }
 
     /** Returns all entries, as of the end of the last turn. */
@@ -41,6 +42,6 @@ public final class PublishedEntries {
     /** Returns the values of the published entries at the first time, and of facts at the second. */
     public EntriesView view(long wallMillis, long factMillis) {
         Version version = published;
-        return new EntriesView(version.entries, version.sizes, wallMillis, factMillis);
+        return new EntriesView(version.undeleted, version.sizes, wallMillis, factMillis);
     }
 }

@@ -1,5 +1,12 @@
 package dev.hearsay.node.state.watch;
 
+import dev.hearsay.core.state.table.SortedView;
+import dev.hearsay.core.state.Views;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.api.StateType;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
@@ -32,6 +39,10 @@ public final class StateWatchers {
     private final FeatureContext context;
     private final BufferPool backlogs;
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
+
+    /** The watchers of single maps, by name, so that they cost a write to another map nothing. No list is empty. */
+    private final Map<String, List<Watcher>> ofMaps = new ConcurrentSkipListMap<>();
+
     private final AtomicLong skipped = new AtomicLong();
     private final List<StateNews> turn = new ArrayList<>();
 
@@ -41,6 +52,9 @@ public final class StateWatchers {
     private @Nullable SharedState core;
 
     private final class Watcher {
+        /** The only map that it watches; null if the filter decides. */
+        final @Nullable String map;
+
         final Predicate<StateChange> wanted;
         final StateListener listener;
         final ListenerQueue<StateNews> queue;
@@ -52,7 +66,8 @@ public final class StateWatchers {
         /** The news that waits until the listener may read the state. Null if there is none. */
         @Nullable ConflatingBuffer held;
 
-        Watcher(Predicate<StateChange> wanted, StateListener listener, boolean early) {
+        Watcher(@Nullable String map, Predicate<StateChange> wanted, StateListener listener, boolean early) {
+            this.map = map;
             this.early = early;
             this.wanted = wanted;
             this.listener = listener;
@@ -95,10 +110,32 @@ public final class StateWatchers {
             }
         }
 
+        void enlist() {
+            if (map == null) {
+                watchers.add(this);
+            } else {
+                ofMaps.merge(map, List.of(this), (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
+            }
+            if (closed) {
+                delist();
+            }
+        }
+
+        private void delist() {
+            if (map == null) {
+                watchers.remove(this);
+            } else {
+                ofMaps.computeIfPresent(map, (name, old) -> {
+                    List<Watcher> rest = old.stream().filter(each -> each != this).toList();
+                    return rest.isEmpty() ? null : rest;
+                });
+            }
+        }
+
         private void onClose() {
             closed = true;
             backlog.close();
-            watchers.remove(this);
+            delist();
         }
 
         /** Delivers one value of the contents, under the rules by which the queue delivers a change. */
@@ -135,35 +172,41 @@ public final class StateWatchers {
 
     /** Subscribes a listener, which hears changes once it may read the state. Any thread; the filter runs on the loop. */
     public Cluster.Subscription add(Predicate<StateChange> wanted, StateListener listener) {
-        return add(new Watcher(wanted, listener, false));
+        return add(new Watcher(null, wanted, listener, false));
     }
 
     /** Subscribes a listener that hears all changes, also before the member has its cluster's data. Any thread. */
     public Cluster.Subscription addEarly(StateListener listener) {
-        return add(new Watcher(change -> true, listener, true));
+        return add(new Watcher(null, change -> true, listener, true));
+    }
+
+    /** Like {@link #add}, for the changes of one map, and first its contents if wanted. It hears of no fetch's progress. */
+    public Cluster.Subscription addForMap(String map, boolean withContents, StateListener listener) {
+        Watcher watcher = new Watcher(map, change -> true, listener, false);
+        return withContents ? addWithContents(watcher, all -> Views.collection(all, StateKind.MAP, map)) : add(watcher);
     }
 
     private Cluster.Subscription add(Watcher watcher) {
-        watchers.add(watcher);
+        watcher.enlist();
         startChanges();
         return watcher.queue;
     }
 
-    /** Like {@link #add}, but the listener first gets the values in a part of the entries. */
-    public Cluster.Subscription addWithContents(
-            Function<NavigableMap<EntryId, Entry>, Iterable<Entry>> part,
-            Predicate<StateChange> wanted,
-            StateListener listener) {
-        Watcher watcher = new Watcher(wanted, listener, false);
+    /** Like {@link #add} for all changes, but the listener first gets all values. */
+    public Cluster.Subscription addWithContents(StateListener listener) {
+        return addWithContents(new Watcher(null, change -> true, listener, false), Map::values);
+    }
+
+    private Cluster.Subscription addWithContents(
+            Watcher watcher, Function<NavigableMap<EntryId, Entry>, Iterable<Entry>> part) {
         context.loop().command(() -> {
             SharedState state = requireNonNull(core);
             StateChanges reader = startChanges().freeze(state);
-            NavigableMap<EntryId, Entry> entries = state.snapshot();
+            SortedView<Entry> entries = state.snapshot();
             handOut();
-            watchers.add(watcher);
-            watchers.removeIf(each -> each.closed);
+            watcher.enlist();
             watcher.offer(List.of(
-                    new StateNews.Contents(() -> reader.tellContents(part.apply(entries), entries, watcher::deliver))));
+                    new StateNews.Contents(() -> reader.tellContents(part.apply(entries.undeleted()), entries, watcher::deliver))));
         });
         return watcher.queue;
     }
@@ -171,7 +214,7 @@ public final class StateWatchers {
     public void onChanged(Event.StateChanged event) {
         VisibleChanges started = changes;
         if (started != null) {
-            started.onChanged(event, requireNonNull(core), !watchers.isEmpty());
+            started.onChanged(event, requireNonNull(core), !watchers.isEmpty() || !ofMaps.isEmpty());
         }
     }
 
@@ -208,7 +251,20 @@ public final class StateWatchers {
             }
             watcher.offer(wanted);
         }
+        if (!ofMaps.isEmpty()) {
+            handOutByMap();
+        }
         turn.clear();
+    }
+
+    private void handOutByMap() {
+        Map<String, List<StateNews>> byMap = new LinkedHashMap<>();
+        for (StateNews news : turn) {
+            if (news instanceof StateNews.Changed changed && changed.change().type() == StateType.MAP) {
+                byMap.computeIfAbsent(changed.change().collection(), name -> new ArrayList<>()).add(news);
+            }
+        }
+        byMap.forEach((name, news) -> ofMaps.getOrDefault(name, List.of()).forEach(watcher -> watcher.offer(news)));
     }
 
     /** Returns how many changes all watchers have skipped. Any thread. */
