@@ -39,7 +39,11 @@ public final class PlainService {
         Hearsay.Builder builder = Hearsay.builder().environment(System.getenv());
         String store = System.getProperty("store");
         if (store != null) {
-            builder.stateStore(Path.of(store), Boolean.getBoolean("sync"));
+            if (System.getProperty("sync") == null) {
+                builder.stateStore(Path.of(store));
+            } else {
+                builder.stateStore(Path.of(store), Boolean.getBoolean("sync"));
+            }
         }
         String tls = System.getProperty("tls");
         if (tls != null) {

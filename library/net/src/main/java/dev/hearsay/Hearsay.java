@@ -495,9 +495,9 @@ public final class Hearsay {
             return this;
         }
 
-        /** Keeps shared state in a file, without waiting for the disk; see {@link #stateStore(Path, boolean)}. */
+        /** Keeps shared state in a file that survives a loss of power; see {@link #stateStore(Path, boolean)}. */
         public Builder stateStore(Path file) {
-            return stateStore(file, false);
+            return stateStore(file, true);
         }
 
         /**
@@ -508,7 +508,7 @@ public final class Hearsay {
          * The member leaves out damaged entries, logs them, and gets them from others.
          *
          * @param sync whether a write completes only when the disk has it (fsync, once for all waiting writes), so that
-         *     it survives a loss of power, too. Otherwise a loss of power may cost the last seconds
+         *     it survives a loss of power, too. With false, a loss of power may cost the writes of the last 5 s
          */
         public Builder stateStore(Path file, boolean sync) {
             settings.stateStore = requireNonNull(file, "file is null");

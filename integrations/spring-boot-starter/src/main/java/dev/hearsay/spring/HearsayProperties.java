@@ -116,12 +116,12 @@ record HearsayProperties(
      * Where shared state is kept, and how fast it is sent.
      *
      * @param file File that keeps shared state across restarts.
-     * @param sync Whether a write completes only after fsync, so that it survives a power cut.
+     * @param sync Whether a write completes only after fsync, as it does by default. With false, a power cut can lose the last 5 s of the file.
      * @param rate Most shared state to send in a second. By default, bulk writes go as fast as the network carries them.
      */
     record Store(
             @Nullable String file,
-            @DefaultValue("false") boolean sync,
+            @Nullable Boolean sync,
             @Nullable DataSize rate) {}
 
     /**

@@ -38,7 +38,7 @@ public final class TestIsolation {
                 "hearsay.seeds", "",
                 "hearsay.bootstrap", "auto",
                 "hearsay.state.file", "",
-                "hearsay.state.sync", "false"));
+                "hearsay.state.sync", ""));
         Binder inherited = Binder.get(environment);
         if (!inherited
                 .bind("hearsay.voters", Bindable.listOf(String.class))
