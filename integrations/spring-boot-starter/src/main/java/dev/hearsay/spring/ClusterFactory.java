@@ -131,7 +131,8 @@ final class ClusterFactory {
         }
         apply("hearsay.encrypt", properties.encrypt(), builder::encrypt);
         apply("hearsay.datacenter", properties.datacenter(), builder::datacenter);
-        if (Boolean.TRUE.equals(properties.state().sync()) && !StringUtils.hasText(properties.state().file())) {
+        if (Boolean.TRUE.equals(properties.state().sync())
+                && !StringUtils.hasText(properties.state().file())) {
             throw new InvalidPropertyException(
                     "hearsay.state.sync", "there is no file to synchronize. Set hearsay.state.file");
         }
@@ -166,7 +167,8 @@ final class ClusterFactory {
         apply(
                 "hearsay.state.file",
                 properties.state().file(),
-                file -> builder.stateStore(Path.of(file), !Boolean.FALSE.equals(properties.state().sync())));
+                file -> builder.stateStore(
+                        Path.of(file), !Boolean.FALSE.equals(properties.state().sync())));
     }
 
     /** The customizers are the application's, so only the test's own properties say where its member belongs. */

@@ -1,12 +1,13 @@
 package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicReference;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes JSON codecs. Jackson 2 and 3 have the same methods in different packages, so reflection serves both, and the library needs neither
@@ -23,7 +24,8 @@ final class JacksonCodec {
 
     /** Returns the one mapper of all codecs that are given none. */
     static Object defaultMapper() {
-        return requireNonNull(DEFAULT_MAPPER.updateAndGet(made -> made == null ? newMapper(Codec.class.getClassLoader()) : made));
+        return requireNonNull(
+                DEFAULT_MAPPER.updateAndGet(made -> made == null ? newMapper(Codec.class.getClassLoader()) : made));
     }
 
     /** Returns a codec that uses a mapper of either version. */

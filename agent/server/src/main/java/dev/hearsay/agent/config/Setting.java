@@ -374,8 +374,11 @@ public enum Setting {
     STATE_FILE(file("state_file")
             .flag("-state-file", "FILE", "Saves shared state in this file.")
             .example("/var/lib/hearsay/state")),
-    STATE_SYNC(onOff("state_sync", true)
-            .flag("-state-sync", "Answers a write only after fsync. With false, a power cut can lose the last 5 s of the state file.")),
+    STATE_SYNC(
+            onOff("state_sync", true)
+                    .flag(
+                            "-state-sync",
+                            "Answers a write only after fsync. With false, a power cut can lose the last 5 s of the state file.")),
     STATE_MODE(choice("state_mode", "push-then-pull", "push-then-pull|push-pull|push|pull")
             .flag("-state-mode", "How changes of shared state spread.")),
     STATE_FANOUT(number("state_fanout", "4", 1, 32)

@@ -131,7 +131,9 @@ final class SettingsBuilder {
         mistakes.check(this::servicesFile, Setting.SERVICES_FILE);
         mistakes.refuse();
         Sizes.check(settings);
-        if (!settings.isDefault(Setting.STATE_SYNC) && settings.on(Setting.STATE_SYNC) && !settings.has(Setting.STATE_FILE)) {
+        if (!settings.isDefault(Setting.STATE_SYNC)
+                && settings.on(Setting.STATE_SYNC)
+                && !settings.has(Setting.STATE_FILE)) {
             warnings.add("Warning: " + origin(Setting.STATE_SYNC) + " has no effect without -data-dir or -state-file");
         }
         if (!settings.isDefault(Setting.ROTATED_KEYS_FILE) && !hasFixedKey()) {

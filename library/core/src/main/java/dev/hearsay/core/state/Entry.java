@@ -296,8 +296,7 @@ public final class Entry {
         while (length > BEFORE_SHARE && fields[length - 1] == 0) {
             length--;
         }
-        return sealed(id, stamp, deleted(), time(), writer, expires(), count)
-                .withExtra(Arrays.copyOf(fields, length));
+        return sealed(id, stamp, deleted(), time(), writer, expires(), count).withExtra(Arrays.copyOf(fields, length));
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.hearsay.core.state;
 
-import dev.hearsay.core.state.table.SortedView;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
@@ -34,6 +33,7 @@ import dev.hearsay.core.state.spread.Partners;
 import dev.hearsay.core.state.spread.RequestedEntries;
 import dev.hearsay.core.state.spread.Sending;
 import dev.hearsay.core.state.spread.Spreading;
+import dev.hearsay.core.state.table.SortedView;
 import dev.hearsay.core.state.table.StateTable;
 import dev.hearsay.core.state.time.Lapses;
 import dev.hearsay.core.state.time.PoolTime;

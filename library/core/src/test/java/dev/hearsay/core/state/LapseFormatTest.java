@@ -1,9 +1,9 @@
 package dev.hearsay.core.state;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static dev.hearsay.core.state.Replica.DAY;
 import static dev.hearsay.core.state.Replica.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
@@ -44,8 +44,8 @@ class LapseFormatTest {
     @Test
     void a_new_extra_keeps_a_sound_version_intact_and_does_not_hide_damage() {
         Entry sound = value(7).withFloor(HybridClock.at(2 * DAY));
-        Entry damaged = new Entry(
-                ID, sound.stamp(), false, sound.time(), 7, EXPIRY, bytes("w"), sound.extra(), sound.hash());
+        Entry damaged =
+                new Entry(ID, sound.stamp(), false, sound.time(), 7, EXPIRY, bytes("w"), sound.extra(), sound.hash());
 
         assertTrue(sound.hidingUntil(EXPIRY).pinned().intact());
         assertFalse(damaged.hidingUntil(EXPIRY).pinned().intact());

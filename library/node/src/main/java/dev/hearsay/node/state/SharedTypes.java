@@ -13,7 +13,6 @@ import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.api.State.SharedSet;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
-import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;

@@ -209,7 +209,9 @@ public final class SortedView<V> extends AbstractMap<EntryId, V> implements Navi
 
     @Override
     public SortedView<V> headMap(EntryId id, boolean inclusive) {
-        return to.admitsBefore(id) ? new SortedView<>(slots, values, withTombstones, from, new Bound(id, inclusive)) : this;
+        return to.admitsBefore(id)
+                ? new SortedView<>(slots, values, withTombstones, from, new Bound(id, inclusive))
+                : this;
     }
 
     @Override
@@ -219,7 +221,9 @@ public final class SortedView<V> extends AbstractMap<EntryId, V> implements Navi
 
     @Override
     public SortedView<V> tailMap(EntryId id, boolean inclusive) {
-        return from.admitsAfter(id) ? new SortedView<>(slots, values, withTombstones, new Bound(id, inclusive), to) : this;
+        return from.admitsAfter(id)
+                ? new SortedView<>(slots, values, withTombstones, new Bound(id, inclusive), to)
+                : this;
     }
 
     @Override

@@ -48,7 +48,9 @@ class SortedViewTest {
                     assertEquals(readings(model, from, to), readings(table.entries(), from, to));
                     NavigableMap<EntryId, Entry> undeleted = new TreeMap<>(model);
                     undeleted.values().removeIf(Entry::deleted);
-                    assertEquals(readings(undeleted, from, to), readings(table.snapshot().undeleted(), from, to));
+                    assertEquals(
+                            readings(undeleted, from, to),
+                            readings(table.snapshot().undeleted(), from, to));
                 }
             }
         }

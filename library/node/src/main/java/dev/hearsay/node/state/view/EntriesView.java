@@ -1,6 +1,5 @@
 package dev.hearsay.node.state.view;
 
-import java.util.function.BiConsumer;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.StateType;
@@ -16,10 +15,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +97,7 @@ public final class EntriesView implements StateView {
         Bytes last = null;
         for (Entry entry : Views.collection(entries, StateKind.SET, name)) {
             // Each member that has added an element has its own entry.
-            if (entry.holds(wallMillis) && !entry.id().key().equals(last)) {
+            if (entry.holds(wallMillis) && !Objects.equals(entry.id().key(), last)) {
                 last = entry.id().key();
                 elements.add(last.toArray());
             }

@@ -1,9 +1,9 @@
 package dev.hearsay.node.state.view;
 
-import dev.hearsay.core.state.table.SortedView;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.table.SortedView;
 import java.util.Collections;
 import java.util.NavigableMap;
 
@@ -12,9 +12,11 @@ public final class PublishedEntries {
     /** On the loop: with the changes of this turn. */
     private CollectionSizes sizes = CollectionSizes.NONE;
 
-    private record Version(NavigableMap<EntryId, Entry> entries, NavigableMap<EntryId, Entry> undeleted, CollectionSizes sizes) {}
+    private record Version(
+            NavigableMap<EntryId, Entry> entries, NavigableMap<EntryId, Entry> undeleted, CollectionSizes sizes) {}
 
-    private volatile Version published = new Version(Collections.emptyNavigableMap(), Collections.emptyNavigableMap(), sizes);
+    private volatile Version published =
+            new Version(Collections.emptyNavigableMap(), Collections.emptyNavigableMap(), sizes);
 
     /**
      * On the loop: applies a change.

@@ -1,29 +1,29 @@
 package dev.hearsay.node.state.watch;
 
-import dev.hearsay.core.state.table.SortedView;
-import dev.hearsay.core.state.Views;
-import dev.hearsay.core.state.StateKind;
-import dev.hearsay.api.StateType;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
+import dev.hearsay.api.StateType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SharedState;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Views;
+import dev.hearsay.core.state.table.SortedView;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -114,7 +114,11 @@ public final class StateWatchers {
             if (map == null) {
                 watchers.add(this);
             } else {
-                ofMaps.merge(map, List.of(this), (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
+                ofMaps.merge(
+                        map,
+                        List.of(this),
+                        (old, added) ->
+                                Stream.concat(old.stream(), added.stream()).toList());
             }
             if (closed) {
                 delist();
@@ -126,7 +130,8 @@ public final class StateWatchers {
                 watchers.remove(this);
             } else {
                 ofMaps.computeIfPresent(map, (name, old) -> {
-                    List<Watcher> rest = old.stream().filter(each -> each != this).toList();
+                    List<Watcher> rest =
+                            old.stream().filter(each -> each != this).toList();
                     return rest.isEmpty() ? null : rest;
                 });
             }
@@ -205,8 +210,8 @@ public final class StateWatchers {
             SortedView<Entry> entries = state.snapshot();
             handOut();
             watcher.enlist();
-            watcher.offer(List.of(
-                    new StateNews.Contents(() -> reader.tellContents(part.apply(entries.undeleted()), entries, watcher::deliver))));
+            watcher.offer(List.of(new StateNews.Contents(
+                    () -> reader.tellContents(part.apply(entries.undeleted()), entries, watcher::deliver))));
         });
         return watcher.queue;
     }
@@ -261,7 +266,8 @@ public final class StateWatchers {
         Map<String, List<StateNews>> byMap = new LinkedHashMap<>();
         for (StateNews news : turn) {
             if (news instanceof StateNews.Changed changed && changed.change().type() == StateType.MAP) {
-                byMap.computeIfAbsent(changed.change().collection(), name -> new ArrayList<>()).add(news);
+                byMap.computeIfAbsent(changed.change().collection(), name -> new ArrayList<>())
+                        .add(news);
             }
         }
         byMap.forEach((name, news) -> ofMaps.getOrDefault(name, List.of()).forEach(watcher -> watcher.offer(news)));
