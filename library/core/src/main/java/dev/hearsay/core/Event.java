@@ -108,8 +108,14 @@ public sealed interface Event {
      * @param node a member there
      * @param address where that member listens
      * @param reason for a person
+     * @param unrelated see {@link StreamFailure#UNRELATED}
      */
-    record MergeRefused(String node, Address address, String reason) implements Event {}
+    record MergeRefused(String node, Address address, String reason, boolean unrelated) implements Event {
+        /** Makes a refusal of members that may be this node's cluster. */
+        public MergeRefused(String node, Address address, String reason) {
+            this(node, address, reason, false);
+        }
+    }
 
     /**
      * This node has paused for so long that it cannot judge who was silent meanwhile.

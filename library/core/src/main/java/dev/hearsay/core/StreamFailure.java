@@ -19,7 +19,9 @@ public enum StreamFailure {
     /** The other side belongs to a cluster that ours cannot merge with: {@link Versions#compatible}. */
     INCOMPATIBLE("cannot merge"),
     /** This node gave up first: the stream was cancelled, or the node is shutting down. */
-    CANCELLED("cancelled");
+    CANCELLED("cancelled"),
+    /** The other side is known to belong to another cluster, so it says nothing about this node's. */
+    UNRELATED("unrelated");
 
     private final String text;
 

@@ -165,6 +165,13 @@ class ForeignClusterTest {
     }
 
     @Test
+    void onlySeedThatRunsOnALaptopIsNotCutOff() {
+        Cluster first = nodes.start(atPort("first").seeds("127.0.0.1:" + port, "127.0.0.1:" + Ports.free()));
+        Await.until("it is ready", first.ready()::isDone);
+        assertEquals(List.of(), first.conditions().current());
+    }
+
+    @Test
     void longestTagsKeepOtherDatacentersOut() {
         assertThrows(
                 IllegalArgumentException.class,

@@ -15,6 +15,11 @@ public interface MergeRule {
         return false;
     }
 
+    /** Returns whether this node's seeds have changed, and have not led to the cluster of its state file. */
+    default boolean hasMoved() {
+        return false;
+    }
+
     /** Returns the bytes for a push/pull; none without a lineage. */
     default Bytes encode(Call call) {
         return Bytes.EMPTY;

@@ -108,6 +108,11 @@ public final class OwnLineage implements MergeRule {
         return stayed ? Stage.SETTLED : Stage.MOVED;
     }
 
+    @Override
+    public boolean hasMoved() {
+        return stage() == Stage.MOVED;
+    }
+
     private Lineage own(Call call) {
         Stage stage = stage();
         return new Lineage(

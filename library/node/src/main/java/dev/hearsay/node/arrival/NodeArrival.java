@@ -104,8 +104,8 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
 
     @Override
     public void onEvents(List<Event> events) {
-        if (search != null) {
-            context.loop().command(this::step);
+        if (search != null && !search.isOver()) {
+            search.onEvents(events);
         }
     }
 }

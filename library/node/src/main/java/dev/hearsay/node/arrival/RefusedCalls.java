@@ -1,6 +1,7 @@
 package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Condition;
+import dev.hearsay.core.Event;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -9,6 +10,7 @@ import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts a call with another key, label, transport or datacenter as a seed's refusal. A sole seed has no other sign of
@@ -27,16 +29,35 @@ final class RefusedCalls {
             ConditionKind.TLS_REFUSED,
             ConditionKind.FOREIGN_CLUSTER);
 
-    private RefusedCalls() {}
+    private final NodeLoop loop;
+    private final NodeLifecycle lifecycle;
+
+    /** When this member last refused a merge with members that may be its own cluster. */
+    private @Nullable Long mergeRefusedAt;
+
+    RefusedCalls(NodeLoop loop, NodeLifecycle lifecycle) {
+        this.loop = loop;
+        this.lifecycle = lifecycle;
+    }
+
+    void onEvents(List<Event> events) {
+        for (Event event : events) {
+            if (event instanceof Event.MergeRefused refused && !refused.unrelated()) {
+                mergeRefusedAt = loop.nanoTime();
+            }
+        }
+    }
 
     /** Returns the seeds' outcomes, and those refusals. */
-    static List<SeedOutcome> beside(List<SeedOutcome> seeds, NodeLoop loop, NodeLifecycle lifecycle) {
+    List<SeedOutcome> beside(List<SeedOutcome> seeds) {
+        if (loop.snapshot().live() > 1 || lifecycle.remembered().wasAlone()) {
+            return seeds;
+        }
+        boolean mergeRefused = mergeRefusedAt != null && loop.nanoTime() - mergeRefusedAt <= RECENT_NANOS;
         List<SeedOutcome> all = new ArrayList<>(seeds);
         for (ConditionKind kind : KINDS) {
             Condition call = loop.conditions().findWithin(kind, RECENT_NANOS);
-            if (call != null
-                    && loop.snapshot().live() <= 1
-                    && !lifecycle.remembered().wasAlone()) {
+            if (call != null && (kind != ConditionKind.FOREIGN_CLUSTER || mergeRefused)) {
                 all.add(SeedOutcome.unresolved(call.name(), call.detail()).withKind(SeedAnswer.REFUSED_CALLER));
             }
         }

@@ -2,6 +2,7 @@ package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
+import dev.hearsay.core.Event;
 import dev.hearsay.node.arrival.BootstrapRule.Origin;
 import dev.hearsay.node.arrival.Evidence.Fetch;
 import dev.hearsay.node.arrival.Evidence.Wait;
@@ -52,6 +53,7 @@ final class Search {
     private final Joins joins;
     private final Survey survey;
     private final RecentRefusals recentRefusals = new RecentRefusals();
+    private final RefusedCalls refusedCalls;
     private final FirstFetches fromReady;
     private final FirstFetches merge;
     private final NameCheck nameCheck;
@@ -82,6 +84,7 @@ final class Search {
         this.lifecycle = context.lifecycle();
         this.joins = joins;
         this.survey = new Survey(context, this::step);
+        this.refusedCalls = new RefusedCalls(loop, lifecycle);
         this.fromReady = new FirstFetches(context, survey, this::step);
         this.merge = new FirstFetches(context, survey, this::step);
         this.nameCheck = new NameCheck(loop, joins, survey, () -> loop.command(this::step));
@@ -98,6 +101,11 @@ final class Search {
 
     boolean isOver() {
         return over;
+    }
+
+    void onEvents(List<Event> events) {
+        refusedCalls.onEvents(events);
+        loop.command(this::step);
     }
 
     /** Other members do not announce their status, so they are asked again. */
@@ -178,7 +186,7 @@ final class Search {
         Fetch merged = merge.slowest(survey.members());
         return new Evidence(
                 rule,
-                RefusedCalls.beside(seeds, loop, lifecycle),
+                refusedCalls.beside(seeds),
                 asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),
                 fromReady.furthest(),

@@ -68,7 +68,7 @@ record SeedCount(
                         .distinct()
                         .toList(),
                 outcomes.stream().anyMatch(each -> each.result().address().isEmpty()),
-                !outcomes.isEmpty() && outcomes.stream().allMatch(SeedCount::isOnLoopback));
+                !outcomes.isEmpty() && outcomes.stream().allMatch(SeedOutcome::isOnLoopback));
     }
 
     boolean isMajority() {
@@ -114,10 +114,5 @@ record SeedCount(
         return seed.kind().unanswered()
                 && seed.kind() != SeedAnswer.PORT_CLOSED
                 && !seed.result().address().isEmpty();
-    }
-
-    private static boolean isOnLoopback(SeedOutcome seed) {
-        String address = seed.result().address();
-        return address.startsWith("127.") || address.startsWith("[::1]");
     }
 }

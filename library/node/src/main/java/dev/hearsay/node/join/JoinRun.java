@@ -273,7 +273,8 @@ final class JoinRun {
 
     private void answered(int index, int slot, Address address, PendingJoins.Outcome outcome, int attempt) {
         PendingJoins.Holder holder = outcome.holder();
-        if (outcome.failure() == StreamFailure.DENIED && callFor(address) == Call.CHOICE) {
+        boolean refused = outcome.failure() == StreamFailure.DENIED || outcome.failure() == StreamFailure.UNRELATED;
+        if (refused && callFor(address) == Call.CHOICE) {
             declined.add(address);
             lastResorts.add(() -> attempt(index, slot, address));
             next();

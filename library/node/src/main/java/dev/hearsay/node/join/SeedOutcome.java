@@ -34,6 +34,10 @@ public record SeedOutcome(JoinResult.Seed result, SeedAnswer kind, boolean tried
                 .toList());
     }
 
+    public boolean isOnLoopback() {
+        return result.address().startsWith("127.") || result.address().startsWith("[::1]");
+    }
+
     /** Returns a copy of another kind. */
     public SeedOutcome withKind(SeedAnswer other) {
         return new SeedOutcome(result, other, tried);

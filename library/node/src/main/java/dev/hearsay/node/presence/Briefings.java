@@ -98,11 +98,15 @@ final class Briefings {
         return tell(newest, SHORT_TIMEOUT);
     }
 
-    private CompletableFuture<Void> tell(List<String> members, Duration timeout) {
-        // A long list is cut at its end.
-        List<Absentee> all = absentees.all().stream()
+    /** Returns the absentees with the dropped ones last, because a long list is cut at its end. */
+    List<Absentee> content() {
+        return absentees.all().stream()
                 .sorted(Comparator.comparing(Absentee::dropped))
                 .toList();
+    }
+
+    private CompletableFuture<Void> tell(List<String> members, Duration timeout) {
+        List<Absentee> all = content();
         List<CompletableFuture<?>> replies = new ArrayList<>();
         if (!all.isEmpty()) {
             var request = Absentee.REQUEST.withTimeout(timeout);

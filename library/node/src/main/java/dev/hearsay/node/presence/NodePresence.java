@@ -244,6 +244,11 @@ public final class NodePresence implements Feature, UnlistedMembers {
         return briefings.tell(newcomer);
     }
 
+    /** Returns what {@link #brief} tells, for a newcomer's {@link #learn}. */
+    public byte[] briefing() {
+        return Absentee.encode(briefings.content());
+    }
+
     /** Registers the handlers by which this member learns who is absent. Any thread. */
     public void answer(
             BiConsumer<RequestType<byte[], byte[]>, RequestHandler<byte[], CompletionStage<byte[]>>> register) {
@@ -251,7 +256,8 @@ public final class NodePresence implements Feature, UnlistedMembers {
         register.accept(Absentee.REPLACED, request -> learn(request.payload()));
     }
 
-    private CompletableFuture<byte[]> learn(byte[] payload) {
+    /** Takes the absentees that another member has named, in a later turn. Any thread. */
+    public CompletableFuture<byte[]> learn(byte[] payload) {
         List<Absentee> told = Absentee.decode(payload);
         loop.command(() -> {
             absentees.learn(told);

@@ -424,18 +424,17 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState 
     /** Completes the result with the answer when the first step has succeeded, and the member has its cluster's data. */
     <T extends @Nullable Object> CompletableFuture<T> onceReadable(
             CompletableFuture<?> first, CompletableFuture<T> result, Supplier<T> answer) {
-        var unused = Promises.outcome(first)
-                .whenComplete((done, failure) -> context.loop().command(() -> {
-                    if (failure != null) {
-                        context.promises().fail(result, Promises.cause(failure));
-                    } else {
-                        context.lifecycle().when(() -> isReadable() || result.isDone(), () -> {
-                            if (!result.isDone()) {
-                                context.promises().complete(result, answer.get());
-                            }
-                        });
-                    }
-                }));
+        context.whenDone(first, (done, failure) -> {
+            if (failure != null) {
+                context.promises().fail(result, Promises.cause(failure));
+                return;
+            }
+            context.lifecycle().when(() -> isReadable() || result.isDone(), () -> {
+                if (!result.isDone()) {
+                    context.promises().complete(result, answer.get());
+                }
+            });
+        });
         return result;
     }
 

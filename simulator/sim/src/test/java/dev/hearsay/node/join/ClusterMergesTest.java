@@ -10,6 +10,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.core.Config;
 import dev.hearsay.node.ClusterFacade;
 import dev.hearsay.node.NodeCluster;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which groups of members merge. All have state files, and forget a failed member after five minutes. */
@@ -271,6 +273,36 @@ class ClusterMergesTest {
             String reason = pool.cluster(4).lifecycle().reason();
             assertTrue(reason.contains("this member's seeds have changed"), reason);
             assertTrue(reason.contains("remove its state file"), reason);
+        }
+    }
+
+    /** Production's seed n4 has gone to staging, which runs or has just stopped. Then production returns from a power cut. */
+    @ParameterizedTest
+    @CsvSource({"n0 n1 n4, 2, true", "n0 n1 n4, 2, false", "n0 n4, 1, true"})
+    void seedOfAnotherClusterCountsAsAbsent(String seeds, int returning, boolean keepsRunning) {
+        try (SimulatedClusters pool = pool(1)) {
+            Hosts hosts = new Hosts(pool).two(seeds, "n2").stop(0, 1);
+            hosts.start("n2", 4).start(seeds, IntStream.range(0, returning).toArray());
+            if (!keepsRunning) {
+                hosts.stop(4).run(ofSeconds(10));
+            }
+
+            assertEquals("", pool.cluster(0).lifecycle().reason());
+            assertEquals(returning == 2 ? PRODUCTION : "n0: a", hosts.view(0));
+        }
+    }
+
+    @Test
+    void seedOfAnotherClusterDoesNotCompleteAMajority() {
+        try (SimulatedClusters pool = pool(1)) {
+            Hosts hosts = new Hosts(pool).two("n0 n1 n4", "n2").stop(0, 1).start("n2", 4);
+            Cluster first = pool.restart(0);
+            BootstrapWaits.DEFAULT.applyTo(first);
+            first.seeds(Seeds.of("n0", "n1", "n4"));
+            hosts.run(ofMinutes(5));
+
+            String reason = first.lifecycle().reason();
+            assertTrue(reason.contains("1 of 3 have") && reason.contains("different clusters"), reason);
         }
     }
 
