@@ -21,7 +21,7 @@ import java.util.Set;
  * @param tags how it describes itself, ordered by key; immutable; empty for a program on bare memberlist
  * @param meta the encoded tags, or the metadata of a program on bare memberlist
  * @param status what the local member believes of it
- * @param incarnation rises each time the member refutes a suspicion or changes its tags
+ * @param incarnation rises each time the member refutes a suspicion, or changes its tags or {@link #serving}
  * @param versions the protocol versions it speaks
  * @param capabilities what it can do beyond Serf's protocol; none for other programs; immutable
  * @param damped whether it answers, but has failed and come back so often that the local member treats it as failed until it
@@ -67,14 +67,24 @@ public record ClusterMember(
         return status == Status.LEAVING && (Trailer.shutdown(meta) & Trailer.DRAINING) != 0;
     }
 
+    /**
+     * Returns whether the member should get new work: it is {@linkplain Lifecycle.Phase#READY ready}, its application
+     * {@linkplain Lifecycle#acceptTraffic accepts traffic}, and it is not shutting down. The member says so itself, and
+     * each change is an {@link MemberEvent.Kind#UPDATED} event. A {@link #damped} member may therefore serve, unlike a
+     * failed one. Serf's agents serve while they are alive.
+     */
+    public boolean serving() {
+        return (status == Status.ALIVE || status == Status.SUSPECT || damped) && Trailer.shutdown(meta) == 0;
+    }
+
     private ProcessId process() {
         return new ProcessId(processId(), incarnation);
     }
 
     /**
      * Returns the same as texts, numbers, booleans, lists and maps, which every JSON library can write:
-     * {@code name, address, port, status, tags, incarnation, versions, capabilities}, and {@code damped} and
-     * {@code restarting} if true. The agent's {@code GET /v1/members} has the same form. Immutable.
+     * {@code name, address, port, status, tags, incarnation, versions, capabilities}, {@code serving}, and
+     * {@code damped} and {@code restarting} if true. The agent's {@code GET /v1/members} has the same form. Immutable.
      */
     public Map<String, Object> toMap() {
         JsonFields fields = new JsonFields()
@@ -96,19 +106,21 @@ public record ClusterMember(
                                 .map())
                 .with(
                         "capabilities",
-                        capabilities.stream().map(Capability::text).toList());
+                        capabilities.stream().map(Capability::text).toList())
+                .with("serving", serving());
         fields = damped ? fields.with("damped", true) : fields;
         return (restarting ? fields.with("restarting", true) : fields).map();
     }
 
     /**
      * Returns a text for people: {@code orders-1 at 10.0.0.1:7946, alive, {role=orders}}. The status may read
-     * {@code failed (damped)} or {@code leaving (restarting)}.
+     * {@code failed (damped)}, {@code leaving (restarting)} or {@code alive (not serving)}.
      */
     @Override
     public String toString() {
         return name + " at " + host(address) + ", " + status.text() + (damped ? " (damped)" : "")
                 + (restarting ? " (restarting)" : "")
+                + (status == Status.ALIVE && !serving() ? " (not serving)" : "")
                 + (tags.isEmpty() ? "" : ", " + tags);
     }
 

@@ -90,8 +90,9 @@ public interface Lifecycle {
 
     /**
      * Says whether the application can do its work, as a readiness probe does; at first it can. While it cannot, this member
+     * is not {@linkplain ClusterMember#serving serving}, so its services are critical. It
      * owns no {@linkplain Cluster#entities(String) entities} of a type that has a ready owner, and lets ready members go first for a
-     * {@linkplain dev.hearsay.api.lease.Leases#every scheduled job}. Nothing else changes, not even the phase.
+     * {@linkplain dev.hearsay.api.lease.Leases#every scheduled job}. Its phase, votes, replicas and other partitions stay.
      * The Spring Boot starter makes this call itself. A life cycle that is not a member's own ignores it.
      */
     default void acceptTraffic(boolean accepts) {}

@@ -22,7 +22,7 @@ class JsonTest {
     private static final String MEMBER =
             "{\"name\":\"orders-1\",\"address\":\"10.0.0.1\",\"port\":7946,\"status\":\"alive\",\"tags\":{\"role\":\"orders\"},\"incarnation\":7,"
                     + "\"versions\":{\"protocol_min\":1,\"protocol_max\":5,\"protocol\":2,\"delegate_min\":2,\"delegate_max\":5,\"delegate\":5},"
-                    + "\"capabilities\":[\"" + Capability.values()[0].text() + "\"]}";
+                    + "\"capabilities\":[\"" + Capability.values()[0].text() + "\"],\"serving\":true}";
 
     private static ClusterMember member() throws Exception {
         return member("10.0.0.1");
@@ -70,7 +70,9 @@ class JsonTest {
         assertJson(MEMBER.replace("alive", "failed").replaceFirst("}$", ",\"damped\":true}"), held.toMap());
         assertEquals("orders-1 at 10.0.0.1:7946, failed (damped), {role=orders}", held.toString());
         ClusterMember stopped = member(ClusterMember.Status.LEAVING, false, true);
-        assertJson(MEMBER.replace("alive", "leaving").replaceFirst("}$", ",\"restarting\":true}"), stopped.toMap());
+        assertJson(
+                MEMBER.replace("alive", "leaving").replace("true", "false").replaceFirst("}$", ",\"restarting\":true}"),
+                stopped.toMap());
         assertEquals("orders-1 at 10.0.0.1:7946, leaving (restarting), {role=orders}", stopped.toString());
     }
 

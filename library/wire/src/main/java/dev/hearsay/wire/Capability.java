@@ -54,7 +54,10 @@ public enum Capability {
     WAVES("waves"),
 
     /** It answers requests about shared state on links. */
-    STATE_LINKS("state-links");
+    STATE_LINKS("state-links"),
+
+    /** Its maps of partitions can follow {@link Trailer#NOT_SERVING}. Members of 0.9.0 cannot. */
+    SERVING("serving");
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS, REQUEST_HEADERS)));

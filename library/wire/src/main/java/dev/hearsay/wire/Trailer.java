@@ -25,8 +25,8 @@ import java.util.Set;
  * one node at a time.
  *
  * <p>A record of version 9 says that the member is not among the voters that it names. It has their maximum term in
- * seconds: 2 bytes. A record of version 10 has 1 byte of flags about a shutdown: {@link #DRAINING}, {@link #LOST_DATA}
- * and {@link #STOPPING}.
+ * seconds: 2 bytes. A record of version 10 has 1 byte of flags about the member's life: {@link #DRAINING},
+ * {@link #LOST_DATA}, {@link #STOPPING} and {@link #NOT_SERVING}. A member that serves has no such record.
  *
  * <p>A method that adds a record throws {@link IllegalArgumentException} if the metadata has no room for it. A member
  * reserves that room before it accepts tags.
@@ -50,6 +50,9 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
 
     /** The member stops after its drain period. Unlike {@link #DRAINING}, this flag does not change the member's status. */
     public static final int STOPPING = 4;
+
+    /** The member is not ready, or its application accepts no traffic. Unlike the other flags, this one comes and goes. */
+    public static final int NOT_SERVING = 8;
 
     private static final int MAGIC = 'H' << 8 | 'S';
     private static final int HEADER = 4;
@@ -222,6 +225,11 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
             return Bytes.adopt(marked);
         }
         return flags == 0 ? meta : append(meta, "the shutdown flags", SHUTDOWN_VERSION, 1, flags);
+    }
+
+    /** Returns the metadata with exactly these flags. */
+    public static Bytes withFlags(Bytes meta, int flags) {
+        return announceShutdown(without(meta, SHUTDOWN_VERSION, 1), flags);
     }
 
     /** Returns a member's shutdown flags, or 0 if it announces none. Never throws. */

@@ -63,9 +63,9 @@ class TrailerTest {
         assertEquals(decode(WEB + "48530102ef1e"), decode(WEB + "48530101ee"));
         assertTrue(Tags.encode(Map.of("k", "x".repeat(480)), Capability.ours())
                 .hex()
-                .endsWith("48530102ef3e"));
+                .endsWith("48530102ef7e"));
         assertEquals(
-                "ff80" + "48530102ef3e",
+                "ff80" + "48530102ef7e",
                 Tags.encode(Map.of(), Capability.ours()).toString());
     }
 

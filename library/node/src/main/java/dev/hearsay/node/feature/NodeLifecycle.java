@@ -198,6 +198,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     @Override
     public void allowEarlyReads() {
         reads.keepOpen();
+        serving.onPhase(phase);
     }
 
     public ReadGate reads() {
@@ -397,6 +398,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
         obstacle = cause;
         if (next != phase) {
             phase = next;
+            serving.onPhase(next);
             observers.forEach(observer -> observer.accept(next));
             watchers.forEach(watcher -> watcher.offer(next));
             notifySubscribers();

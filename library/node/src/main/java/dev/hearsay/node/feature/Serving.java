@@ -1,8 +1,10 @@
 package dev.hearsay.node.feature;
 
 import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.DeferredJoin.Start;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.wire.Trailer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>A starting application gets only the calls, jobs and partitions that a start waits for.</b> Nobody can see what a thread waits for, so the
  * evidence is the step of the start in which it stands still: one that has registered a job or uses what has, or has sent a call.
  * Without that evidence, the work runs only after a long wait, so that no start hangs.
+ *
+ * <p>The other members see one fact, which this class publishes: the member serves if it is ready and its application is.
  *
  * <p>Listeners are never held, because later beans and runners read what they write.
  */
@@ -41,6 +45,9 @@ public final class Serving {
 
     /** The least time between two doubts, so that handlers which keep failing cannot flood the database with checks. */
     private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A member without callers leaves within this time, so its goodbye is the only news. With callers, it says so at once. */
+    private static final long BRIEF_SHUTDOWN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** From best to worst. */
     public enum State {
@@ -217,7 +224,38 @@ public final class Serving {
         }
     }
 
+    // ---- what the other members see
+
+    /** The member has entered that phase. */
+    void onPhase(Phase phase) {
+        if (phase == Phase.DRAINING) {
+            context.loop().schedule(this::publish, BRIEF_SHUTDOWN_NANOS);
+        } else if (!phase.departing()) {
+            context.loop().command(this::publish);
+        }
+    }
+
+    /** Makes {@link dev.hearsay.api.ClusterMember#serving} true or false at all members. */
+    private void publish() {
+        Phase phase = context.lifecycle().phase();
+        if (context.setup().bare() || context.loop().stopped() || phase.compareTo(Phase.DRAINING) > 0) {
+            return;
+        }
+        // An agent that has been ready goes on answering while a later join searches.
+        boolean serves = !phase.departing() && context.lifecycle().reads().isOpen() && state() == State.READY;
+        context.loop().turn((node, now, out) -> {
+            int flags = Trailer.shutdown(node.self().meta());
+            int next = serves ? 0 : Trailer.NOT_SERVING;
+            // A flag of the shutdown says it all.
+            if (flags != next && (flags & ~Trailer.NOT_SERVING) == 0) {
+                node.updateMeta(Trailer.withFlags(node.self().meta(), next), now, out);
+            }
+        });
+        context.loop().publish();
+    }
+
     private void onChange() {
+        publish();
         observers.forEach(Runnable::run);
         context.lifecycle().notifySubscribers();
     }

@@ -106,7 +106,8 @@ final class RelaySearch {
         List<String> proven = links.paths.relays();
         long seed = Fnv.text(Fnv.START, member);
         return links.loop.snapshot().members().stream()
-                .filter(each -> Link.absence(each) == null && Trailer.shutdown(each.meta()) == 0)
+                .filter(each ->
+                        Link.absence(each) == null && (Trailer.shutdown(each.meta()) & ~Trailer.NOT_SERVING) == 0)
                 .map(Member::name)
                 .filter(name -> !name.equals(member) && !name.equals(links.self()) && links.canTunnel(name))
                 .sorted(Comparator.comparing((String name) -> !proven.contains(name))

@@ -19,6 +19,7 @@ import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Trailer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +52,15 @@ public final class Catalog {
     private static final Listing NONE = new Listing(0);
 
     static final String NOT_LIVE = "Agent not live or unreachable";
+
+    private static final CheckState NOT_SERVING = new CheckState(
+            "_node_not_serving",
+            "Node Not Serving",
+            Services.WHOLE_MEMBER,
+            "",
+            HealthStatus.CRITICAL,
+            "",
+            "Member is not ready, or accepts no traffic");
 
     /** What all instances on a member have in common. */
     private record Host(String address, Map<String, String> tags, List<CheckState> checks) {
@@ -400,7 +410,9 @@ public final class Catalog {
 
     private Host host(ClusterMember member, String address, CheckState health, NavigableMap<EntryId, Entry> entries) {
         ServiceFact own = fact(member.name(), Services.WHOLE_MEMBER, entries);
-        return new Host(address, member.tags(), concat(List.of(health), own == null ? List.of() : own.checks()));
+        List<CheckState> checks = concat(List.of(health), own == null ? List.of() : own.checks());
+        boolean refuses = (Trailer.shutdown(member.meta()) & Trailer.NOT_SERVING) != 0;
+        return new Host(address, member.tags(), refuses ? concat(checks, List.of(NOT_SERVING)) : checks);
     }
 
     private static long process(String member, NavigableMap<EntryId, Entry> entries) {

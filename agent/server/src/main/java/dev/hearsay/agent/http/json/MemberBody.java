@@ -25,6 +25,9 @@ public record MemberBody(
         @Field("What it speaks and understands") VersionsBody versions,
         @Field("What it can do beyond Serf's protocol") List<String> capabilities,
 
+        @Field("Whether it is ready, accepts traffic and is not shutting down")
+        boolean serving,
+
         @Field(value = "True if it answers, but is treated as failed until it is stable; else absent", optional = true)
         @Nullable Boolean damped,
 
@@ -56,6 +59,7 @@ public record MemberBody(
                         member.versions().delegateMax(),
                         member.versions().delegate()),
                 member.capabilities().stream().map(Capability::text).toList(),
+                member.serving(),
                 member.damped() ? true : null,
                 member.restarting() ? true : null);
     }

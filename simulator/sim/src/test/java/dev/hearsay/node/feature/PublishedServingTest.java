@@ -1,0 +1,140 @@
+package dev.hearsay.node.feature;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.GracefulLeave.WhenLate;
+import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The one answer to "can this member take work?", and what follows it. */
+class PublishedServingTest {
+    private static final Duration NEWS = ofSeconds(1);
+
+    enum Reason {
+        REFUSES_TRAFFIC,
+        DRAINS_WITH_A_HANDLER,
+        DRAINS_WITH_A_SERVER,
+        STOPS_SLOWLY_WITHOUT_A_DRAIN;
+
+        void befall(Cluster member) {
+            switch (this) {
+                case REFUSES_TRAFFIC -> member.lifecycle().acceptTraffic(false);
+                case DRAINS_WITH_A_HANDLER -> member.onRequest("work", request -> new byte[0]);
+                case DRAINS_WITH_A_SERVER -> member.onShutdown(() -> {});
+                case STOPS_SLOWLY_WITHOUT_A_DRAIN -> member.gracefulLeave().drainPeriod(Duration.ZERO);
+            }
+            if (this == STOPS_SLOWLY_WITHOUT_A_DRAIN) {
+                // A framework begins the shutdown, and takes its time.
+                var unused = member.gracefulLeave().begin(WhenLate.WAIT);
+            } else if (this != REFUSES_TRAFFIC) {
+                CompletableFuture<?> unused = member.leave();
+            }
+        }
+    }
+
+    private static ClusterMember seenBy(SimulatedClusters clusters, int observer, int member) {
+        return clusters.cluster(observer).member(clusters.name(member)).orElseThrow();
+    }
+
+    private static List<String> providers(Cluster observer) {
+        return observer.services().instances("ingest").stream()
+                .map(ServiceInstance::member)
+                .sorted()
+                .toList();
+    }
+
+    private static void register(SimulatedClusters clusters) {
+        clusters.clusters().forEach(each -> clusters.await(each.services().register(Service.of("ingest", 80)), NEWS));
+        clusters.run(ofSeconds(5));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void memberThatCannotTakeWorkSaysSo(Reason reason) {
+        try (var clusters = SimulatedClusters.of(3).together().start()) {
+            assertTrue(seenBy(clusters, 0, 2).serving());
+
+            reason.befall(clusters.cluster(2));
+            clusters.run(NEWS);
+
+            assertTrue(seenBy(clusters, 0, 2).status().live());
+            assertFalse(seenBy(clusters, 0, 2).serving());
+            assertFalse(clusters.cluster(2).self().serving());
+        }
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5)
+    void newcomerServesOnlyOnceItIsReady(SimulatedClustersBuilder builder) {
+        try (var clusters = builder.seeds(0, 1).start()) {
+            clusters.run(ofSeconds(20)).await(clusters.terminate(2), ofSeconds(30));
+            clusters.run(ofSeconds(5));
+            List<String> heard = new ArrayList<>();
+            clusters.cluster(0)
+                    .listen(event ->
+                            heard.add(event.kind() + " " + event.member().serving()));
+
+            Cluster newcomer = clusters.restart(2);
+            clusters.await(newcomer.ready(), ofSeconds(30));
+
+            assertTrue(newcomer.self().serving());
+            clusters.run(NEWS);
+            assertEquals(List.of("JOINED false", "UPDATED true"), heard);
+        }
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1, together = true)
+    void changeOfTagsKeepsTheFactAndEachChangeIsOneEvent(SimulatedClusters clusters) {
+        List<MemberEvent> heard = new ArrayList<>();
+        clusters.cluster(0).listen(heard::add);
+        Cluster member = clusters.cluster(1);
+
+        member.lifecycle().acceptTraffic(false);
+        clusters.run(NEWS).await(member.tags(Map.of("role", "ingest")), NEWS);
+        clusters.run(NEWS);
+        member.lifecycle().acceptTraffic(true);
+        clusters.run(NEWS);
+
+        assertEquals(
+                List.of(false, false, true),
+                heard.stream().map(event -> event.member().serving()).toList());
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5, together = true)
+    void servicesFollowItButPartitionsAmongAServiceDoNot(SimulatedClusters clusters) {
+        register(clusters);
+        Partitions ring =
+                clusters.cluster(0).partitions().amongService("ingest").build();
+        clusters.run(NEWS);
+        List<Object> moves = new ArrayList<>();
+        ring.listen(moves::add);
+
+        clusters.cluster(2).lifecycle().acceptTraffic(false);
+        clusters.run(NEWS);
+        assertEquals(List.of("n0", "n1"), providers(clusters.cluster(0)));
+        assertEquals(List.of("n0", "n1"), providers(clusters.cluster(2)));
+        assertEquals(3, clusters.cluster(0).services().allInstances("ingest").size());
+
+        clusters.cluster(2).lifecycle().acceptTraffic(true);
+        clusters.run(ofMillis(500));
+        assertEquals(List.of("n0", "n1", "n2"), providers(clusters.cluster(0)));
+        assertEquals(List.of(), moves);
+    }
+}
