@@ -51,6 +51,7 @@ public final class LocalHealth {
 
     private final Config config;
     private final Counters counters;
+    private final WorkBudget budget = new WorkBudget();
     private final long[] worst = new long[SLOTS];
     private long slot = Long.MIN_VALUE;
 
@@ -87,9 +88,9 @@ public final class LocalHealth {
         return Math.max(inferred, floor);
     }
 
-    /** Returns whether the driver has recently measured a lag or unsent bytes. */
-    public boolean isOverloaded() {
-        return floor > 0;
+    /** Returns the budget for optional work, which the driver's measurements shrink. */
+    public WorkBudget budget() {
+        return budget;
     }
 
     /** Adds evidence for (positive) or against (negative) being slow. */
@@ -130,6 +131,7 @@ public final class LocalHealth {
             HealthReason cause =
                     ofUnsent > ofLag ? HealthReason.UNSENT : collection ? HealthReason.COLLECTION : HealthReason.LAG;
             raise(Math.max(ofLag, ofUnsent), cause, now);
+            budget.onLag(Math.max(ofLag, ofUnsent), now);
         }
         if (load.lagNanos() >= config.probeTimeoutNanos() / AWAY) {
             pause(load, now, out);

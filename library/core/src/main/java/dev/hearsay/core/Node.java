@@ -296,6 +296,11 @@ public final class Node {
         listRepair.compare(member, now, out);
     }
 
+    /** Returns whether the {@link WorkBudget} allows the work now, and charges for it if so. */
+    public boolean affords(WorkBudget.Work work, long now) {
+        return health.budget().allows(work, now);
+    }
+
     /** Probes a live member out of turn, because its process may have ended. */
     public void probe(String member, long now, Outbox out) {
         Member known = members.find(member);

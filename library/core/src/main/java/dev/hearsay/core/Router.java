@@ -1,6 +1,7 @@
 package dev.hearsay.core;
 
 import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.dissemination.Waves;
 import dev.hearsay.core.membership.Intents;
 
@@ -192,7 +193,7 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onCatchUp(long now, Outbox out) {
-        if (node.suspicions.catchUp().takeDuePushPull(now, out)) {
+        if (node.suspicions.catchUp().takeDuePushPull(now, out) && node.affords(Work.COMPARISON, now)) {
             node.antiEntropy.catchUp(out);
         }
     }
@@ -210,7 +211,9 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onForward(Timer.Forward timer, long now, Outbox out) {
-        node.forwarding.onTimer(timer, now, out);
+        if (node.forwarding.takeDueRound(timer) && node.affords(Work.FORWARDING, now)) {
+            node.forwarding.sendRound(now, out);
+        }
     }
 
     @Override

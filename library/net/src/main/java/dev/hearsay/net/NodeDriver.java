@@ -12,6 +12,7 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
@@ -251,6 +252,11 @@ final class NodeDriver implements NodeLoop, Outbox {
     @Override
     public long wallMillis() {
         return System.currentTimeMillis();
+    }
+
+    @Override
+    public boolean affords(Work work) {
+        return node.affords(work, System.nanoTime());
     }
 
     @Override

@@ -198,8 +198,8 @@ public final class Simulation {
     }
 
     /**
-     * Sets the time the machine needs per input, from zero (healthy) to an hour. An input takes effect at the end of
-     * that time. Timers fire late, and at most {@value SimNode#SOCKET_PACKETS} packets wait. The setting survives a
+     * Sets the time the machine needs per input, from zero (healthy) to an hour. An input, which may be a chunk on a link,
+     * takes effect at the end of that time. Timers fire late, and at most {@value SimNode#SOCKET_PACKETS} packets wait. The setting survives a
      * restart.
      *
      * @throws IllegalArgumentException if the time is out of range

@@ -166,6 +166,16 @@ public final class Timeline {
         });
     }
 
+    /** Runs work of the machine's driver, such as reading from a link: at once, or as one more input if the machine is slow. */
+    public void charge(SimNode node, Runnable work) {
+        SimProcess process = node.process();
+        if (process == null || !node.isSlow()) {
+            work.run();
+        } else {
+            engine().input(new DriverWork(now(), process, work));
+        }
+    }
+
     /** Schedules the actions that have waited for a paused process. */
     private void release(SimNode node) {
         Deque<Runnable> held = node.isPaused() ? null : waiting.remove(node.index());

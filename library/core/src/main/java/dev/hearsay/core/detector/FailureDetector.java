@@ -11,6 +11,7 @@ import dev.hearsay.core.Reach;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.coordinate.Coordinates;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Member;
@@ -178,7 +179,7 @@ public final class FailureDetector implements Prober {
     @Override
     public void remind(Member member, long now, Outbox out) {
         Probe probe = new Probe(member, responder.nextPing(), Probe.Reason.REMINDER, now);
-        if (probes.begin(probe)) {
+        if (node.affords(Work.CHECK_OF_SUSPECT, now) && probes.begin(probe)) {
             send(probe, now, out);
         }
     }
@@ -237,6 +238,9 @@ public final class FailureDetector implements Prober {
     }
 
     private void askOthers(Probe probe, long now, Outbox out) {
+        if (!node.affords(Work.HELPERS, now)) {
+            return;
+        }
         askHelpers(probe, out);
         if (!probe.streamOpened()) {
             openStream(probe, out);

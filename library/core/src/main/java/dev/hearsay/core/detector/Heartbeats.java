@@ -53,7 +53,7 @@ public final class Heartbeats {
     private final Gossip gossip;
     private final LocalHealth health;
     private final Counters counters;
-    private final HeartbeatRate rate;
+    private @Nullable HeartbeatRate rate;
 
     /** All live members but this node, by name: never more than the table has. */
     private final Map<String, HeartbeatState> states = new HashMap<>();
@@ -82,14 +82,21 @@ public final class Heartbeats {
         this.gossip = gossip;
         this.health = node.health();
         this.counters = node.counters();
-        this.rate = new HeartbeatRate(settings);
+    }
+
+    /** Made on first use, because most members probe instead. */
+    private HeartbeatRate rate() {
+        if (rate == null) {
+            rate = new HeartbeatRate(settings);
+        }
+        return rate;
     }
 
     /** Schedules the first interval at a random phase. */
     public void start(long now, Outbox out) {
         if (settings.selected()) {
             lastHeard = now;
-            schedule(node.random().delayBelow(rate.interval()), now, out);
+            schedule(node.random().delayBelow(rate().interval()), now, out);
         }
     }
 
@@ -120,7 +127,7 @@ public final class Heartbeats {
         }
         // A member that has come back or refuted since the last tick starts afresh.
         boolean fresh = known.incarnation() != state.claim().incarnation();
-        return OptionalDouble.of(rate.phi(arrivals, fresh ? 0 : now - state.last()));
+        return OptionalDouble.of(rate().phi(arrivals, fresh ? 0 : now - state.last()));
     }
 
     /** Ends an interval: judges the silent members, and sends counters. */
@@ -130,14 +137,14 @@ public final class Heartbeats {
         ticks++;
         own++;
         lookAtMembers(now);
-        if (rate.next(participants, !away)) {
+        if (rate().next(participants, !away)) {
             health.add(-1);
         }
         judge(away, now, out);
         if (membership.self().state().live()) {
             send(out);
         }
-        schedule(rate.interval(), now, out);
+        schedule(rate().interval(), now, out);
     }
 
     /** Handles a packet of counters, which may include this node's own. */
@@ -145,7 +152,7 @@ public final class Heartbeats {
         // Heartbeats that waited during a pause of this node say nothing about the members.
         boolean counts = !health.hasJustResumed(now);
         lastHeard = now;
-        rate.packet(message.beats().size() - 1);
+        rate().packet(message.beats().size() - 1);
         long self = HeartbeatState.key(membership.self());
         for (int i = 0; i < message.beats().size(); i++) {
             Message.Beat beat = message.beats().get(i);
@@ -191,7 +198,7 @@ public final class Heartbeats {
         if (!node.peers().can(member, Peers.Ability.HEARTBEATS)) {
             return null;
         }
-        return before == null ? rate.arrivals() : before;
+        return before == null ? rate().arrivals() : before;
     }
 
     private void forgetTheGone() {
@@ -224,7 +231,7 @@ public final class Heartbeats {
             long silence = now - state.last();
             if (arrivals == null
                     || state.accused()
-                    || silence / slowness < rate.limit(arrivals)
+                    || silence / slowness < rate().limit(arrivals)
                     || restarts(state, now)) {
                 continue;
             }
@@ -240,7 +247,7 @@ public final class Heartbeats {
         // Nobody else was heard either, so this node may be deaf (Lifeguard, section IV-A).
         if (deaf) {
             health.add(1);
-            rate.outage();
+            rate().outage();
         }
     }
 
@@ -276,7 +283,7 @@ public final class Heartbeats {
     private Message.Heartbeats message() {
         List<Message.Beat> beats = new ArrayList<>();
         beats.add(new Message.Beat(HeartbeatState.key(membership.self()), own));
-        int most = rate.subset();
+        int most = rate().subset();
         for (int looks = turns.size(); looks > 0 && beats.size() <= most; looks--) {
             if (turn >= turns.size()) {
                 turn = 0;

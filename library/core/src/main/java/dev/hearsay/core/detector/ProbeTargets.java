@@ -1,5 +1,6 @@
 package dev.hearsay.core.detector;
 
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
@@ -112,7 +113,7 @@ final class ProbeTargets {
         Set<String> asked = probes.turns();
         Predicate<Member> unasked = due.and(member -> !asked.contains(member.name()));
         List<Member> several = new ArrayList<>();
-        while (several.size() < BURST) {
+        while (several.size() < BURST && node.affords(Work.EXTRA_PROBE, now)) {
             Member next = walk(unasked.and(member -> member.claimed() == MemberState.ALIVE));
             if (next == null) {
                 break;

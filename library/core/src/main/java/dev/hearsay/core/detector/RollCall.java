@@ -1,5 +1,6 @@
 package dev.hearsay.core.detector;
 
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.Sampling;
@@ -43,19 +44,19 @@ final class RollCall {
         nextAt = now;
     }
 
-    /** Returns whether that many suspects call for a roll call. An overloaded member does not add to its load. */
+    /** Returns whether that many suspects call for a roll call. */
     boolean isDue(int suspects, long now) {
         int members = node.table().live();
         return suspects >= Math.max(MIN_SUSPECTS, members / MEMBERS_PER_SUSPECT)
                 && suspects < members - 1
-                && now - nextAt >= 0
-                && !node.health().isOverloaded();
+                && now - nextAt >= 0;
     }
 
     /** Begins a roll call, and returns the members to ping. */
     List<Member> begin(Predicate<Member> eligible, long now) {
-        List<Member> members = Sampling.pickLive(
-                node.table(), MAX_MEMBERS, node.random(), eligible.and(member -> !node.isSelf(member)));
+        List<Member> members = new ArrayList<>(Sampling.pickLive(
+                node.table(), MAX_MEMBERS, node.random(), eligible.and(member -> !node.isSelf(member))));
+        members.removeIf(member -> !node.affords(Work.EXTRA_PROBE, now));
         present.clear();
         nextAt = now + members.size() * node.config().protocolPeriodNanos();
         return members;

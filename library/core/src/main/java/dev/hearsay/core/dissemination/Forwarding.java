@@ -154,19 +154,31 @@ public final class Forwarding {
         }
     }
 
-    /** Sends a round, if it can be paid for, and asks for the next. */
+    /** Sends the round that is due, for a node without a {@link dev.hearsay.core.WorkBudget}. */
     public void onTimer(Timer.Forward timer, long now, Outbox out) {
+        if (takeDueRound(timer)) {
+            sendRound(now, out);
+        }
+    }
+
+    /** Ends the wait for that timer, and returns whether there is a round to send. If none is sent, the tick takes over. */
+    public boolean takeDueRound(Timer.Forward timer) {
         if (!waiting || timer.number() != number) {
-            return;
+            return false;
         }
         waiting = false;
+        return dissemination.urgent();
+    }
+
+    /** Sends a round, if it can be paid for, and asks for the next. */
+    public void sendRound(long now, Outbox out) {
         if (dissemination.urgentUserBytesExceed(gossip.room())) {
             // Without anybody to tell, the tick takes over.
             if (!pay(price / FULL_ROUNDS, now) || gossip.forward(now, out)) {
                 pause = Math.max(delay, price / FULL_ROUNDS - saved);
                 schedule(pause, now, out);
             }
-        } else if (dissemination.urgent() && pay(price, now) && gossip.forward(now, out) && dissemination.urgent()) {
+        } else if (pay(price, now) && gossip.forward(now, out) && dissemination.urgent()) {
             pause *= GROWTH;
             schedule(pause, now, out);
         }

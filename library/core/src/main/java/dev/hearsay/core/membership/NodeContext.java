@@ -5,6 +5,7 @@ import dev.hearsay.core.Counters;
 import dev.hearsay.core.LocalHealth;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.Sizes;
+import dev.hearsay.core.WorkBudget.Work;
 
 /**
  * What all components of one node share. A component's constructor takes this, plus only what is specific to it.
@@ -34,6 +35,11 @@ public record NodeContext(
     /** Returns a copy for a component with a random generator of its own. */
     public NodeContext with(Prng own) {
         return new NodeContext(name, config, table, sizes, peers, admission, health, counters, own);
+    }
+
+    /** Returns whether the {@link dev.hearsay.core.WorkBudget} allows the work now, and charges for it if so. */
+    public boolean affords(Work work, long now) {
+        return health.budget().allows(work, now);
     }
 
     /** Returns whether the member is this node. */

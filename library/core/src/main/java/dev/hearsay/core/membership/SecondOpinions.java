@@ -2,6 +2,7 @@ package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.WorkBudget.Work;
 import java.util.function.Supplier;
 
 /**
@@ -69,7 +70,8 @@ final class SecondOpinions {
         if (!suspicion.accusedBy(node.name())
                 && node.health().score() == 0
                 && node.random().below(candidates) < config.secondOpinions()
-                && !node.health().hasJustResumed(now)) {
+                && !node.health().hasJustResumed(now)
+                && node.affords(Work.CHECK_OF_SUSPECT, now)) {
             countdown.planProbe(suspicion, node.random().delayBelow(SPREAD_NANOS), now, out);
         }
     }

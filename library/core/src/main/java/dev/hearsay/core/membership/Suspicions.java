@@ -5,6 +5,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.WorkBudget.Work;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +98,7 @@ public final class Suspicions {
             verdicts.onDead(new Message.Dead(listed.node(), listed.incarnation(), node.name()), now, out);
         } else if (known == null || !isNews(listed, known, now)) {
             node.counters().count(Counter.NEWS_STALE);
-        } else {
+        } else if (node.affords(Work.CHECK_OF_SUSPECT, now)) {
             out.send(known.address(), new Message.Suspect(listed.node(), listed.incarnation(), node.name()));
             if (catchUp.stateOf(listed) == MemberState.DEAD) {
                 challenge(known, now, out);

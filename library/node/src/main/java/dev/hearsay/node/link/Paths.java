@@ -46,11 +46,6 @@ final class Paths {
         return search != null && search.isBarred();
     }
 
-    /** Returns how many probes all searches have under way. */
-    int probes() {
-        return searches.values().stream().mapToInt(RelaySearch::probes).sum();
-    }
-
     List<String> relays() {
         return searches.values().stream()
                 .map(RelaySearch::relay)

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.wire.Trailer;
@@ -70,10 +71,6 @@ final class RelaySearch {
         return barred;
     }
 
-    int probes() {
-        return witness == null ? probes.size() : 0;
-    }
-
     void step() {
         Member target = links.loop.member(member);
         long now = links.loop.nanoTime();
@@ -88,14 +85,14 @@ final class RelaySearch {
             limit = STEP;
             asked = 0;
         }
-        if (links.loop.isOverloaded()) {
-            // All its links look silent, and each probe would add to its load.
-            limit = probes.size() + STEP - links.paths.probes();
-        }
         List<String> candidates = probes.size() < limit ? candidates() : List.of();
         for (int left = candidates.size(); left > 0 && probes.size() < limit; left--) {
             String candidate = candidates.get(Math.floorMod(asked++, candidates.size()));
             if (!probes.containsKey(candidate)) {
+                if (!links.loop.affords(Work.TUNNEL)) {
+                    asked--;
+                    return;
+                }
                 new Probe(candidate).start(target);
             }
         }

@@ -6,6 +6,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Vitals;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.wire.WireConfig;
@@ -95,6 +96,9 @@ public interface NodeLoop {
         Vitals own = snapshot().figures().vitals();
         return own.health() > 0 && own.local().worstLagNanos() >= OVERLOAD_NANOS;
     }
+
+    /** Returns whether the node's {@link dev.hearsay.core.WorkBudget} allows that optional work now, and charges for it if so. */
+    boolean affords(Work work);
 
     /** Returns whether the node has stopped, so that inputs have no effect. */
     boolean stopped();

@@ -32,6 +32,7 @@ final class VirtualConnection implements Connection {
     private final Address remoteAddress;
     private final Deque<Data> unsent = new ArrayDeque<>();
     private final Deque<Data> travelling = new ArrayDeque<>();
+    private final Deque<Consumer<Listener>> unread = new ArrayDeque<>();
     private @Nullable VirtualConnection peer;
     private @Nullable Listener listener;
     private long unacknowledged;
@@ -155,6 +156,14 @@ final class VirtualConnection implements Connection {
     }
 
     private void tell(Consumer<Listener> news) {
+        if (listener != null && process.alive()) {
+            unread.add(news);
+            process.timeline().charge(process.node(), this::read);
+        }
+    }
+
+    private void read() {
+        Consumer<Listener> news = unread.remove();
         if (listener != null && process.alive()) {
             news.accept(listener);
         }

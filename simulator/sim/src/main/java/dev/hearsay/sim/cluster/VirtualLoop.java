@@ -2,6 +2,7 @@ package dev.hearsay.sim.cluster;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.NodeHost;
@@ -127,6 +128,11 @@ final class VirtualLoop implements NodeLoop {
     @Override
     public <T> CompletableFuture<T> promise() {
         return process.newFuture();
+    }
+
+    @Override
+    public boolean affords(Work work) {
+        return !stopped && process.node().core().affords(work, nanoTime());
     }
 
     @Override
