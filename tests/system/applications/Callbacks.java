@@ -47,6 +47,7 @@ final class Callbacks {
         return builder.amongService(SERVICE)
                 .onAcquire(Callbacks::acquire)
                 .onRelease(Callbacks::release)
+                .onConflict((older, newer) -> releasedAt(older) >= releasedAt(newer) ? older : newer)
                 .onRequest("echo", request -> {
                     awaitDatabase(5, 20);
                     History.record(
@@ -71,6 +72,12 @@ final class Callbacks {
         int size = Math.max(usual, NEXT_STATE.getAndSet(0));
         History.record("released", Map.of("partition", partition, "state", label, "size", size));
         return Payloads.of(label, size);
+    }
+
+    /** A state is the label of its last release, so two merge to the later one. */
+    private static double releasedAt(byte[] state) {
+        String label = Payloads.label(state);
+        return Double.parseDouble(label.substring(label.lastIndexOf(' ') + 1));
     }
 
     /**

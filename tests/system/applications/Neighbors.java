@@ -28,9 +28,11 @@ public class Neighbors {
                 .open();
         Map<Integer, Integer> counts = new ConcurrentHashMap<>();
         Partitions partitions = cluster.partitions()
+                .among("any", "") // Like amongAll(), which the last release lacks.
                 .count(32)
                 .onAcquire(Codec.TEXT, (partition, count) -> counts.put(partition, Integer.valueOf(count.orElse("0"))))
                 .onRelease(Codec.TEXT, partition -> String.valueOf(counts.remove(partition)))
+                .onConflict(Codec.TEXT, (older, newer) -> Integer.parseInt(older) >= Integer.parseInt(newer) ? older : newer)
                 .onRequest(COUNT, request -> request.partition() + " " + counts.merge(request.partition(), 1, Integer::sum))
                 .build();
         cluster.onRequest("length", request -> String.valueOf(request.payload().length).getBytes());

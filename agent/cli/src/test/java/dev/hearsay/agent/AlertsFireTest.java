@@ -195,6 +195,8 @@ class AlertsFireTest {
 
     private static void shard(Cluster node) {
         node.partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(8)
                 .onAcquire((partition, state) -> {})
                 .onRelease(partition -> new byte[1])

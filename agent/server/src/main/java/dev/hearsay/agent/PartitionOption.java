@@ -43,6 +43,19 @@ public enum PartitionOption {
         };
     }
 
+    /**
+     * Returns the settings for a caller that has not given {@link #LOAD}.
+     *
+     * @throws IllegalArgumentException if there are several replicas, whose load limit has no default
+     */
+    public static PartitionSettings withDefaultLoad(PartitionSettings settings) {
+        if (settings.replicas() > 1) {
+            throw new IllegalArgumentException("must be set with several replicas: none for a new ring, or "
+                    + settings.load() + " for the map of a ring that already has data");
+        }
+        return settings;
+    }
+
     private static PartitionSettings among(PartitionSettings settings, Map.Entry<String, String> filter) {
         if (settings.among().containsKey(filter.getKey())) {
             throw new IllegalArgumentException("a tag takes one expression: write alternatives as a|b");
@@ -51,11 +64,14 @@ public enum PartitionOption {
     }
 
     private static PartitionSettings load(PartitionSettings settings, String text) {
+        if (text.strip().equals("none")) {
+            return settings.withLoad(PartitionSettings.NO_LOAD_LIMIT);
+        }
         try {
             return settings.withLoad(new BigDecimal(text.strip()).doubleValue());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "must be a number from 1 to " + PartitionSettings.MAX_LOAD + ", such as 1.25", e);
+                    "must be none or a number from 1 to " + PartitionSettings.MAX_LOAD + ", such as 1.25", e);
         }
     }
 

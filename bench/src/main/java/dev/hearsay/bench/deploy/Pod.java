@@ -81,6 +81,7 @@ final class Pod {
 
     private void startOtherCapabilities() {
         partitions = cluster.partitions()
+                .onConflictKeepOlder()
                 .count(PARTITIONS)
                 .amongService(APP)
                 .onAcquire(Codec.TEXT, (partition, received) -> {

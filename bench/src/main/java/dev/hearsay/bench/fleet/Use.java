@@ -64,7 +64,11 @@ enum Use {
                                 TimeUnit.SECONDS);
             }
             case PARTITIONS ->
-                cluster.partitions().onRelease(partition -> PAYLOAD).build();
+                cluster.partitions()
+                        .amongAll()
+                        .onConflictKeepOlder()
+                        .onRelease(partition -> PAYLOAD)
+                        .build();
             case LEASE -> cluster.leases().hold("job");
             case WRITERS ->
                 sim.scheduler(node)

@@ -89,6 +89,8 @@ public final class PartitionDeploy {
     private void serve(int node) {
         clusters.cluster(node)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(PARTITIONS)
                 .onAcquire(Codec.TEXT, (partition, received) -> {
                     if (held.put(partition, received.orElse("")) != null) {

@@ -31,6 +31,7 @@ public final class HearsayCarts implements Carts {
     public Runnable serve(int port, List<String> seeds) {
         Cluster cluster = member(port, seeds).tag("role", "carts").open();
         cluster.partitions()
+                .onConflictKeepOlder()
                 .among("role", "carts")
                 .concurrency(CONCURRENCY)
                 .onAcquire(this::acquire)

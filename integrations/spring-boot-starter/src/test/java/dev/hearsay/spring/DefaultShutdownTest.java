@@ -51,6 +51,7 @@ class DefaultShutdownTest {
         Set<Integer> arrived = ConcurrentHashMap.newKeySet();
         try (Cluster heir = Hearsay.builder().name("heir").bind("127.0.0.1", 0).start()) {
             heir.partitions()
+                    .amongAll()
                     .count(16)
                     .onAcquire((partition, state) -> {
                         if (state.length > 0) {
@@ -70,6 +71,8 @@ class DefaultShutdownTest {
                         try {
                             context.getBean(Cluster.class)
                                     .partitions()
+                                    .amongAll()
+                                    .onConflictKeepOlder()
                                     .count(16)
                                     .onAcquire((partition, state) -> held.add(partition))
                                     .onRelease(partition -> new byte[1])

@@ -74,6 +74,7 @@ class HalfBuiltTest {
                     .onRequest(WORK, (lot, nothing) -> reply(ran, "entity"))
                     .build();
             partitions = cluster.partitions()
+                    .amongAll()
                     .onAcquireWithoutData(partition -> ran.accept("onAcquire"))
                     .onRequest(WORK, request -> reply(ran, "partition"))
                     .build();
@@ -289,6 +290,7 @@ class HalfBuiltTest {
         Cluster peer = Hearsay.builder().name("peer").bind("127.0.0.1", 0).start();
         started.add(peer);
         var unused = peer.partitions()
+                .amongAll()
                 .name("rooms")
                 .onAcquireWithoutData(partition -> {})
                 .build();
@@ -300,6 +302,7 @@ class HalfBuiltTest {
             leases.lead("own lead", claim -> ran.add("leader"));
             var unusedRooms = work.cluster
                     .partitions()
+                    .amongAll()
                     .name("rooms")
                     .onAcquireWithoutData(partition -> ran.add("onAcquire"))
                     .build();

@@ -51,6 +51,8 @@ class HandoffTest {
         @Bean
         Partitions partitions(Cluster cluster, Database database) {
             return cluster.partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
                     .count(COUNT)
                     .onAcquire((partition, state) -> {
                         if (HOLDERS.computeIfAbsent(partition, none -> new AtomicInteger())

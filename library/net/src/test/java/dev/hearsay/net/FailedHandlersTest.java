@@ -72,6 +72,7 @@ class FailedHandlersTest {
         }
         if (kind.equals("partition")) {
             Partitions partitions = member.partitions()
+                    .amongAll()
                     .count(4)
                     .onRequest(PRICE, request -> findTariff(request.payload()))
                     .build();

@@ -186,6 +186,7 @@ class FloodTest {
 
         private static Partitions partitions(Cluster member) {
             return member.partitions()
+                    .onConflictKeepOlder()
                     .amongHolders()
                     .onAcquire(Codec.TEXT, (partition, state) -> {})
                     .onRelease(Codec.TEXT, partition -> "state")
@@ -216,6 +217,7 @@ class FloodTest {
         private Flood(Cluster member) {
             this.member = member;
             this.partitions = member.partitions()
+                    .amongAll()
                     .count(8)
                     .onRequest(TYPE, request -> new byte[1])
                     .build();

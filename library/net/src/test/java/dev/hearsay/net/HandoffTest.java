@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HandoffTest {
     @Test
     void closingHandsOverTheLargestStateAndTheLastMemberReleasesIt() throws Exception {
-        byte[] state = new byte[Partitions.MAX_STATE_BYTES];
+        byte[] state = new byte[17 << 20];
         new Random(1).nextBytes(state);
         CompletableFuture<byte[]> first = new CompletableFuture<>();
         CompletableFuture<byte[]> second = new CompletableFuture<>();
@@ -64,6 +64,8 @@ class HandoffTest {
         try (Cluster last = node("last").start()) {
             last.gracefulLeave().timeout(Duration.ofSeconds(leaveSeconds));
             last.partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
                     .count(2)
                     .onAcquire((partition, state) -> held.incrementAndGet())
                     .onRelease(partition -> {
@@ -192,6 +194,8 @@ class HandoffTest {
             owner.join("127.0.0.1:" + heir.self().address().getPort()).get().orThrow();
             Await.until("the heir knows the owner", () -> heir.members().size() == 2);
             owner.partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
                     .count(count)
                     .weightTag("weight")
                     .leaveTimeout(Duration.ofSeconds(leaveTimeout))
@@ -207,6 +211,7 @@ class HandoffTest {
                     })
                     .build();
             Partitions sender = heir.partitions()
+                    .amongAll()
                     .count(count)
                     .weightTag("weight")
                     .onAcquire((partition, state) -> inherited.addAndGet(state.length))
@@ -236,6 +241,8 @@ class HandoffTest {
 
     private static Partitions.Builder partitions(Cluster cluster, CompletableFuture<byte[]> acquired) {
         return cluster.partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(1)
                 .weightTag("weight")
                 .leaveTimeout(Duration.ofSeconds(150))

@@ -46,6 +46,7 @@ class RejectedCallbacksTest {
             node.services().watchAll(names -> heard.add("service"));
             node.topic("news").subscribe(message -> heard.add("topic"));
             node.partitions()
+                    .amongAll()
                     .onAcquire((partition, state) -> heard.add("acquire"))
                     .build();
             Partitions tagged = node.partitions().among("role", "a").build();

@@ -131,6 +131,8 @@ final class Story {
         Map<Integer, String> states = new HashMap<>();
         cluster(node)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(2)
                 .onAcquire((partition, state) -> {
                     states.put(partition, new String(state, UTF_8));

@@ -238,7 +238,8 @@ class DashboardTest {
         browser.picture("dashboard-partitions-phone-dark").dark(false);
 
         browser.type("#partitions-replicas", "0").click("#partitions-submit").says("#partitions-problem", "replicas: ");
-        browser.type("#partitions-replicas", "3").click("#partitions-submit").says("#partitions-note", "replicas is 3");
+        browser.type("#partitions-replicas", "3").click("#partitions-submit").says("#partitions-problem", "load: ");
+        browser.type("#partitions-load", "none").click("#partitions-submit").says("#partitions-note", "replicas is 3");
     }
 
     @Test

@@ -64,6 +64,8 @@ final class TlsPrograms {
         node.listen(
                 event -> System.out.println(event.kind() + " " + event.member().name()));
         node.partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(9)
                 .onAcquire((partition, state) -> System.out.println("acquired " + partition + " " + System.nanoTime()))
                 .onRelease(partition -> {

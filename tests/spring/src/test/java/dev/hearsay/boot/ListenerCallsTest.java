@@ -82,6 +82,7 @@ class ListenerCallsTest {
         @Bean
         Partitions partitions(Cluster cluster) {
             return cluster.partitions()
+                    .amongAll()
                     .onRequest(text("trace"), request -> MDC.get("traceId"))
                     .build();
         }

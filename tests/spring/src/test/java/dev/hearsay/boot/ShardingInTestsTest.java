@@ -33,6 +33,7 @@ class ShardingInTestsTest {
         Partitions shards(Cluster cluster) {
             Set<Integer> loaded = ConcurrentHashMap.newKeySet();
             return cluster.partitions()
+                    .onConflictKeepOlder()
                     .amongService("orders")
                     .concurrency(16)
                     .onAcquire((partition, state) -> loaded.add(partition))

@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  hearsay partitions",
-            "  hearsay partitions -among role=orders -replicas=2 -zone-tag=zone",
-            "  hearsay partitions -replicas=3 -format=json cart:17 cart:18",
+            "  hearsay partitions -among role=orders -replicas=2 -load=none -zone-tag=zone",
+            "  hearsay partitions -replicas=3 -load=none -format=json cart:17 cart:18",
             "",
             "Exits with 1 if no member takes part."
         })
@@ -69,8 +69,9 @@ final class PartitionsCommand extends FormattedCommand {
     @Option(
             names = "-load",
             paramLabel = "FACTOR",
-            description = "How many times its fair share a member gets at most. Default: 1.25.")
-    private String loadFlag = String.valueOf(PartitionSettings.DEFAULT.load());
+            description =
+                    "How many times its fair share a member gets at most, or none. Default: 1.25, and required with several replicas.")
+    private String loadFlag = "";
 
     @Option(names = "-zone-tag", paramLabel = "TAG", description = "Spreads replicas over the values of this tag.")
     private String zoneTagFlag = "";
@@ -109,7 +110,12 @@ final class PartitionsCommand extends FormattedCommand {
         }
         set(PartitionOption.COUNT, countFlag);
         set(PartitionOption.REPLICAS, replicasFlag);
-        set(PartitionOption.LOAD, loadFlag);
+        if (loadFlag.isEmpty()) {
+            settings = FlagValues.read(
+                    PartitionOption.LOAD.flag(), loadFlag, unset -> PartitionOption.withDefaultLoad(settings));
+        } else {
+            set(PartitionOption.LOAD, loadFlag);
+        }
         set(PartitionOption.ZONE_TAG, zoneTagFlag);
         set(PartitionOption.WEIGHT_TAG, weightTagFlag);
         set(PartitionOption.KEY_HASH, keyHashFlag);

@@ -71,16 +71,24 @@ class PartitionsCommandTest {
     @Test
     void aMistakeNamesItsRule() {
         Map.of(
-                        "-count=0", "1 to 65536",
-                        "-load=1,5", "such as 1.25",
-                        "-among role=(", "must be a regular expression",
-                        "-among role=a -among role=b", "write alternatives as a|b",
-                        "-among role=none", "No member takes part",
-                        "-key-hash=md5", "must be default or redis")
+                        "-count=0",
+                        "1 to 65536",
+                        "-replicas=2",
+                        "none for a new ring, or 1.25",
+                        "-load=1,5",
+                        "such as 1.25",
+                        "-among role=(",
+                        "must be a regular expression",
+                        "-among role=a -among role=b",
+                        "write alternatives as a|b",
+                        "-among role=none",
+                        "No member takes part",
+                        "-key-hash=md5",
+                        "must be default or redis")
                 .forEach((line, rule) -> {
                     String said = type(line);
                     assertTrue(said.contains(rule) && said.endsWith("[exit 1]\n"), said);
                 });
-        assertTrue(type("-replicas=2").contains("Warning: replicas is 2"));
+        assertTrue(type("-replicas=2 -load=none").contains("Warning: replicas is 2"));
     }
 }

@@ -35,7 +35,7 @@ class PartitionWarningsTest {
     @SimulatedTest(nodes = 2, seeds = 1)
     void firstMemberDoesNotWarnOfReplicasThatAreStarting(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters = builder.start();
-        clusters.cluster(0).partitions().replicas(2).build();
+        clusters.cluster(0).partitions().replicas(2).noLoadLimit().build();
         clusters.run(ofSeconds(5)).cluster(1).seeds(Seeds.of("n0"));
         clusters.run(ofSeconds(50));
         assertEquals(List.of(), lines.list);

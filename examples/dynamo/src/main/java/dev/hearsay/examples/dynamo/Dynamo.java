@@ -23,6 +23,7 @@ public final class Dynamo {
                 .among("role", "^dynamo$")
                 .count(64)
                 .replicas(N)
+                .noLoadLimit()
                 .build();
     }
 

@@ -42,6 +42,8 @@ final class Worker implements AutoCloseable {
         shards.concurrency(CONCURRENCY)
                 .onAcquire(this::acquire)
                 .onRelease(this::release)
+                // Both sides of a split do the same steps, so the one that has got further has done them all.
+                .onConflict((older, newer) -> position(older) >= position(newer) ? older : newer)
                 .build();
         var unused = thread.scheduleAtFixedRate(this::stepAll, pace.toNanos(), pace.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -57,9 +59,13 @@ final class Worker implements AutoCloseable {
     }
 
     private void acquire(int shard, byte[] state) {
-        long position = state.length == 0 ? 0 : ByteBuffer.wrap(state).getLong();
+        long position = position(state);
         positions.put(shard, position);
         print.accept("shard " + shard + " is mine, " + position + " steps done");
+    }
+
+    private static long position(byte[] state) {
+        return state.length == 0 ? 0 : ByteBuffer.wrap(state).getLong();
     }
 
     private byte[] release(int shard) {

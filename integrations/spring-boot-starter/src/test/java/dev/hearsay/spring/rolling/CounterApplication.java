@@ -80,6 +80,7 @@ class CounterApplication {
                 .count(PARTITIONS)
                 .onAcquire(NUMBER, counters::acquire)
                 .onRelease(NUMBER, counters::release)
+                .onConflict(NUMBER, Math::max)
                 .onRequest(ADD, request -> counters.add(request.partition(), request.payload()))
                 .build();
     }

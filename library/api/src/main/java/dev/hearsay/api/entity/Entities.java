@@ -110,7 +110,8 @@ public interface Entities<E> extends AutoCloseable {
     @FunctionalInterface
     interface Handler<E, Q, R> {
         /**
-         * Returns the reply, which is encoded before the key's next request starts. Null is sent as zero bytes.
+         * Returns the reply, which is encoded before the key's next request starts. Null arrives as null, or as the empty value of a codec that has one,
+         * such as text or bytes.
          *
          * @throws dev.hearsay.api.message.Refusal to decline the request. The entity stays loaded, so refuse before changing it
          * @throws StaleEntityException to run once more, on a newly loaded entity

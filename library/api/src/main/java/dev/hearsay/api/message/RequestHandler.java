@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface RequestHandler<Q, R> {
     /**
-     * Returns the reply. Null is sent as zero bytes.
+     * Returns the reply. Null arrives as null, or as the empty value of a codec that has one,
+     * such as text or bytes.
      *
      * @throws Refusal to decline the request with a code and a reason
      * @throws Exception to fail the request with {@link HandlerFailedException}

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -78,7 +79,7 @@ record Participants(List<Candidate> candidates, List<String> warnings) {
     private static String zone(ClusterMember member, String tag, List<String> warnings) {
         String zone = tag.isEmpty()
                 ? member.name()
-                : member.tags().getOrDefault(tag, "").strip();
+                : member.tags().getOrDefault(tag, "").strip().toLowerCase(Locale.ROOT);
         if (zone.isEmpty()) {
             warnings.add(member.name() + " has no tag '" + tag + "': all such members count as one zone");
         }

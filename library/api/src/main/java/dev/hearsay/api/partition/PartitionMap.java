@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +29,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionMap {
     private final PartitionSettings settings;
+    private final UnaryOperator<Collection<ClusterMember>> selection;
     private final Participants participants;
     private final List<String> members;
     private final List<List<String>> owners;
     private final long version;
 
-    private PartitionMap(PartitionSettings settings, Participants participants) {
+    private PartitionMap(
+            PartitionSettings settings, UnaryOperator<Collection<ClusterMember>> selection, Participants participants) {
         this.settings = settings;
+        this.selection = selection;
         this.participants = participants;
         this.members = participants.candidates().stream().map(Candidate::name).toList();
         this.owners = Placement.of(participants.candidates(), settings);
@@ -47,14 +51,31 @@ public final class PartitionMap {
      * @throws IllegalArgumentException if two live members have the same name
      */
     public static PartitionMap of(Collection<ClusterMember> members, PartitionSettings settings) {
-        requireNonNull(settings, "settings is null");
-        return new PartitionMap(settings, Participants.of(requireNonNull(members, "members is null"), settings));
+        return of(members, settings, UnaryOperator.identity());
     }
 
-    /** Returns the map of another member list. That is this object if nothing relevant has changed. */
+    /**
+     * Computes the map of those members that the selection returns. {@link #withMembers} applies the selection again, on
+     * its caller's thread.
+     */
+    public static PartitionMap of(
+            Collection<ClusterMember> members,
+            PartitionSettings settings,
+            UnaryOperator<Collection<ClusterMember>> selection) {
+        requireNonNull(members, "members is null");
+        requireNonNull(settings, "settings is null");
+        requireNonNull(selection, "selection is null");
+        return new PartitionMap(settings, selection, Participants.of(selection.apply(members), settings));
+    }
+
+    /**
+     * Returns the map that {@link Partitions} would have with another member list. That is this object if nothing relevant
+     * has changed. Members that have failed or left take no part, and neither do those that lack the service of
+     * {@link Partitions.Builder#amongService} now. For the map from before a crash, keep {@link PartitionChange#before}.
+     */
     public PartitionMap withMembers(Collection<ClusterMember> members) {
-        Participants next = Participants.of(requireNonNull(members, "members is null"), settings);
-        return next.equals(participants) ? this : new PartitionMap(settings, next);
+        Participants next = Participants.of(selection.apply(requireNonNull(members, "members is null")), settings);
+        return next.equals(participants) ? this : new PartitionMap(settings, selection, next);
     }
 
     private long digest() {

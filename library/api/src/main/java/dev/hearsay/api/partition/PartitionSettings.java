@@ -15,9 +15,9 @@ import java.util.TreeMap;
  *     tag counts as empty. Immutable
  * @param count how many partitions there are: 1 to {@value #MAX_COUNT}
  * @param replicas how many members have each partition, the owner included: 1 to {@value #MAX_REPLICAS}
- * @param load how many times its fair share a member gets at most: 1 to {@value #MAX_LOAD}. The limit is never below
- *     the fair share rounded up
- * @param zoneTag the tag with a member's zone, or empty. Members without the tag form one zone
+ * @param load how many times its fair share a member gets at most: 1 to {@value #MAX_LOAD}, or {@link #NO_LOAD_LIMIT}. The
+ *     limit is never below the fair share rounded up. With a limit, one departure can replace several of a key's replicas
+ * @param zoneTag the tag with a member's zone in any letter case, or empty. Members without the tag form one zone
  * @param weightTag the tag with a member's weight, or empty. A weight is 0, or 0.001 to 1,000,000. Members without
  *     the tag weigh 1
  * @param keyHash how keys map to partitions
@@ -39,6 +39,9 @@ public record PartitionSettings(
     /** Highest load limit. */
     public static final int MAX_LOAD = 100;
 
+    /** The load with which a member that joins or departs replaces at most one of a key's replicas. */
+    public static final double NO_LOAD_LIMIT = Double.POSITIVE_INFINITY;
+
     /** All members, 1,024 partitions, one replica, a load of 1.25, no zones and no weights. */
     public static final PartitionSettings DEFAULT =
             new PartitionSettings(Collections.emptyMap(), 1024, 1, 1.25, "", "", KeyHash.DEFAULT);
@@ -52,7 +55,9 @@ public record PartitionSettings(
         requireNonNull(keyHash, "keyHash is null");
         checkRange("count", count, MAX_COUNT);
         checkRange("replicas", replicas, MAX_REPLICAS);
-        checkRange("load", load, MAX_LOAD);
+        if (load != NO_LOAD_LIMIT) {
+            checkRange("load", load, MAX_LOAD);
+        }
         if (keyHash == KeyHash.REDIS) {
             checkRange("count with Redis slots", count, KeyHash.REDIS_SLOTS);
         }
@@ -88,7 +93,7 @@ public record PartitionSettings(
         return new PartitionSettings(among, count, replicas, load, zoneTag, weightTag, keyHash);
     }
 
-    /** Returns these settings with another {@link #replicas()}. */
+    /** Returns these settings with another {@link #replicas()}. Give a new ring {@link #NO_LOAD_LIMIT} too. */
     public PartitionSettings withReplicas(int replicas) {
         return new PartitionSettings(among, count, replicas, load, zoneTag, weightTag, keyHash);
     }

@@ -25,8 +25,10 @@ import java.util.function.IntFunction;
  * Codec<Long> number = Codec.json(Long.class); // needs Jackson
  * RequestType<Long, Long> add = RequestType.of("add", number, number);
  * Partitions partitions = cluster.partitions()
+ *         .amongHolders()
  *         .onAcquire(number, (partition, received) -> hits.put(partition, received.orElse(0L)))
  *         .onRelease(number, partition -> hits.remove(partition))
+ *         .onConflict(number, Math::max) // after a split; counts low rather than twice
  *         .onRequest(add, request -> hits.merge(request.partition(), request.payload(), Long::sum))
  *         .build();
  * long total = partitions.request("alice", add, 1L).join(); // runs on the owner of "alice"
@@ -47,9 +49,6 @@ public interface Partitions extends AutoCloseable {
      * URL-encoded, and separated by commas. The application's changes of tags leave it as it is.
      */
     String HOLDS_TAG = "hearsay-holds";
-
-    /** Most bytes in the state of one partition. */
-    int MAX_STATE_BYTES = 16_000_000;
 
     /**
      * Returns the start and end of all handoffs on a member, for frameworks.
@@ -184,16 +183,38 @@ public interface Partitions extends AutoCloseable {
             throw new UnsupportedOperationException("this builder cannot select holders");
         }
 
+        /**
+         * Selects every member of the cluster, unless another selection is set too. With callbacks, prefer
+         * {@link #amongHolders}: an agent or another application would own partitions that nobody holds.
+         */
+        default Builder amongAll() {
+            throw new UnsupportedOperationException("this builder cannot select all members");
+        }
+
         /** Sets the number of partitions. Default: 1,024. */
         Builder count(int count);
 
-        /** Sets how many members {@link Partitions#owners} names, the owner included. No data is copied to them. Default: 1. */
+        /**
+         * Sets how many members {@link Partitions#owners} names, the owner included. No data is copied to them. Above 1,
+         * also call {@link #noLoadLimit} or {@link #load}. Default: 1.
+         */
         Builder replicas(int replicas);
 
-        /** Sets how many times its fair share a member gets at most. Default: 1.25. */
+        /**
+         * Sets how many times its fair share a member gets at most. A full member displaces others, so one departure can
+         * replace several of a key's replicas. Default with one replica: 1.25.
+         */
         Builder load(double load);
 
-        /** Spreads the replicas of each partition over the values of this tag. */
+        /**
+         * Limits no member's share, so that a member that joins or departs replaces at most one of a key's replicas.
+         * Shares get less even with few partitions for each member. Changing a ring's load limit changes its map.
+         */
+        default Builder noLoadLimit() {
+            return load(PartitionSettings.NO_LOAD_LIMIT);
+        }
+
+        /** Spreads the replicas of each partition over the values of this tag, whose letter case is ignored. */
         Builder zoneTag(String tag);
 
         /** Makes shares proportional to the number in this tag. */
@@ -218,9 +239,9 @@ public interface Partitions extends AutoCloseable {
         Builder onAcquire(BiConsumer<Integer, byte[]> action);
 
         /**
-         * Sets what ends work on a partition. It returns the state for the next owner: at most
-         * {@value Partitions#MAX_STATE_BYTES} bytes, which must not change afterwards. After an exception, null or a
-         * larger state, the member raises the condition {@code release_failed}, and the next owner gets an empty state.
+         * Sets what ends work on a partition. It returns the state for the next owner, which must fit in that
+         * member's heap and must not change afterwards. After an exception or null, the member raises the condition
+         * {@code release_failed}, and the next owner gets an empty state. Also set {@link #onConflict}.
          */
         Builder onRelease(IntFunction<byte[]> action);
 
@@ -255,12 +276,12 @@ public interface Partitions extends AutoCloseable {
         }
 
         /**
-         * Merges two states of one partition, as after a split, and turns the handoff on. Without it the older state
-         * survives, and the other is discarded with a warning. Either way, both holders release the partition. The
-         * owner then calls {@code merge(ours, theirs)} on the executor of {@link #onAcquire}, which gets the result.
+         * Merges two states of one partition, as after a split, and turns the handoff on. Both holders release the
+         * partition. The owner then calls {@code merge(ours, theirs)} on the executor of {@link #onAcquire}, which gets the result.
          *
          * @param merge gets the older state first, and never an empty one. The two may share a past, so prefer a union
-         *     to a sum. If it throws or returns null, the older state survives
+         *     to a sum. If it throws or returns null, only the older state survives, and the member raises the
+         *     condition {@code release_failed}
          */
         default Builder onConflict(BinaryOperator<byte[]> merge) {
             throw new UnsupportedOperationException("this builder cannot merge states");
@@ -271,6 +292,14 @@ public interface Partitions extends AutoCloseable {
             requireNonNull(codec, "codec is null");
             requireNonNull(merge, "merge is null");
             return onConflict((ours, theirs) -> codec.encode(merge.apply(codec.decode(ours), codec.decode(theirs))));
+        }
+
+        /**
+         * Replaces {@link #onConflict} for data that can be rebuilt: the state that began earlier survives. <b>The other
+         * side's writes are lost</b>, with a warning in the log.
+         */
+        default Builder onConflictKeepOlder() {
+            throw new UnsupportedOperationException("this builder cannot choose between states");
         }
 
         /**
@@ -292,10 +321,19 @@ public interface Partitions extends AutoCloseable {
         /**
          * Sets a handler that replies later. {@link #onRelease} waits for its stages, at most for the member's request timeout.
          *
-         * <p><b>The stages overlap, even for one key:</b> the partition's next call starts as soon as the handler has
-         * returned. Handlers that read, wait and then write lose updates, unless the application chains their stages.
+         * <p>A key's next handler starts when the stage has completed, so a stage must not wait for a request to its own
+         * key. One that never completes blocks its key, and raises the condition {@code partition_handler_stuck}. The
+         * stages of different keys overlap, so what they share must be thread-safe.
          */
         default <Q, R> Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
+            throw new UnsupportedOperationException("this builder has no requests");
+        }
+
+        /**
+         * Starts a key's next handler without waiting for the stage of {@link #onRequestAsync}, as long polls need.
+         * <b>Handlers that read, wait and then write lose updates.</b>
+         */
+        default Builder allowOverlappingHandlers() {
             throw new UnsupportedOperationException("this builder has no requests");
         }
 
@@ -349,8 +387,9 @@ public interface Partitions extends AutoCloseable {
          * everything. It acquires a partition without state only after its seeds, and joins that are under way, have answered
          * or failed. So give the member its seeds first.
          *
-         * @throws IllegalStateException if the member is closed, has another handoff with this name, or has no room in its
-         *     tags for {@link #amongHolders}
+         * @throws IllegalStateException if a choice is missing: callbacks need a selection such as {@link #amongHolders},
+         *     {@link #onRelease} needs {@link #onConflict}, and several {@link #replicas} need {@link #noLoadLimit} or
+         *     {@link #load}. Also if the member is closed, has another handoff with this name, or has no room in its tags
          * @throws IllegalArgumentException if {@link #loadConcurrency} exceeds {@link #concurrency}
          */
         Partitions build();

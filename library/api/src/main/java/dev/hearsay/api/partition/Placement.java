@@ -106,6 +106,9 @@ final class Placement {
         }
 
         private int limit(double share) {
+            if (settings.load() == PartitionSettings.NO_LOAD_LIMIT) {
+                return owners.length;
+            }
             double roundingError = 1e-9;
             return (int) Math.max(Math.ceil(share - roundingError), share * settings.load() + roundingError);
         }

@@ -166,6 +166,35 @@ class PartitionMapTest {
         assertTrue(change.gainedBy(after.owner(key)).contains(before.partition(key.getBytes(UTF_8))));
     }
 
+    @Property(tries = 30)
+    void withoutTheLimitADepartureReplacesAtMostOneReplica(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<ClusterMember> members = members(seed, 4 + random.nextInt(20), 1 + random.nextInt(5));
+        PartitionMap before = PartitionMap.of(
+                members,
+                TAGGED.withCount(64).withReplicas(2 + random.nextInt(4)).withLoad(PartitionSettings.NO_LOAD_LIMIT));
+        for (ClusterMember gone : members) {
+            PartitionMap after = before.withMembers(
+                    members.stream().filter(each -> !each.equals(gone)).toList());
+            for (int partition = 0; partition < before.count(); partition++) {
+                List<String> replaced = new ArrayList<>(before.ownersOf(partition));
+                replaced.removeAll(after.ownersOf(partition));
+                replaced.remove(gone.name());
+                assertEquals(List.of(), replaced, "without " + gone.name() + ", partition " + partition);
+            }
+        }
+    }
+
+    @Test
+    void zonesIgnoreLetterCase() {
+        List<ClusterMember> members = List.of(
+                member("a", Status.ALIVE, Map.of("zone", "eu-1a")),
+                member("b", Status.ALIVE, Map.of("zone", "EU-1A")),
+                member("c", Status.ALIVE, Map.of("zone", "eu-1b")));
+        PartitionMap map = PartitionMap.of(members, TAGGED.withReplicas(2));
+        assertEquals(map.count(), map.replicatedBy("c").size());
+    }
+
     @Test
     void growingToFortyMembersMovesAtMostATenthMoreThanNecessary() {
         List<ClusterMember> members = members(3, 40, 1);

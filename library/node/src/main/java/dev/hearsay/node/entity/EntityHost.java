@@ -65,6 +65,7 @@ final class EntityHost<E> {
             builder.onRequestAsync(RequestType.of(handler.type().name()), new Admission(handler));
         }
         Partitions partitions = builder.concurrency(PARTITION_CONCURRENCY)
+                .allowOverlappingHandlers() // The table orders each key's requests.
                 .onRequest(EXPIRE, request -> {
                     table.expire(request.partition(), request.key());
                     wakeWorkers();

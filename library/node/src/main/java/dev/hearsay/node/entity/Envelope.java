@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.request.Replies;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Arrays;
 
@@ -60,9 +61,10 @@ final class Envelope {
         }
 
         @Override
+        @SuppressWarnings("NullAway") // The caller's future completes with a handler's null.
         public R decode(byte[] envelope) {
             return switch (head(envelope)) {
-                case REPLY -> type.reply().decode(content(envelope));
+                case REPLY -> Replies.decode(type.reply(), content(envelope));
                 case NOT_STARTED -> throw overloaded(new String(content(envelope), UTF_8));
                 default -> throw new IllegalArgumentException("an entity's reply has the unknown kind " + envelope[0]);
             };

@@ -42,6 +42,7 @@ final class Application {
 
     private final CallRunner runner;
     private final BacklogMonitor backlog;
+    private final KeyTurns turns;
     private final AtomicInteger waitingRequests = new AtomicInteger();
     private volatile boolean refusesRequests;
 
@@ -94,6 +95,7 @@ final class Application {
         this.runner =
                 new CallRunner(queue, settings.concurrency(), host.callbacks().untracked(), host.loop()::nanoTime);
         this.backlog = new BacklogMonitor(host.loop(), settings, queue);
+        this.turns = new KeyTurns(host.loop(), settings.name());
     }
 
     private void submit(Call.Kind kind, int partition, Runnable action, Runnable otherwise) {
@@ -208,7 +210,8 @@ final class Application {
     // ---- requests
 
     /** Runs the handler of a request for an active partition. A release waits for the result. */
-    CompletableFuture<byte[]> serve(int partition, Request<?> request, Supplier<CompletableFuture<byte[]>> handler) {
+    CompletableFuture<byte[]> serve(
+            int partition, String key, Request<?> request, Supplier<CompletableFuture<byte[]>> handler) {
         Work held = requireNonNull(work.get(partition));
         if (held.cancelRetry != null && host.loop().nanoTime() - held.failedAt >= FIRST_RETRY_NANOS) {
             // The database may be back, so the request gets a load of its own.
@@ -219,7 +222,8 @@ final class Application {
         int late = held.state == null ? 0 : 1;
         held.unanswered++;
         held.late += late;
-        var unused = host.onLoop(reply).whenComplete((bytes, failure) -> {
+        CompletableFuture<byte[]> answered = host.onLoop(reply);
+        var unused = answered.whenComplete((bytes, failure) -> {
             held.late -= late;
             if (--held.unanswered == 0 && held.state != null) {
                 held.drained.complete(null);
@@ -242,7 +246,12 @@ final class Application {
                             : redirect());
         };
         waitingRequests.incrementAndGet();
-        submit(Call.Kind.REQUEST, partition, call, otherwise);
+        Runnable start = () -> submit(Call.Kind.REQUEST, partition, call, otherwise);
+        if (settings.takesTurns()) {
+            turns.add(partition, key, new KeyTurns.Turn(request, start, otherwise, begun, answered));
+        } else {
+            start.run();
+        }
         return reply;
     }
 
@@ -307,6 +316,7 @@ final class Application {
         held.state = state;
         reports.acquireEnded(partition);
         if (hasHeir || held.unanswered == 0) {
+            turns.withdraw(partition);
             queue.withdraw(partition).forEach(call -> call.otherwise().run());
         }
         var unused = held.drained.thenRun(() -> submitRelease(partition, held, returned));
@@ -323,6 +333,7 @@ final class Application {
     }
 
     private void submitRelease(int partition, Work held, CompletableFuture<byte[]> returned) {
+        turns.forget(partition);
         Runnable passOnUnread = () -> {
             held.rivals.forEach(rival -> reportDiscard(partition, Discard.MERGE_FAILED));
             if (!returned.isDone() && held.loaded) {

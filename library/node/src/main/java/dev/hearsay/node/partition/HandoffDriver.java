@@ -6,7 +6,6 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.PartitionMap;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.presence.NodePresence;
@@ -29,12 +28,11 @@ final class HandoffDriver implements HandoffOutbox {
     /** How often the second half of a leave looks for handlers that nobody waits for. A guess. */
     private static final long INTERRUPT_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    // The first byte of a granted take's reply.
-    private static final int STATE = 2;
+    /** The first byte of a granted take's reply, in place of {@link Pieces#STATE}. */
     private static final int SIZE_ONLY = 3;
 
     /** A take that waits for {@code onRelease}. */
-    private record Take(int allowance, CompletableFuture<byte[]> reply) {}
+    private record Take(int allowance, int offset, CompletableFuture<byte[]> reply) {}
 
     private final Host host;
     private final HandoffSettings settings;
@@ -157,7 +155,7 @@ final class HandoffDriver implements HandoffOutbox {
         Inventory wanted = codec().decode(request.payload());
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         long number = ++lastTake;
-        takes.put(number, new Take(wanted.allowance(), reply));
+        takes.put(number, new Take(wanted.allowance(), wanted.offset(), reply));
         input(() -> {
             if (!machine.onTake(number, wanted.sender(), wanted)) {
                 takes.remove(number);
@@ -180,7 +178,7 @@ final class HandoffDriver implements HandoffOutbox {
         }
         return handler == null
                 ? CompletableFuture.completedFuture(KeyCall.Outcome.NO_HANDLER.reply(""))
-                : application.serve(partition, request, () -> handler.handle(call, partition, request));
+                : application.serve(partition, call.key(), request, () -> handler.handle(call, partition, request));
     }
 
     boolean hasExplicitTimeout() {
@@ -314,12 +312,26 @@ final class HandoffDriver implements HandoffOutbox {
 
     @Override
     public void take(Transfers.Transfer transfer, Inventory wanted) {
+        Consumer<Throwable> onFailure = failure -> machine.onNotTaken(transfer, String.valueOf(failure.getMessage()));
+        if (wanted.allowance() > Pieces.MAX_WHOLE_BYTES) {
+            inputAfter(
+                    Pieces.fetch(wanted.allowance(), offset -> sendTake(transfer, wanted.withOffset(offset))),
+                    state -> {
+                        if (state.length == 0) {
+                            machine.onNotTaken(transfer, null);
+                        } else {
+                            machine.onTaken(transfer, state);
+                        }
+                    },
+                    onFailure);
+            return;
+        }
         inputAfter(
-                relays.request(transfer.copy.member(), Routes.TAKE + settings.name(), () -> codec().encode(wanted)),
+                sendTake(transfer, wanted),
                 reply -> {
                     if (reply.length == 0) {
                         machine.onNotTaken(transfer, null);
-                    } else if (reply[0] == STATE) {
+                    } else if (reply[0] == Pieces.STATE) {
                         machine.onTaken(transfer, Arrays.copyOfRange(reply, 1, reply.length));
                     } else if (announcedSize(reply) > transfer.allowance()) {
                         machine.onTooLarge(transfer, announcedSize(reply));
@@ -327,7 +339,11 @@ final class HandoffDriver implements HandoffOutbox {
                         machine.onNotTaken(transfer, transfer.copy.member() + " has sent a malformed reply");
                     }
                 },
-                failure -> machine.onNotTaken(transfer, String.valueOf(failure.getMessage())));
+                onFailure);
+    }
+
+    private CompletableFuture<byte[]> sendTake(Transfers.Transfer transfer, Inventory wanted) {
+        return relays.request(transfer.copy.member(), Routes.TAKE + settings.name(), () -> codec().encode(wanted));
     }
 
     private static int announcedSize(byte[] reply) {
@@ -357,19 +373,25 @@ final class HandoffDriver implements HandoffOutbox {
     @Override
     public void give(long request, int partition, byte[] state, boolean repeated) {
         Take take = requireNonNull(takes.remove(request));
-        boolean fits = state.length <= Partitions.MAX_STATE_BYTES;
-        if (!fits && !repeated) {
-            log.discarded(partition, Discard.TOO_LARGE);
-        }
-        byte[] grant = grant(fits ? state : Slot.NO_STATE, take.allowance);
-        var unused = (repeated ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
+        byte[] grant = grant(partition, state, take);
+        // The later pieces go in the turn of the first.
+        var unused = (repeated && take.offset <= 0 ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
                 .thenAccept(take.reply::complete);
     }
 
-    private static byte[] grant(byte[] state, int allowance) {
-        return state.length <= allowance
-                ? BinaryWriter.tagged(STATE, state)
-                : new BinaryWriter().u8(SIZE_ONLY).i32(state.length).toArray();
+    private byte[] grant(int partition, byte[] state, Take take) {
+        if (take.offset != Inventory.WHOLE) {
+            return Pieces.reply(state, take.offset);
+        }
+        if (state.length > take.allowance) {
+            return new BinaryWriter().u8(SIZE_ONLY).i32(state.length).toArray();
+        }
+        // A member of 0.9.0 asks for the announced size in one reply.
+        boolean takerKnowsNoPieces = state.length > Pieces.MAX_WHOLE_BYTES;
+        if (takerKnowsNoPieces) {
+            log.discarded(partition, Discard.TOO_LARGE);
+        }
+        return BinaryWriter.tagged(Pieces.STATE, takerKnowsNoPieces ? Slot.NO_STATE : state);
     }
 
     @Override

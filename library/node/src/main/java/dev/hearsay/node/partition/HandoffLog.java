@@ -69,15 +69,21 @@ final class HandoffLog {
 
     void discarded(int partition, Discard why) {
         counters.add(Count.PARTITION_STATES_DISCARDED, 1);
-        if (why == Discard.RELEASE_FAILED || why == Discard.TOO_LARGE) {
+        String remedy = switch (why) {
+            case RELEASE_FAILED ->
+                "see the exception in the log. Let onRelease catch what it can, and return the data for the next holder";
+            case MERGE_FAILED ->
+                "see the exception in the log, and correct onConflict. The partition has kept its older copy";
+            case TOO_LARGE -> "finish the upgrade";
+            default -> "";
+        };
+        if (!remedy.isEmpty()) {
             host.loop()
                     .conditions()
                     .observe(
                             ConditionKind.RELEASE_FAILED,
                             "partition " + partition + " of '" + settings.name() + "' has lost its data: " + why.reason,
-                            why == Discard.TOO_LARGE
-                                    ? "raise count(n), so that each partition has less data, or keep the data in a database"
-                                    : "see the exception in the log. Let onRelease catch what it can, and return the data for the next holder");
+                            remedy);
         }
         if (discards.isEmpty()) {
             host.loop().schedule(this::flush, BATCH_NANOS);

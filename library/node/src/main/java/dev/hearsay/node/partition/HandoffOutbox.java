@@ -1,7 +1,6 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
-import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.util.List;
@@ -37,10 +36,11 @@ interface HandoffOutbox {
 
     /** Why a state is discarded. */
     enum Discard {
-        CONFLICT("another member had an older state, as after a split. Set onConflict on all members to merge them"),
+        CONFLICT(
+                "another member had an older state, as after a split. Use onConflict instead of onConflictKeepOlder to merge them"),
         MERGE_FAILED("onConflict has failed"),
         RELEASE_FAILED("onRelease has failed"),
-        TOO_LARGE("onRelease has returned more than " + Partitions.MAX_STATE_BYTES + " bytes"),
+        TOO_LARGE("the next owner runs an earlier release, which takes at most " + Pieces.MAX_WHOLE_BYTES + " bytes"),
         NO_HEIR("no other member takes part"),
         LEAVE_TIMEOUT(
                 "the graceful shutdown ran out of time. Check for slow callbacks and unreachable members, or raise the shutdown timeout and any leaveTimeout"),

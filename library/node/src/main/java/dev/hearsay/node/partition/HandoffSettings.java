@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The application's side of a handoff; see {@link dev.hearsay.api.partition.Partitions.Builder}.
  *
  * @param withoutData whether {@code onRelease} never returns a state, so that an unfinished release loses nothing
+ * @param onConflict null to keep the older state
  * @param handlers of requests to keys, by name
+ * @param takesTurns whether a key's handlers need {@link KeyTurns}, because some reply later
  */
 record HandoffSettings(
         String name,
@@ -21,6 +23,7 @@ record HandoffSettings(
         @Nullable BinaryOperator<byte[]> onConflict,
         boolean amongService,
         Map<String, KeyCall.Handler<?, ?>> handlers,
+        boolean takesTurns,
         @Nullable Duration explicitLeaveTimeout,
         Duration failoverDelay,
         int concurrency,

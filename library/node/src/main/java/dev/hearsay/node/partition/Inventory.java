@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param silent in a reply, failed members that may still hold partitions
  * @param unmovedNanos in a reply, for how long the sender has given none of the asked partitions away
  * @param allowance in a take, the most bytes of state that the reply may have
+ * @param offset in a take, where the wanted {@linkplain Pieces piece} of the state begins, or {@link #WHOLE}
  * @param holders the possible holders that the receiver may not know: unresponsive members, and the successors of a
  *     sender that has handed over
  * @param digest in a question, the members of the sender's map, which the reply's peers need not repeat
@@ -28,8 +29,11 @@ record Inventory(
         List<String> silent,
         long unmovedNanos,
         int allowance,
+        int offset,
         List<Holder> holders,
         MemberDigest digest) {
+    static final int WHOLE = -1;
+
     /**
      * A member that may hold partitions.
      *
@@ -90,6 +94,7 @@ record Inventory(
                 List.of(),
                 Long.MAX_VALUE,
                 0,
+                WHOLE,
                 List.of(),
                 MemberDigest.NONE);
     }
@@ -105,25 +110,34 @@ record Inventory(
                 List.of(),
                 Long.MAX_VALUE,
                 0,
+                WHOLE,
                 List.of(),
                 MemberDigest.NONE);
     }
 
     Inventory withUnmoved(long nanos) {
-        return new Inventory(keyspace, version, items, peers, sender, silent, nanos, allowance, holders, digest);
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, nanos, allowance, offset, holders, digest);
     }
 
     Inventory withAllowance(int bytes) {
-        return new Inventory(keyspace, version, items, peers, sender, silent, unmovedNanos, bytes, holders, digest);
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, unmovedNanos, bytes, offset, holders, digest);
+    }
+
+    Inventory withOffset(int bytes) {
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, unmovedNanos, allowance, bytes, holders, digest);
     }
 
     Inventory withHolders(List<Holder> members) {
-        return new Inventory(keyspace, version, items, peers, sender, silent, unmovedNanos, allowance, members, digest);
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, unmovedNanos, allowance, offset, members, digest);
     }
 
     Inventory withDigest(MemberDigest members) {
         return new Inventory(
-                keyspace, version, items, peers, sender, silent, unmovedNanos, allowance, holders, members);
+                keyspace, version, items, peers, sender, silent, unmovedNanos, allowance, offset, holders, members);
     }
 
     static int keyspace(PartitionMap map) {

@@ -28,6 +28,7 @@ record InventoryCodec(long nowNanos) implements Codec<Inventory> {
     private static final int MOVES = 3;
     private static final int LIMITS = 4;
     private static final int DIGEST = 5;
+    private static final int PIECE = 6;
     private static final int ACTIVE = 1;
     private static final int RESERVED = 2;
     private static final int GIVEN = 4;
@@ -49,6 +50,8 @@ record InventoryCodec(long nowNanos) implements Codec<Inventory> {
         }
         if (hasDigest) {
             out.u8(DIGEST).list(U16, value.digest().sums(), out::i32);
+        } else if (value.offset() != Inventory.WHOLE) {
+            out.u8(PIECE).i32(value.offset());
         }
         return out.toArray();
     }
@@ -91,10 +94,13 @@ record InventoryCodec(long nowNanos) implements Codec<Inventory> {
         boolean limits = begins(LIMITS, in);
         int allowance = limits ? Math.max(0, in.i32()) : 0;
         List<Holder> holders = limits ? list(in, () -> holder(in)) : List.of();
-        MemberDigest digest = limits && begins(DIGEST, in)
+        int lastPart = limits && in.hasMore() ? in.u8() : 0;
+        int offset = lastPart == PIECE ? Math.max(0, in.i32()) : Inventory.WHOLE;
+        MemberDigest digest = lastPart == DIGEST
                 ? new MemberDigest(in.list(U16, PartitionSettings.MAX_COUNT, in::i32))
                 : MemberDigest.NONE;
-        return new Inventory(keyspace, version, items, peers, sender, silent, unmoved, allowance, holders, digest);
+        return new Inventory(
+                keyspace, version, items, peers, sender, silent, unmoved, allowance, offset, holders, digest);
     }
 
     private static BinaryReader section(int section, BinaryReader in) {

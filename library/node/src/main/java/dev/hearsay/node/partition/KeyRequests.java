@@ -14,6 +14,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.request.Interception;
+import dev.hearsay.node.request.Replies;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.CallLimiter;
 import java.time.Duration;
@@ -35,6 +36,7 @@ final class KeyRequests {
     private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long LAST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int MAX_PAYLOAD_BYTES = 16_000_000;
     private static final KeyCall.Outcome[] OUTCOMES = KeyCall.Outcome.values();
 
     private final Host host;
@@ -58,7 +60,7 @@ final class KeyRequests {
     <Q, R> CompletableFuture<R> start(String key, RequestType<Q, R> type, Q payload) {
         byte[] bytes = requireNonNull(type.request().encode(payload), "the codec returned null");
         checkSize("key", key.getBytes(UTF_8).length, U16.max());
-        checkSize("payload", bytes.length, Partitions.MAX_STATE_BYTES);
+        checkSize("payload", bytes.length, MAX_PAYLOAD_BYTES);
         byte[] body = new KeyCall(key, type.name(), bytes).encode();
         return host.context().feature(Interception.class).send(type.name(), headers -> {
             Search<R> search = new Search<>(map.get().partition(key), type, headers, body);
@@ -223,7 +225,7 @@ final class KeyRequests {
             // An application's codec must not run on the loop.
             host.promises().run(() -> {
                 try {
-                    result.complete(type.reply().decode(bytes));
+                    result.complete(Replies.decode(type.reply(), bytes));
                 } catch (RuntimeException | Error e) {
                     result.completeExceptionally(e);
                 }

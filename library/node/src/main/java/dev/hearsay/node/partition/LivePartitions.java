@@ -16,6 +16,7 @@ import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.service.NodeServices;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -91,7 +92,7 @@ final class LivePartitions implements Partitions {
         this.node = node;
         this.name = name;
         this.service = service;
-        this.map = PartitionMap.of(members(), settings);
+        this.map = PartitionMap.of(host.members().all(), settings, this::select);
         this.nextRefresh = host.loop().nanoTime();
         this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node.counters);
         this.requests = new KeyRequests(host, name, this::map);
@@ -141,10 +142,11 @@ final class LivePartitions implements Partitions {
         return handoff != null && map.members().contains(host.name());
     }
 
-    private List<ClusterMember> members() {
+    /** Applies the selections that the settings cannot express. Any thread. */
+    private List<ClusterMember> select(Collection<ClusterMember> all) {
         String closedTag = NodePartitions.closedTag(name);
         Stream<ClusterMember> members =
-                host.members().all().stream().filter(member -> !member.tags().containsKey(closedTag));
+                all.stream().filter(member -> !member.tags().containsKey(closedTag));
         if (service == null) {
             return members.toList();
         }
@@ -203,7 +205,7 @@ final class LivePartitions implements Partitions {
             return;
         }
         PartitionMap before = map;
-        PartitionMap after = before.withMembers(members());
+        PartitionMap after = before.withMembers(host.members().all());
         map = after;
         long pause = Math.max(
                 MIN_PAUSE_NANOS, PAUSE_NANOS_PER_MEMBER * after.members().size());

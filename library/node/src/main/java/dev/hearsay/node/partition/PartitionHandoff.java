@@ -496,6 +496,7 @@ final class PartitionHandoff {
                 silent,
                 unmoved,
                 0,
+                Inventory.WHOLE,
                 peers.unresponsive(clock.nanos()),
                 MemberDigest.NONE);
     }

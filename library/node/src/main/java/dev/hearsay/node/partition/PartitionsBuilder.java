@@ -13,8 +13,11 @@ import dev.hearsay.node.callback.QueuingHandler;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -42,6 +45,12 @@ final class PartitionsBuilder implements Partitions.Builder {
     private @Nullable Integer loadConcurrency;
     private boolean handsOver;
     private boolean withoutData;
+    private boolean releasesData;
+    private boolean keepsOlder;
+    private boolean repliesLater;
+    private boolean overlaps;
+    private boolean hasLoad;
+    private boolean amongAll;
     private boolean amongHolders;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
@@ -73,6 +82,12 @@ final class PartitionsBuilder implements Partitions.Builder {
     }
 
     @Override
+    public Partitions.Builder amongAll() {
+        amongAll = true;
+        return this;
+    }
+
+    @Override
     public Partitions.Builder count(int count) {
         settings = settings.withCount(count);
         return this;
@@ -87,6 +102,7 @@ final class PartitionsBuilder implements Partitions.Builder {
     @Override
     public Partitions.Builder load(double load) {
         settings = settings.withLoad(load);
+        hasLoad = true;
         return this;
     }
 
@@ -120,6 +136,7 @@ final class PartitionsBuilder implements Partitions.Builder {
         onRelease = requireNonNull(action, "action is null");
         handsOver = true;
         withoutData = false;
+        releasesData = true;
         return this;
     }
 
@@ -127,6 +144,7 @@ final class PartitionsBuilder implements Partitions.Builder {
     public Partitions.Builder onReleaseWithoutData(IntConsumer action) {
         Partitions.Builder.super.onReleaseWithoutData(action);
         withoutData = true;
+        releasesData = false;
         return this;
     }
 
@@ -138,7 +156,31 @@ final class PartitionsBuilder implements Partitions.Builder {
     }
 
     @Override
+    public Partitions.Builder onConflictKeepOlder() {
+        onConflict = null;
+        keepsOlder = true;
+        return this;
+    }
+
+    @Override
+    public <Q, R> Partitions.Builder onRequest(RequestType<Q, R> type, KeyHandler<Q, R> handler) {
+        requireNonNull(handler, "handler is null");
+        return addHandler(type, request -> CompletableFuture.completedFuture(handler.handle(request)));
+    }
+
+    @Override
     public <Q, R> Partitions.Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
+        repliesLater = true;
+        return addHandler(type, handler);
+    }
+
+    @Override
+    public Partitions.Builder allowOverlappingHandlers() {
+        overlaps = true;
+        return this;
+    }
+
+    private <Q, R> Partitions.Builder addHandler(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
         requireNonNull(type, "type is null");
         requireNonNull(handler, "handler is null");
         Interception interception = host.context().feature(Interception.class);
@@ -224,6 +266,7 @@ final class PartitionsBuilder implements Partitions.Builder {
             throw new IllegalArgumentException(
                     "loadConcurrency is " + loadConcurrency + ": must be at most concurrency, which is " + concurrency);
         }
+        checkChoices();
         HandoffSettings handoff = handsOver
                 ? new HandoffSettings(
                         name,
@@ -233,6 +276,7 @@ final class PartitionsBuilder implements Partitions.Builder {
                         onConflict,
                         service != null,
                         new TreeMap<>(handlers),
+                        repliesLater && !overlaps,
                         leaveTimeout,
                         failoverDelay,
                         concurrency,
@@ -242,5 +286,31 @@ final class PartitionsBuilder implements Partitions.Builder {
         LivePartitions partitions = new LivePartitions(host, node, name, service, selection, handoff);
         node.add(partitions);
         return partitions;
+    }
+
+    /** Demands what has no safe default: each would lose data, or change the map of a cluster that runs. */
+    private void checkChoices() {
+        List<String> missing = new ArrayList<>();
+        if (handsOver
+                && !amongAll
+                && !amongHolders
+                && service == null
+                && settings.among().isEmpty()) {
+            missing.add("Say which members own them: add amongHolders(), or amongAll() if they already run without a "
+                    + "selection");
+        }
+        if (releasesData && onConflict == null && !keepsOlder) {
+            missing.add("A split leaves two copies of what onRelease returns: add onConflict((older, newer) -> ...) to "
+                    + "merge them, or onConflictKeepOlder() to lose the newer one's writes. If there is no data, use "
+                    + "onReleaseWithoutData");
+        }
+        if (settings.replicas() > 1 && !hasLoad) {
+            missing.add("With a load limit, one departure can replace several of a key's " + settings.replicas()
+                    + " replicas: add noLoadLimit(), or load(" + settings.load()
+                    + ") to keep the map of a ring that already has data");
+        }
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException(new Subject(name) + " need a choice. " + String.join(". ", missing));
+        }
     }
 }

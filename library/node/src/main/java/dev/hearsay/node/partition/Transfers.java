@@ -1,7 +1,6 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.message.MessageConfig;
-import dev.hearsay.api.partition.Partitions;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -89,7 +88,7 @@ final class Transfers {
         /** The times of the arrivals within {@link #WINDOW_NANOS}. */
         final Queue<Long> arrivals = new ArrayDeque<>();
 
-        int allowance = Partitions.MAX_STATE_BYTES;
+        int allowance = Pieces.MAX_WHOLE_BYTES;
         int requests;
         long reserved;
 
@@ -179,7 +178,7 @@ final class Transfers {
         Source source = sourceOf(transfer);
         source.arrivals.add(now);
         long wanted = Math.max((long) HEADROOM * state.length, Math.max(MIN_ALLOWANCE, source.allowance / 2));
-        source.allowance = (int) Math.min(wanted, Partitions.MAX_STATE_BYTES);
+        source.allowance = (int) Math.min(wanted, Pieces.MAX_WHOLE_BYTES);
     }
 
     /** Asks again for a state that exceeds its allowance. */
@@ -188,7 +187,7 @@ final class Transfers {
         transfer.granted = true;
         transfer.allowance = size;
         Source source = sourceOf(transfer);
-        source.allowance = Partitions.MAX_STATE_BYTES;
+        source.allowance = Pieces.MAX_WHOLE_BYTES;
         source.urgent.add(transfer);
     }
 

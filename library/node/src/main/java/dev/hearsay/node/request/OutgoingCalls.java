@@ -289,12 +289,8 @@ final class OutgoingCalls {
                 // An application's codec must not run on the loop.
                 promises.run(() -> {
                     try {
-                        result.complete(decoder.decode(body));
+                        result.complete(Replies.decode(decoder, body));
                     } catch (RuntimeException | Error e) {
-                        if (body.length == 0) {
-                            e.addSuppressed(new IllegalStateException(
-                                    this + " got an empty reply. Its handler may have returned null"));
-                        }
                         fail(e);
                     }
                 });

@@ -37,6 +37,7 @@ class InventoryTest {
                 List.of(),
                 unmoved,
                 0,
+                Inventory.WHOLE,
                 List.of(),
                 MemberDigest.NONE);
     }
@@ -59,6 +60,10 @@ class InventoryTest {
                 HEAD + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009"
                         + "04 00000100 00000001 0001 62 04 0a000001 0050 000000000000000a 05 0002 00000007 ffffffff",
                 LATEST);
+        assertBytes(
+                HEAD + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009"
+                        + "04 01100000 00000000 06 00400000",
+                sample(List.of(), 9).withAllowance(17 << 20).withOffset(4 << 20));
     }
 
     @Property

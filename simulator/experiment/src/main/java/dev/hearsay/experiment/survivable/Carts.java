@@ -51,6 +51,8 @@ final class Carts {
         if (script.fault().lasts() > Script.LONG_SPLIT) {
             // Both sides hold every partition. Without this, a stopping member rightly reports the discarded copies.
             builder.onConflict((older, newer) -> older);
+        } else {
+            builder.onConflictKeepOlder();
         }
         this.partitions = builder.onAcquire(this::acquire)
                 .onRelease(this::release)

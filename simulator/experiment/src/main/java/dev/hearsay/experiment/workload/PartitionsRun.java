@@ -56,13 +56,15 @@ final class PartitionsRun implements WorkloadRun {
                 .onRequest(KeyRequestChecks.TOUCH, request -> requests.onRequest(worker, request));
         if (settings.merge()) {
             builder.onConflict(handoffs::merge);
+        } else {
+            builder.onConflictKeepOlder();
         }
         if (settings.ownExecutor()) {
             builder.executor(task -> {
                 var unused = instance.scheduler().schedule(task, EXECUTOR_MILLIS, TimeUnit.MILLISECONDS);
             });
         }
-        return (settings.service() ? builder.amongService(SERVICE) : builder).build();
+        return (settings.service() ? builder.amongService(SERVICE) : builder.amongAll()).build();
     }
 
     @Override

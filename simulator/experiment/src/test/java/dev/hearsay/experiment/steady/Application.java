@@ -44,6 +44,8 @@ final class Application {
             cluster.leases().every("job", Duration.ofMinutes(1), lease -> {});
         }
         partitions = cluster.partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(8)
                 .onAcquire((partition, state) -> {})
                 .onRelease(partition -> PAYLOAD)

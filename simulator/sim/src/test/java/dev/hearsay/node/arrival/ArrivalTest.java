@@ -154,6 +154,7 @@ class ArrivalTest {
         List<Integer> acquired = new ArrayList<>();
         pool.cluster(1)
                 .partitions()
+                .amongAll()
                 .count(16)
                 .onAcquire((partition, state) -> acquired.add(partition))
                 .build();

@@ -39,6 +39,8 @@ class JoinBesideSuspectTest {
         List<Integer> held = new ArrayList<>();
         clusters.cluster(1)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(16)
                 .onAcquire((partition, state) -> held.add(partition))
                 .onRelease(partition -> {
@@ -51,6 +53,8 @@ class JoinBesideSuspectTest {
         clusters.crash(0).after(Duration.ofSeconds(1), () -> clusters.resume(1));
         List<Integer> doubled = new ArrayList<>();
         Partitions partitions = newcomer.partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(16)
                 .onAcquire((partition, state) -> {
                     if (held.contains(partition)) {

@@ -48,7 +48,12 @@ class DoctorTest {
     }
 
     private static Partitions.Builder handoff(Cluster node) {
-        return node.partitions().count(64).onAcquire((partition, state) -> {}).onRelease(partition -> new byte[0]);
+        return node.partitions()
+                .amongAll()
+                .onConflictKeepOlder()
+                .count(64)
+                .onAcquire((partition, state) -> {})
+                .onRelease(partition -> new byte[0]);
     }
 
     private static void useEverything(Cluster node) {

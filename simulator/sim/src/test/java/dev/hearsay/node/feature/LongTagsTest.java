@@ -141,11 +141,12 @@ class LongTagsTest {
             String name = "shopping-" + (10 + i);
             Partitions.Builder builder = pool.cluster(node)
                     .partitions()
+                    .onConflictKeepOlder()
                     .name(name)
                     .count(COUNT)
                     .onAcquire((partition, state) -> held.get(node).put(name + partition, state))
                     .onRelease(partition -> held.get(node).remove(name + partition));
-            opened.add((amongHolders ? builder.amongHolders() : builder).build());
+            opened.add((amongHolders ? builder.amongHolders() : builder.amongAll()).build());
         }
         return opened;
     }

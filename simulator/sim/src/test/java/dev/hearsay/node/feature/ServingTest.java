@@ -122,7 +122,7 @@ class ServingTest {
 
     private static Partitions.Builder partitions(Cluster member, Keyed kind, String name) {
         Partitions.Builder builder = member.partitions().name(name).count(Shards.COUNT);
-        return kind == Keyed.PARTITIONS ? builder : builder.amongHolders();
+        return kind == Keyed.PARTITIONS ? builder.amongAll() : builder.amongHolders();
     }
 
     private static Keys sender(Cluster member, Keyed kind, String name) {
@@ -370,6 +370,7 @@ class ServingTest {
         JOB((member, ran) -> member.leases().withClaims().every("report", Duration.ofHours(1), claim -> ran.run())),
         LEADER((member, ran) -> member.leases().withClaims().lead("billing", claim -> ran.run())),
         ON_ACQUIRE((member, ran) -> member.partitions()
+                .amongAll()
                 .name("rooms")
                 .onAcquireWithoutData(partition -> ran.run())
                 .build()),

@@ -185,6 +185,8 @@ class SeedSourcesTest {
         start(node);
         pool.cluster(node)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(holders.length)
                 .onAcquire((partition, state) -> assertEquals(1, ++holders[partition], "holders"))
                 .onRelease(partition -> {

@@ -33,6 +33,8 @@ class DeadProxyTest {
         List<Integer> doubled = new ArrayList<>();
         pool.clusters()
                 .forEach(node -> node.partitions()
+                        .amongAll()
+                        .onConflictKeepOlder()
                         .count(9)
                         .onAcquire((partition, state) -> (held.contains(partition) ? doubled : held).add(partition))
                         .onRelease(partition -> {

@@ -41,6 +41,8 @@ class NewcomerCostTest {
         member.seeds(Seeds.of("n0"));
         var unused = member.ready()
                 .thenRun(() -> member.partitions()
+                        .amongAll()
+                        .onConflictKeepOlder()
                         .count(COUNT)
                         .onAcquire((partition, state) -> assertTrue(held.add(partition)))
                         .onRelease(partition -> {
@@ -68,7 +70,7 @@ class NewcomerCostTest {
         shards.clusters
                 .await(shards.clusters.cluster(8).join("n0"), Shards.LONG)
                 .orThrow();
-        shards.start(8, settings -> settings.replicas(replicas));
+        shards.start(8, settings -> settings.replicas(replicas).load(1.25));
         shards.clusters.run(ofSeconds(10));
         shards.assertSettlesWithoutFaults(ofSeconds(1));
         return sum(shards.clusters, figure) - before;

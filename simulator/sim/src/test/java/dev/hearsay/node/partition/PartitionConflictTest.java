@@ -87,6 +87,11 @@ class PartitionConflictTest {
         assertThrows(InvariantViolation.class, () -> clusters.run(ofSeconds(10)));
         assertSettlesOn(Map.of("first", 1, "merged", COUNT - 1));
         assertEquals(1, sum("discarded"));
+        assertEquals(
+                1,
+                clusters.clusters().stream()
+                        .filter(node -> "1".equals(node.stats().get("hearsay.condition_release_failed")))
+                        .count());
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
@@ -118,7 +123,7 @@ class PartitionConflictTest {
     private void start(int node) {
         Map<Integer, String> mine = new TreeMap<>();
         held.add(mine);
-        settings.apply(clusters.cluster(node).partitions())
+        settings.apply(clusters.cluster(node).partitions().amongAll().onConflictKeepOlder())
                 .count(COUNT)
                 .onAcquire(Codec.TEXT, (partition, state) -> mine.put(partition, state.orElse(phase)))
                 .onRelease(Codec.TEXT, mine::remove)

@@ -179,6 +179,8 @@ class PartitionDatabaseTest {
         Map<Integer, Map<String, String>> memory = new HashMap<>();
         Partitions partitions = clusters.cluster(node)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(16)
                 .onAcquire((partition, none) -> {
                     if (refuses) {

@@ -161,7 +161,7 @@ class PartitionDeadlineTest {
 
     private void begin(UnaryOperator<Partitions.Builder> settings) {
         maps = clusters.clusters().stream()
-                .map(cluster -> settings.apply(cluster.partitions())
+                .map(cluster -> settings.apply(cluster.partitions().amongAll().onConflictKeepOlder())
                         .count(96)
                         .onAcquire((partition, state) -> begunEmpty += state.length == 0 ? 1 : 0)
                         .onRelease(partition -> {

@@ -123,6 +123,8 @@ class PartitionDeployTest {
                 node,
                 clusters.cluster(node)
                         .partitions()
+                        .amongAll()
+                        .onConflictKeepOlder()
                         .count(COUNT)
                         .leaveTimeout(ofSeconds(5))
                         .onAcquire(Codec.TEXT, (partition, state) -> {

@@ -221,6 +221,7 @@ class PartitionFailoverTest {
         for (int node = 0; node < 2; node++) {
             clusters.cluster(node)
                     .partitions()
+                    .onConflictKeepOlder()
                     .among("role", "shard")
                     .count(32)
                     .onAcquire((partition, state) -> arrived.add(state.length == 0 ? -1 : partition))
@@ -282,10 +283,17 @@ class PartitionFailoverTest {
                 builder.network(Network.lan().withBandwidth(125_000)).start();
         byte[] state = new byte[1_600_000];
         Set<Integer> arrived = new TreeSet<>();
-        clusters.cluster(0).partitions().count(16).onRelease(partition -> state).build();
+        clusters.cluster(0)
+                .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
+                .count(16)
+                .onRelease(partition -> state)
+                .build();
         clusters.run(ofSeconds(1)).cluster(1).seeds(Seeds.of("n0"));
         Partitions second = clusters.cluster(1)
                 .partitions()
+                .amongAll()
                 .count(16)
                 .onAcquire((partition, bytes) -> {
                     assertEquals(state.length, bytes.length);

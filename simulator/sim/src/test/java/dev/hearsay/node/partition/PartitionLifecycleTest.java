@@ -257,6 +257,8 @@ class PartitionLifecycleTest {
         List<Optional<String>> states = new ArrayList<>();
         List<Partitions> both = clusters.clusters().stream()
                 .map(node -> node.partitions()
+                        .amongAll()
+                        .onConflictKeepOlder()
                         .count(1)
                         .onAcquire(Codec.TEXT, (partition, state) -> states.add(state))
                         .onRelease(Codec.TEXT, partition -> "é")

@@ -150,20 +150,6 @@ class PartitionLoadTest {
     }
 
     @Test
-    void oversizedStateSurvivesAReloadButNotAMove() {
-        loadMillis = 0;
-        begin(2);
-        int large = maps.get(1).mine().get(0);
-        stateBytes = partition -> partition == large ? Partitions.MAX_STATE_BYTES + 1 : 100;
-        clusters.pause(1).run(ofSeconds(17)).resume(1).run(ofSeconds(10));
-        assertEquals(0, begunEmpty);
-
-        clusters.await(clusters.cluster(1).leave(), ofSeconds(5));
-        assertEquals(1, begunEmpty);
-        assertEquals(1, figure(1, "condition_release_failed"));
-    }
-
-    @Test
     void wrongConcurrencyIsRefused() {
         Partitions.Builder builder = clusters.cluster(0).partitions();
         assertThrows(IllegalArgumentException.class, () -> builder.concurrency(0));
@@ -194,6 +180,8 @@ class PartitionLoadTest {
         }
         Partitions partitions = clusters.cluster(node)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(count)
                 .concurrency(concurrency)
                 .onAcquire((partition, state) -> {

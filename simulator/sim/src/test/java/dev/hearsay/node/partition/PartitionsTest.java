@@ -204,6 +204,7 @@ class PartitionsTest {
         Set<Integer> mine = new TreeSet<>();
         held.put(node, mine);
         Partitions partitions = orders(node)
+                .onConflictKeepOlder()
                 .onAcquire((partition, state) -> {
                     if (exclusive) {
                         assertFalse(held.values().stream().anyMatch(other -> other.contains(partition)), "two holders");

@@ -116,6 +116,8 @@ class SecondClusterTest {
             int[] held = orders[member];
             Arrays.fill(held, -1);
             Partitions.Builder builder = cluster.partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
                     .count(PARTITIONS)
                     .onAcquire((partition, state) -> held[partition] = state.length)
                     .onRelease(partition -> {

@@ -61,6 +61,8 @@ public final class Shards {
         held.put(node, mine);
         Partitions.Builder builder = clusters.cluster(node)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(COUNT)
                 .onAcquire((partition, state) -> {
                     held.forEach((other, theirs) -> {

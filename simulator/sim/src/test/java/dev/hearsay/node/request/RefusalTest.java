@@ -56,10 +56,12 @@ class RefusalTest {
     @Test
     void holderOfAKeyRefusesAndGoesOnServing() {
         Partitions lots = caller.partitions()
+                .amongAll()
                 .count(8)
                 .onRequest(BID, request -> refuse(request.key()))
                 .build();
         handler.partitions()
+                .amongAll()
                 .count(8)
                 .onRequest(BID, request -> refuse(request.key()))
                 .build();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestException;
@@ -229,22 +228,5 @@ class RequestFaultsTest {
         SimulatedClusters pool = echoing(SimulatedClusters.of(2).loss(0.05));
         assertEquals(4_000_000, pool.await(echo(pool, 1, 4_000_000), LONG).length);
         assertEquals(4_000_000 / 0.95, (double) pool.simulation().node(0).streamBytesSent(), 60_000);
-    }
-
-    @Test
-    void aCodecThatCannotReadANullReplyGetsTheReasonAttached() {
-        SimulatedClusters two = SimulatedClusters.of(2).together().start();
-        Codec<Integer> number = Codec.of(
-                value -> Codec.TEXT.encode(value.toString()), bytes -> Integer.valueOf(Codec.TEXT.decode(bytes)));
-        RequestType<Integer, Integer> twice = RequestType.of("twice", number, number);
-        two.cluster(1).onRequest(twice, request -> null);
-        Throwable failure = assertThrows(
-                        CompletionException.class,
-                        () -> two.await(two.cluster(0).request(two.name(1), twice, 1), Duration.ofSeconds(1)))
-                .getCause();
-        assertEquals(NumberFormatException.class, failure.getCause().getClass());
-        assertEquals(
-                "request 'twice' to 'n1' got an empty reply. Its handler may have returned null",
-                failure.getSuppressed()[0].getMessage());
     }
 }

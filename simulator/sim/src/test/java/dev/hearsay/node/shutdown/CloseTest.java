@@ -232,6 +232,7 @@ class CloseTest {
         listed.set(0, 1);
         clusters.cluster(1)
                 .partitions()
+                .amongAll()
                 .count(Shards.COUNT)
                 .onAcquire((partition, state) -> {})
                 .build();

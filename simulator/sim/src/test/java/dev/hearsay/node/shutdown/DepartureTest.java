@@ -195,6 +195,8 @@ class DepartureTest {
         Map<Integer, String> states = new TreeMap<>();
         pool.clusters()
                 .forEach(each -> each.partitions()
+                        .amongAll()
+                        .onConflictKeepOlder()
                         .count(64)
                         .onAcquire(Codec.TEXT, (partition, state) -> states.put(partition, state.orElse("")))
                         .onRelease(Codec.TEXT, partition -> {
@@ -247,6 +249,8 @@ class DepartureTest {
     void budgetHoldsWhenEveryStepIsStuck(Way way) {
         pool.clusters()
                 .forEach(each -> each.partitions()
+                        .amongAll()
+                        .onConflictKeepOlder()
                         .count(16)
                         .onRelease(partition -> new byte[1])
                         .build());
@@ -292,6 +296,7 @@ class DepartureTest {
     void verdictOnAPausedMemberFailsNoOpenCall(int seconds) {
         List<Partitions> all = pool.clusters().stream()
                 .map(each -> each.partitions()
+                        .amongAll()
                         .count(64)
                         .onRequest("add", request -> new byte[0])
                         .build())
@@ -308,7 +313,7 @@ class DepartureTest {
     private Map<Integer, String> startCarts(UnaryOperator<Partitions.Builder> settings) {
         Map<Integer, String> states = new TreeMap<>();
         pool.clusters()
-                .forEach(each -> settings.apply(each.partitions())
+                .forEach(each -> settings.apply(each.partitions().amongAll().onConflictKeepOlder())
                         .count(64)
                         .onAcquire(Codec.TEXT, (partition, state) -> states.put(partition, state.orElse("")))
                         .onRelease(Codec.TEXT, partition -> String.valueOf(states.remove(partition)))

@@ -53,6 +53,8 @@ class LastMemberTest {
         startThree("n0")
                 .cluster(0)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(8)
                 .onRelease(partition -> new byte[1])
                 .build();
@@ -206,6 +208,7 @@ class LastMemberTest {
                 Cluster member = pool.cluster(node);
                 if (node < 2) {
                     member.partitions()
+                            .onConflictKeepOlder()
                             .among("role", "carts")
                             .count(8)
                             .onRelease(partition -> new byte[1])

@@ -183,6 +183,7 @@ class ShutdownTest {
         pool.cluster(1).tag("role", "carts");
         pool.cluster(1)
                 .partitions()
+                .onConflictKeepOlder()
                 .among("role", "carts")
                 .count(8)
                 .onRelease(partition -> new byte[1])
@@ -407,8 +408,12 @@ class ShutdownTest {
     void stoppingAllOwnersOfPartitionsIsNoError(int millisApart) {
         start(3, 1);
         List<Cluster> all = pool.clusters();
-        all.forEach(each ->
-                each.partitions().count(64).onRelease(partition -> new byte[1]).build());
+        all.forEach(each -> each.partitions()
+                .amongAll()
+                .onConflictKeepOlder()
+                .count(64)
+                .onRelease(partition -> new byte[1])
+                .build());
         pool.run(ofSeconds(5));
 
         List<CompletableFuture<ShutdownReport>> reports = new ArrayList<>();
@@ -471,11 +476,15 @@ class ShutdownTest {
             pool = clusters.run(ofSeconds(5));
             pool.cluster(0)
                     .partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
                     .count(8)
                     .onRelease(partition -> new byte[1])
                     .build();
             pool.cluster(1)
                     .partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
                     .count(8)
                     .onRelease(partition -> {
                         pool.sleep(Duration.ofHours(1));

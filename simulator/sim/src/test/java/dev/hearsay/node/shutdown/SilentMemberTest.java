@@ -140,6 +140,7 @@ class SilentMemberTest {
         for (int node : List.of(0, 1)) {
             clusters.cluster(node)
                     .partitions()
+                    .amongAll()
                     .count(1)
                     .onAcquire(Codec.TEXT, (partition, data) -> data.ifPresent(received::add))
                     .onRelease(Codec.TEXT, partition -> "n" + node)

@@ -90,7 +90,12 @@ class SilentSuccessorTest {
     @Test
     void partitionsAreLostAtTheDeadlineBesideHostsThatDiedLongAgo() {
         for (Cluster each : pool.clusters()) {
-            each.partitions().count(8).onRelease(partition -> new byte[1]).build();
+            each.partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
+                    .count(8)
+                    .onRelease(partition -> new byte[1])
+                    .build();
         }
         pool.run(ofSeconds(5)).powerOff(0).run(MINUTE).powerOff(1).run(ofMinutes(6));
 
@@ -110,7 +115,12 @@ class SilentSuccessorTest {
     @Test
     void partitionsWaitForTheEndOfSuchACutToo() {
         for (Cluster each : pool.clusters()) {
-            each.partitions().count(8).onRelease(partition -> new byte[1]).build();
+            each.partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
+                    .count(8)
+                    .onRelease(partition -> new byte[1])
+                    .build();
         }
         pool.run(ofSeconds(5)).isolate(2).run(ofMinutes(6)).after(ofSeconds(10), pool::heal);
 
@@ -157,6 +167,7 @@ class SilentSuccessorTest {
         Map<Integer, String> held = new HashMap<>();
         pool.cluster(node)
                 .partitions()
+                .onConflictKeepOlder()
                 .count(8)
                 .amongHolders()
                 .onAcquire(Codec.TEXT, (partition, state) -> {

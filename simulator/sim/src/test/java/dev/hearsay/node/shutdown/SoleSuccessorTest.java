@@ -95,6 +95,8 @@ class SoleSuccessorTest {
     private void startCarts() {
         pool.clusters()
                 .forEach(each -> each.partitions()
+                        .amongAll()
+                        .onConflictKeepOlder()
                         .count(PARTITIONS)
                         .onAcquire(Codec.TEXT, (partition, state) -> carts.put(partition, state.orElse("")))
                         .onRelease(Codec.TEXT, partition -> String.valueOf(carts.remove(partition)))

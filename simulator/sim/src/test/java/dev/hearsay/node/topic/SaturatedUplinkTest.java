@@ -32,6 +32,8 @@ class SaturatedUplinkTest {
         for (int member = 0; member < MEMBERS; member++) {
             clusters.cluster(member)
                     .partitions()
+                    .amongAll()
+                    .onConflictKeepOlder()
                     .count(PARTITIONS)
                     .onAcquire(Codec.TEXT, (partition, state) -> held.put(partition, state.orElse("")))
                     .onRelease(Codec.TEXT, held::remove)

@@ -124,6 +124,8 @@ class TopicCatchUpTest {
     private static Partitions partitions(SimulatedClusters clusters, int member) {
         return clusters.cluster(member)
                 .partitions()
+                .amongAll()
+                .onConflictKeepOlder()
                 .count(PARTITIONS)
                 .onRelease(Codec.TEXT, partition -> "state")
                 .onRequest(REPORT, request -> {

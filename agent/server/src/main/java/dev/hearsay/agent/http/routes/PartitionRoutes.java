@@ -31,7 +31,9 @@ final class PartitionRoutes {
                 .parameter("count", "how many partitions, 1 to " + PartitionSettings.MAX_COUNT + "; 1024 by default")
                 .parameter(
                         "replicas", "members per partition, 1 to " + PartitionSettings.MAX_REPLICAS + "; 1 by default")
-                .parameter("load", "how many times its fair share a member gets at most; 1.25 by default")
+                .parameter(
+                        "load",
+                        "how many times its fair share a member gets at most, or none; 1.25 by default, and required with several replicas")
                 .parameter("zone_tag", "the tag over whose values replicas are spread")
                 .parameter("weight_tag", "the tag with a member's weight")
                 .parameter("key_hash", "default, or redis for Redis Cluster's slots")
@@ -62,6 +64,10 @@ final class PartitionRoutes {
                 settings = Problem.parse(option.parameter(), () -> option.set(before, text));
             }
         }
-        return settings;
+        PartitionSettings given = settings;
+        String load = PartitionOption.LOAD.parameter();
+        return call.parameters(load).isEmpty()
+                ? Problem.parse(load, () -> PartitionOption.withDefaultLoad(given))
+                : given;
     }
 }

@@ -108,7 +108,7 @@ public class OpenApiTest {
                 session.ask(200, "GET", "/v1/members?status=alive&tag=role%3D.*web.*", "");
                 session.ask(200, "GET", "/v1/members/two", "");
                 session.ask(404, "GET", "/v1/members/three", "");
-                session.ask(200, "GET", "/v1/partitions?count=8&replicas=3&key=a&detailed=true", "");
+                session.ask(200, "GET", "/v1/partitions?count=8&replicas=3&load=none&key=a&detailed=true", "");
                 session.ask(200, "GET", "/v1/leases", "");
                 past(session);
                 session.ask(200, "POST", "/v1/members/two/force-leave", "{}");

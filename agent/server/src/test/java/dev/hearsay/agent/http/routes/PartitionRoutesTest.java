@@ -17,8 +17,8 @@ class PartitionRoutesTest {
             assertFalse(site.get("/v1/partitions").json().has("partitions"));
             PartitionMap map = PartitionMap.of(
                     site.cluster.members(),
-                    PartitionSettings.DEFAULT.withCount(16).withReplicas(2));
-            JsonNode body = site.get("/v1/partitions?count=16&replicas=2&key=a%2Fb&detailed=true")
+                    PartitionSettings.DEFAULT.withCount(16).withReplicas(2).withLoad(PartitionSettings.NO_LOAD_LIMIT));
+            JsonNode body = site.get("/v1/partitions?count=16&replicas=2&load=none&key=a%2Fb&detailed=true")
                     .json();
             assertEquals(map.members(), body.get("members").findValuesAsText("name"));
             assertEquals(map.partition("a/b"), body.at("/keys/0/partition").asInt());
@@ -45,6 +45,12 @@ class PartitionRoutesTest {
                         query.substring(0, query.indexOf('=')),
                         answer.json().at("/error/field").asText());
             }
+            assertEquals(
+                    "load",
+                    site.get("/v1/partitions?replicas=2")
+                            .json()
+                            .at("/error/field")
+                            .asText());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The form with a partition map's settings. They live in the URL, as in #/partitions/replicas/2/zone_tag/zone. */
+/** The form with a partition map's settings. They live in the URL, as in #/partitions/replicas/2/load/none/zone_tag/zone. */
 import { el } from "../common/dom.js";
 import { hashOf } from "../router.js";
 import { formProblem } from "./form.js";
@@ -23,7 +23,7 @@ export function placementForm() {
     field("among", "Among: one TAG=REGEXP per line", el("textarea", { rows: 1, placeholder: "all members" })),
     field("count", "Partitions", el("input", { placeholder: "1024", inputMode: "numeric" })),
     field("replicas", "Replicas", el("input", { placeholder: "1", inputMode: "numeric" })),
-    field("load", "Load limit", el("input", { placeholder: "1.25" })),
+    field("load", "Load limit", el("input", { placeholder: "1.25 or none" })),
     field("zone_tag", "Zone tag", el("input", { placeholder: "none" })),
     field("weight_tag", "Weight tag", el("input", { placeholder: "none" })),
     field("key_hash", "Key hash", el("select", {}, el("option", { value: "" }, "default"), el("option", {}, "redis"))),
