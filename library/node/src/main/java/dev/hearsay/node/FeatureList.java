@@ -32,6 +32,7 @@ import dev.hearsay.node.state.NodeState;
 import dev.hearsay.node.state.cooldown.NodeCooldowns;
 import dev.hearsay.node.state.store.StateStore;
 import dev.hearsay.node.state.transfer.StateFetches;
+import dev.hearsay.node.state.transfer.StateTransfers;
 import dev.hearsay.node.topic.NodeTopics;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,7 @@ record FeatureList(
         TAG_ROOM(TagRoom.class),
         PARTITIONS(NodePartitions.class),
         ENTITIES(NodeEntities.class),
+        STATE_TRANSFERS(StateTransfers.class),
         STATE_FETCHES(StateFetches.class),
         LEASES(NodeLeases.class),
         COOLDOWNS(NodeCooldowns.class),
@@ -99,6 +101,7 @@ record FeatureList(
             case TAG_ROOM -> new TagRoom(context);
             case PARTITIONS -> new NodePartitions(context);
             case ENTITIES -> new NodeEntities(context);
+            case STATE_TRANSFERS -> new StateTransfers(context);
             case STATE_FETCHES -> new StateFetches(context, context.feature(NodeSharedState.class));
             case LEASES -> new NodeLeases(context);
             case COOLDOWNS -> new NodeCooldowns(context);
@@ -141,6 +144,7 @@ record FeatureList(
             case CALL, BULK_CALL, MESSAGE -> context.feature(Requests.class);
             case TOPIC -> context.feature(NodeTopics.class).receiver();
             case LEASE -> context.feature(NodeLeases.class).receiver();
+            case STATE -> context.feature(StateTransfers.class).receiver();
             case TUNNEL -> throw new IllegalArgumentException("links take the frames of tunnels themselves");
         };
     }

@@ -124,6 +124,11 @@ public final class StreamCodec {
         return encode(message, SIZES.of(message), SerfPushPullCodec.EVENT_PLACES);
     }
 
+    /** Encodes the message for a link, which has its own label and encryption. Thread-safe. */
+    public static byte[] encode(StreamMessage message, boolean compress) {
+        return compress ? new Compressor().compress(encode(message)) : encode(message);
+    }
+
     /** Encodes a message of known size with that many places for events. Serf's number of places gives Serf's bytes. */
     static byte[] encode(StreamMessage message, long size, int eventPlaces) {
         byte[] bytes = new byte[Math.toIntExact(size)];

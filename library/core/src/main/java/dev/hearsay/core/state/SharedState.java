@@ -8,6 +8,7 @@ import dev.hearsay.core.NoRoom;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.StreamFailure;
+import dev.hearsay.core.StreamMessage.StateExchange;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
@@ -29,6 +30,7 @@ import dev.hearsay.core.state.merge.OwnShares;
 import dev.hearsay.core.state.merge.Shares;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.merge.UnreplicatedWrites;
+import dev.hearsay.core.state.spread.Carrier;
 import dev.hearsay.core.state.spread.Partners;
 import dev.hearsay.core.state.spread.RequestedEntries;
 import dev.hearsay.core.state.spread.Sending;
@@ -492,13 +494,29 @@ public final class SharedState {
 
     /** Answers a request about shared state that came over a stream. */
     public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
-        if (!config.enabled()) {
-            counters.count(Counter.STATE_STRANGERS);
-        } else if (merging.oldFile().hasDoubts()) {
-            counters.count(Counter.STATE_WITHHELD);
-        } else {
-            responder.onRequest(stream, frame, now, out);
+        StateExchange reply = answer(frame, now, out);
+        if (reply != null) {
+            out.reply(stream, reply);
         }
+    }
+
+    /** Returns the reply to a request, however it has come; null if this node gives none. */
+    public @Nullable StateExchange answer(StateFrame request, long now, Outbox out) {
+        if (!config.enabled() || merging.oldFile().hasDoubts()) {
+            counters.count(config.enabled() ? Counter.STATE_WITHHELD : Counter.STATE_STRANGERS);
+            return null;
+        }
+        return responder.answer(request, now, out);
+    }
+
+    /** Lets the carrier take this node's requests to live members. */
+    public void carryWith(Carrier carrier) {
+        sending.carryWith(carrier);
+    }
+
+    /** Notes that the carrier hears nothing from the member that a stream leads to. The stream stays open. */
+    public void onSilent(long stream) {
+        requested.onEnded(stream);
     }
 
     /** Returns whether this node has opened that stream for shared state. */

@@ -28,7 +28,9 @@ public final class Frame {
         /** Messages about leases and claims. */
         LEASE,
         /** The chunks of a connection through a third member. */
-        TUNNEL
+        TUNNEL,
+        /** Transfers of shared state. */
+        STATE
     }
 
     private final Kind kind;

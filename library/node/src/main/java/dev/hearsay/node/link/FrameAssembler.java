@@ -33,14 +33,14 @@ final class FrameAssembler {
             link.fail("it sent a frame with a wrong length");
         } else if (length == chunk.remaining()) {
             links.receiver(kind).onFrame(link, new Frame(kind, head, chunk.rest()));
-        } else if (links.counters.get(LinkCount.LINK_BYTES_PARTIAL) + length > links.config.maxBufferedBytes()) {
+        } else if (!links.partial.hasRoom(kind, length)) {
             missing = length - chunk.remaining();
             links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
             links.receiver(kind).onDropped(link, head);
         } else {
             missing = length;
             partial = new Frame(kind, head, new byte[length]);
-            links.counters.add(LinkCount.LINK_BYTES_PARTIAL, length);
+            links.partial.add(kind, length);
             onMore(chunk);
         }
     }
@@ -68,7 +68,7 @@ final class FrameAssembler {
 
     void clear() {
         if (partial != null) {
-            links.counters.add(LinkCount.LINK_BYTES_PARTIAL, -partial.body().length);
+            links.partial.add(kind, -partial.body().length);
             partial = null;
         }
     }

@@ -15,20 +15,21 @@ final class FrameQueue {
     private static final int RESERVE_BYTES = 256 << 10;
 
     private final Links links;
+    private final Frame.Kind kind;
     private final Deque<Frame> frames = new ArrayDeque<>();
     private long bytes;
 
     /** How much of the first frame's body has been written. */
     private int offset;
 
-    FrameQueue(Links links) {
+    FrameQueue(Links links, Frame.Kind kind) {
         this.links = links;
+        this.kind = kind;
     }
 
     boolean offer(Frame frame) {
-        boolean full = bytes >= links.config.maxBytesInFlight()
-                || links.counters.get(LinkCount.LINK_BYTES_QUEUED) + frame.body().length
-                        > links.config.maxBufferedBytes();
+        boolean full = (kind != Frame.Kind.STATE && bytes >= links.config.maxBytesInFlight())
+                || !links.queued.hasRoom(kind, frame.body().length);
         if (full && bytes + weight(frame) > RESERVE_BYTES) {
             return false;
         }
@@ -50,16 +51,20 @@ final class FrameQueue {
         return bytes;
     }
 
+    /** Returns whether the next chunk needs room in the {@link UplinkWindow}. */
+    boolean needsUplink() {
+        return kind == Frame.Kind.STATE && bytes > 0 && frames.element().body().length > UplinkWindow.SMALL_FRAME_BYTES;
+    }
+
     /** Returns the length of the chunk. */
     int writeChunk(Connection connection, int pieceBytes) {
         Frame frame = frames.element();
-        byte kind = (byte) frame.kind().ordinal();
         byte[] body = frame.body();
         byte[] prefix = offset > 0
-                ? new byte[] {ChunkTypes.MORE, kind}
+                ? new byte[] {ChunkTypes.MORE, (byte) kind.ordinal()}
                 : new BinaryWriter()
                         .u8(ChunkTypes.FIRST)
-                        .u8(kind)
+                        .ordinal(kind)
                         .i32(body.length)
                         .bytes(U16, frame.head())
                         .toArray();
@@ -84,7 +89,7 @@ final class FrameQueue {
 
     private void count(long more) {
         bytes += more;
-        links.counters.add(LinkCount.LINK_BYTES_QUEUED, more);
+        links.queued.add(kind, more);
     }
 
     private static long weight(Frame frame) {

@@ -38,6 +38,9 @@ public final class Link {
     /** A member that was only paused answers on its old link about as soon as on a new one. A guess. */
     static final long PREDECESSOR_NANOS = 200_000_000;
 
+    /** The idle timeout of a link that only shared state has used. Enough for the next batch of a load. A guess. */
+    private static final long BRIEF_NANOS = 2_000_000_000L;
+
     private enum Phase {
         DIALING,
         AWAITING_WELCOME,
@@ -54,6 +57,7 @@ public final class Link {
     private final FrameQueue[] queues = new FrameQueue[KINDS.length];
     private final FrameAssembler[] assemblers = new FrameAssembler[KINDS.length];
     private final Liveness liveness;
+    private final Runnable onUplinkFree = this::pump;
     private @Nullable Connection connection;
     private @Nullable Address address;
     private String member = "";
@@ -96,6 +100,7 @@ public final class Link {
     private @Nullable HalfOpenCheck check;
 
     private boolean replaced;
+    private boolean timedOut;
 
     /** A second link to the member, until this one answers again. */
     private @Nullable Link bypass;
@@ -103,10 +108,13 @@ public final class Link {
     /** A capability has asked for the link, so it is more than the carrier of a {@link Tunnel}. */
     private boolean wanted;
 
+    /** It serves more than shared state, whose partners are random and seldom come again. Only a dialer can know that it does not. */
+    private boolean lasting;
+
     Link(Links links) {
         this.links = links;
         this.liveness = new Liveness(links, this);
-        Arrays.setAll(queues, kind -> new FrameQueue(links));
+        Arrays.setAll(queues, kind -> new FrameQueue(links, KINDS[kind]));
         Arrays.setAll(assemblers, kind -> new FrameAssembler(links, this, KINDS[kind]));
     }
 
@@ -132,9 +140,7 @@ public final class Link {
         if (check == null && (isOpen() || phase == Phase.RETIRING) && isQuiet()) {
             check = HalfOpenCheck.start(links, this, holds + answersOwed > 0);
             // A proposal to close is answered like a ping.
-            if (isOpen()) {
-                liveness.probe();
-            }
+            probe();
         }
     }
 
@@ -157,9 +163,7 @@ public final class Link {
         if (phase != Phase.CLOSED) {
             bypass = links.openBeside(member, requireNonNull(address));
         }
-        if (isOpen()) {
-            liveness.probe();
-        }
+        probe();
     }
 
     private void abortUnusedDial() {
@@ -190,6 +194,28 @@ public final class Link {
         if (phase != Phase.CLOSED) {
             requireNonNull(connection).abort();
             goDown(reason);
+        }
+    }
+
+    void timeOut(String reason) {
+        timedOut = true;
+        fail(reason);
+    }
+
+    /** Returns whether the link has gone down because its member was silent. */
+    public boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    /** Returns whether anything has arrived after that time of the loop. */
+    public boolean hasHeardSince(long time) {
+        return liveness.hasHeardSince(time);
+    }
+
+    /** Asks for a sign of life, if the link is open and awaits none. */
+    public void probe() {
+        if (isOpen()) {
+            liveness.probe();
         }
     }
 
@@ -227,6 +253,11 @@ public final class Link {
     }
 
     Link want() {
+        lasting = true;
+        return wantBriefly();
+    }
+
+    Link wantBriefly() {
         wanted = true;
         return this;
     }
@@ -263,6 +294,7 @@ public final class Link {
     void accept(Connection accepted) {
         connection = accepted;
         inbound = true;
+        lasting = true;
         begin();
         enter(Phase.AWAITING_HELLO);
     }
@@ -404,12 +436,17 @@ public final class Link {
     }
 
     private void enter(Phase next) {
+        enter(next, 0);
+    }
+
+    /** @param idleNanos for how long no chunk has passed */
+    private void enter(Phase next, long idleNanos) {
         phase = next;
         if (next == Phase.OPEN && number == Long.MAX_VALUE) {
             number = links.nextUse();
         }
         long delay = switch (next) {
-            case OPEN -> links.config.idleTimeout().toNanos();
+            case OPEN -> idleLimit();
             // The opener must still be there to hear the refusal.
             case AWAITING_ADMISSION -> links.handshakeNanos / 2;
             default -> links.handshakeNanos;
@@ -417,19 +454,25 @@ public final class Link {
         long chunks = chunksIn + chunksOut;
         cancelTimer.run();
         // Frames that wait for a check have not stalled, and Liveness bounds their wait.
-        cancelTimer = links.loop.schedule(() -> onTimer(chunks != chunksIn + chunksOut || check != null), delay);
+        cancelTimer = links.loop.schedule(() -> onTimer(chunks != chunksIn + chunksOut || check != null ? 0 : idleNanos + delay), delay);
         liveness.watch();
     }
 
-    private void onTimer(boolean used) {
+    /** A link through a relay lasts, because the next one would need the relay again. */
+    private long idleLimit() {
+        long nanos = links.config.idleTimeout().toNanos();
+        return lasting || relay() != null ? nanos : Math.min(nanos, BRIEF_NANOS);
+    }
+
+    private void onTimer(long idleNanos) {
         if (phase == Phase.AWAITING_ADMISSION) {
             refuse("'" + member + "' is not among its members");
         } else if (phase != Phase.OPEN) {
-            fail("it did not answer within " + links.handshakeNanos / 1_000_000 + " ms");
-        } else if (!used && transferring()) {
-            fail("a transfer stalled for " + links.config.idleTimeout().toMillis() + " ms");
-        } else if (used || needed()) {
-            enter(Phase.OPEN);
+            timeOut("it did not answer within " + links.handshakeNanos / 1_000_000 + " ms");
+        } else if (idleNanos >= links.config.idleTimeout().toNanos() && transferring()) {
+            timeOut("a transfer stalled for " + links.config.idleTimeout().toMillis() + " ms");
+        } else if (idleNanos < idleLimit() || needed()) {
+            enter(Phase.OPEN, idleNanos);
         } else {
             retire();
         }
@@ -448,7 +491,13 @@ public final class Link {
             chunksOut++;
             lastUse = links.nextUse();
             Frame.Kind kind = KINDS[turn];
-            liveness.onWritten(kind, queues[turn].writeChunk(open, liveness.pieceBytes(kind)));
+            lasting |= kind != Frame.Kind.STATE;
+            boolean paced = queues[turn].needsUplink();
+            liveness.onWritten(kind, queues[turn].writeChunk(open, liveness.pieceBytes(kind)), paced);
+        }
+        if (isOpen() && awaitsUplink(Frame.Kind.STATE.ordinal())) {
+            links.uplink.await(onUplinkFree);
+            liveness.probe();
         }
     }
 
@@ -466,7 +515,11 @@ public final class Link {
     }
 
     private boolean mayWrite(int kind, boolean closing) {
-        return queues[kind].bytes() > 0 && (closing || !liveness.holdsBack(KINDS[kind]));
+        return queues[kind].bytes() > 0 && (closing || !(liveness.holdsBack(KINDS[kind]) || awaitsUplink(kind)));
+    }
+
+    private boolean awaitsUplink(int kind) {
+        return queues[kind].needsUplink() && links.uplink.isFull();
     }
 
     private void resume() {
@@ -489,7 +542,7 @@ public final class Link {
         boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
         liveness.onHeard(true);
         silentSinceVerdict = false;
-        boolean waiting = check != null || liveness.windowFull() || liveness.holdsBack(Frame.Kind.TOPIC);
+        boolean waiting = check != null || liveness.windowFull() || liveness.holdsBack(Frame.Kind.TOPIC) || queuedBytes(Frame.Kind.STATE) > 0;
         if (type == ChunkTypes.STAY) {
             endCheck();
             bypass = null;
@@ -564,6 +617,7 @@ public final class Link {
         lastUse = links.nextUse();
         links.counters.add(LinkCount.LINK_BYTES_IN, chunk.remaining() + 1L);
         int kind = chunk.u8();
+        lasting |= kind != Frame.Kind.STATE.ordinal();
         if (kind == Frame.Kind.MESSAGE.ordinal() && !admitInOrder(Frame.Kind.MESSAGE)) {
             return;
         }

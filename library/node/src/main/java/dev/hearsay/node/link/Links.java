@@ -3,6 +3,7 @@ package dev.hearsay.node.link;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.api.message.RequestException;
 import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
@@ -53,6 +54,9 @@ public final class Links {
     final boolean bindsNames;
     final Introductions introductions;
     final Paths paths = new Paths(this);
+    final UplinkWindow uplink = new UplinkWindow();
+    final Buffers queued = new Buffers(this, LinkCount.LINK_BYTES_QUEUED);
+    final Buffers partial = new Buffers(this, LinkCount.LINK_BYTES_PARTIAL);
     public final Counters<LinkCount> counters = new Counters<>("hearsay.", LinkCount.class);
 
     private final String self;
@@ -95,10 +99,22 @@ public final class Links {
     /**
      * Returns the link to a member, and opens it if needed. Ask for each frame, because idle links close.
      *
-     * @throws dev.hearsay.api.message.RequestException if the member is not live or has no links, or too many are open
+     * @throws RequestException if the member is not live or has no links, or too many are open
      */
     public Link to(String member) {
         return carrierTo(member).want();
+    }
+
+    /**
+     * Like {@link #to}, but a link that nothing else uses closes soon, and none is closed to make room for it. Returns null
+     * if there can be no link.
+     */
+    public @Nullable Link forState(String member) {
+        try {
+            return isCrowded() && !sending.containsKey(member) ? null : carrierTo(member).wantBriefly();
+        } catch (RequestException e) {
+            return null;
+        }
     }
 
     Link carrierTo(String member) {
@@ -315,9 +331,13 @@ public final class Links {
         return new MemberUnreachableException(member, "cannot reach '" + member + "': " + reason, sent);
     }
 
-    /** Closing takes a round trip, so it starts before the limit is reached. */
+    /** Returns whether each new link closes an idle one. Closing takes a round trip, so it starts before the limit is reached. */
+    public boolean isCrowded() {
+        return all.size() >= config.maxLinks() - config.maxLinks() / 4;
+    }
+
     private void makeRoom() {
-        if (all.size() >= config.maxLinks() - config.maxLinks() / 4) {
+        if (isCrowded()) {
             all.stream()
                     .filter(Link::mayRetire)
                     .min(Comparator.comparingLong(Link::lastUse))

@@ -1,5 +1,7 @@
 package dev.hearsay.node.link;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,13 @@ final class Liveness {
     private @Nullable Runnable cancelTimer;
     private SendWindow window = new SendWindow();
     private TopicWindow topics = new TopicWindow();
+
+    /** For each unanswered ping, its place in the uplink. */
+    private final Deque<UplinkWindow.Mark> marks = new ArrayDeque<>();
+
+    /** The fastest answer to a ping that had little ahead of it; 0 if there was none. */
+    private long baseNanos;
+
     private int bytesSincePing;
     private int silentTicks;
     private boolean heard;
@@ -37,16 +46,24 @@ final class Liveness {
     Liveness(Links links, Link link) {
         this.links = links;
         this.link = link;
+        this.heardAt = links.loop.nanoTime();
         this.tickNanos = Math.max(MIN_TIMEOUT_NANOS, links.handshakeNanos) * 3 / 20;
     }
 
-    /** A piece of a frame has been written. */
-    void onWritten(Frame.Kind kind, int bytes) {
+    /**
+     * A piece of a frame has been written.
+     *
+     * @param paced whether it counts in the {@link UplinkWindow}
+     */
+    void onWritten(Frame.Kind kind, int bytes, boolean paced) {
+        if (paced) {
+            links.uplink.onWritten(bytes);
+        }
         if (kind == Frame.Kind.TOPIC) {
             topics.onWritten(bytes);
         }
         bytesSincePing += bytes;
-        if (bytesSincePing >= Frame.PIECE_BYTES || topics.needsPing()) {
+        if (paced || bytesSincePing >= Frame.PIECE_BYTES || topics.needsPing()) {
             ping();
         }
         watch();
@@ -67,6 +84,11 @@ final class Liveness {
             long now = links.loop.nanoTime();
             topics.onAnswer(links.isStopping() && window.isOverdue(now));
             window.onAnswer(now);
+            UplinkWindow.Mark mark = marks.remove();
+            if (mark.ahead() <= UplinkWindow.MIN_BYTES && (baseNanos == 0 || now - mark.sentAt() < baseNanos)) {
+                baseNanos = now - mark.sentAt();
+            }
+            links.uplink.onAnswer(mark, baseNanos, now);
         }
         return due;
     }
@@ -74,6 +96,10 @@ final class Liveness {
     /** Returns whether nothing has arrived for so long that the peer may have failed the link. Its first tick can be short. */
     boolean isQuiet() {
         return links.loop.nanoTime() - heardAt > (SILENT_TICKS - 1) * tickNanos;
+    }
+
+    boolean hasHeardSince(long time) {
+        return heardAt - time > 0;
     }
 
     boolean pinging() {
@@ -91,7 +117,11 @@ final class Liveness {
     }
 
     int pieceBytes(Frame.Kind kind) {
-        return kind == Frame.Kind.TOPIC ? topics.pieceBytes() : Frame.PIECE_BYTES;
+        return switch (kind) {
+            case TOPIC -> topics.pieceBytes();
+            case STATE -> links.uplink.pieceBytes(links.loop.nanoTime());
+            default -> Frame.PIECE_BYTES;
+        };
     }
 
     /** Returns whether the peer is known to have all that was written. */
@@ -122,6 +152,8 @@ final class Liveness {
         }
         window = new SendWindow();
         topics = new TopicWindow();
+        marks.clear();
+        baseNanos = 0;
         bytesSincePing = 0;
         silentTicks = 0;
         trickling = false;
@@ -136,7 +168,7 @@ final class Liveness {
         silentTicks = pinging() && !heard ? silentTicks + 1 : 0;
         heard = false;
         if (silentTicks == SILENT_TICKS) {
-            link.fail("its connection was silent for " + SILENT_TICKS * tickNanos / 1_000_000 + " ms");
+            link.timeOut("its connection was silent for " + SILENT_TICKS * tickNanos / 1_000_000 + " ms");
         } else if (silentTicks >= SEARCH_TICKS) {
             links.paths.search(link);
         } else if (silentTicks == 0 && link.isOpen() && needsPing()) {
@@ -146,7 +178,9 @@ final class Liveness {
     }
 
     private void ping() {
-        window.onPing(bytesSincePing, links.loop.nanoTime());
+        long now = links.loop.nanoTime();
+        window.onPing(bytesSincePing, now);
+        marks.add(links.uplink.mark(now));
         bytesSincePing = 0;
         topics.onPing();
         link.ping();

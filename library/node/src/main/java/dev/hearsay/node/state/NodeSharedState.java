@@ -37,6 +37,7 @@ import dev.hearsay.node.state.transfer.DelayHistogram;
 import dev.hearsay.node.state.transfer.LocalReplica;
 import dev.hearsay.node.state.transfer.RecentEntries;
 import dev.hearsay.node.state.transfer.ReplicationWatch;
+import dev.hearsay.node.state.transfer.StateTransfers;
 import dev.hearsay.node.state.transfer.SyncProgress;
 import dev.hearsay.node.state.transfer.Tickets;
 import dev.hearsay.node.state.view.EntriesView;
@@ -173,6 +174,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState 
     /** Restores the stored entries, before the node starts. */
     public void begin(SharedState state, long now, Outbox out) {
         core = state;
+        state.carryWith(context.feature(StateTransfers.class));
         watchers.begin(state);
         beganAt = now;
         state.onClock(context.loop().wallMillis(), now);

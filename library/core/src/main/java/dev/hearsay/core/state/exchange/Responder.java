@@ -2,6 +2,7 @@ package dev.hearsay.core.state.exchange;
 
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.StreamMessage.StateExchange;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.Entry;
@@ -11,6 +12,7 @@ import dev.hearsay.core.state.merge.Chunks;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.List;
 import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the comparisons, fetches and offers of other members. It keeps nothing between their requests. */
 public final class Responder {
@@ -79,13 +81,13 @@ public final class Responder {
                 .packet(from.address(), cells(request.number(), Math.min(request.count(), packetCells()), now), out));
     }
 
-    /** Answers a request about shared state that came over a stream. */
-    public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
+    /** Returns the reply to a request that came over a stream; null if it is no request. */
+    public @Nullable StateExchange answer(StateFrame frame, long now, Outbox out) {
         if (frame instanceof StateFrame.Want want) {
             List<Entry> found = table.findAll(want.hashes());
             List<Entry> first = chunk(found, now, out);
             handoff.onFetched(now);
-            reply(stream, first, first.size() < found.size(), want.packed(), now, out);
+            return reply(first, first.size() < found.size(), want.packed(), now);
         } else if (frame instanceof StateFrame.FetchAll all) {
             NavigableMap<EntryId, Entry> rest =
                     all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);
@@ -93,18 +95,18 @@ public final class Responder {
             boolean more = !chunk.isEmpty()
                     && table.entries().higherKey(chunk.get(chunk.size() - 1).id()) != null;
             handoff.onFetched(now);
-            reply(stream, chunk, more, false, now, out);
+            return reply(chunk, more, false, now);
         } else if (frame instanceof StateFrame.Offer offer) {
-            onOffer(stream, offer.entries(), StateFrame.Pushed.OLD - 1, now, out);
+            return onOffer(offer.entries(), StateFrame.Pushed.OLD - 1, now, out);
         } else if (frame instanceof StateFrame.Relayed batch) {
-            onOffer(stream, batch.entries(), StateFrame.Pushed.OLD, now, out);
+            StateExchange receipt = onOffer(batch.entries(), StateFrame.Pushed.OLD, now, out);
             context.spreading().passOn(batch, now, out);
+            return receipt;
         } else if (frame instanceof StateFrame.MoreCells more) {
-            context.sending()
-                    .reply(stream, cells(more.number(), Math.min(more.count(), StateTable.MAX_CELLS), now), out);
-        } else {
-            context.state().counters().count(Counter.STATE_STRANGERS);
+            return context.sending().reply(cells(more.number(), Math.min(more.count(), StateTable.MAX_CELLS), now), 0);
         }
+        context.state().counters().count(Counter.STATE_STRANGERS);
+        return null;
     }
 
     private List<Entry> chunk(Iterable<Entry> entries, long now, Outbox out) {
@@ -112,27 +114,25 @@ public final class Responder {
                 .soundChunk(Chunks.first(entries, context.spreading().chunkBytes(now)), out);
     }
 
-    private void onOffer(long stream, List<Entry> entries, int hops, long now, Outbox out) {
+    private StateExchange onOffer(List<Entry> entries, int hops, long now, Outbox out) {
         int refusals = context.merging().refusals();
         context.receiver().receive(entries, hops, now, out);
-        reply(stream, List.of(), handoff.begun() || context.merging().refusals() != refusals, false, now, out);
+        return reply(List.of(), handoff.begun() || context.merging().refusals() != refusals, false, now);
     }
 
-    private void reply(long stream, List<Entry> entries, boolean more, boolean packed, long now, Outbox out) {
+    private StateExchange reply(List<Entry> entries, boolean more, boolean packed, long now) {
         int news = entries.stream()
                 .filter(context.spreading()::tells)
                 .mapToInt(context.sending()::bytes)
                 .sum();
-        context.sending()
+        return context.sending()
                 .reply(
-                        stream,
                         new StateFrame.Chunk(
                                 Chunks.toSend(entries, packed),
                                 more,
                                 table.size(),
                                 context.tombstones().settled(now),
                                 packed),
-                        news,
-                        out);
+                        news);
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If an entry does not come, the node asks the next member that announced it. If nobody delivers, the entry may be
  * too long for a packet on this path, so the node asks the last member again over a stream. A stream loses nothing, so
- * nobody else is asked while it is open, however slow the link.
+ * nobody else is asked while it is open, however slow the link, unless the {@link Carrier} finds its member silent.
  *
  * <p>At most {@value #MAX_AWAITED} entries are tracked. Further announcements are left to an exchange.
  */
@@ -135,7 +135,7 @@ public final class RequestedEntries {
         return awaited != null && openStreams.contains(awaited.stream);
     }
 
-    /** Notes that a stream was answered or has failed. */
+    /** Notes that a stream was answered, has failed or is silent. */
     public void onEnded(long stream) {
         openStreams.remove(stream);
     }

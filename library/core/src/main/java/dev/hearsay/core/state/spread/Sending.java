@@ -11,12 +11,14 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.NodeContext;
+import dev.hearsay.core.membership.SummedTable;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.merge.RegisterHeads;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Sends all of this node's messages about shared state, counts their bytes and charges them to the node's budget. */
 public final class Sending {
@@ -38,15 +40,22 @@ public final class Sending {
     private final TokenBucket budget;
     private final boolean capped;
     private final RegisterHeads heads;
+    private final SummedTable members;
+    private @Nullable Carrier carrier;
     private long lastStream;
 
     public Sending(NodeContext node, long bytesPerSecond, StateTable table) {
         this.heads = new RegisterHeads(table);
         this.config = node.config();
+        this.members = node.table();
         this.sizes = node.sizes();
         this.counters = node.counters();
         this.capped = bytesPerSecond < StateConfig.UNCAPPED;
         this.budget = new TokenBucket(capped ? bytesPerSecond : GOSSIP_BYTES_PER_SECOND);
+    }
+
+    public void carryWith(Carrier value) {
+        carrier = value;
     }
 
     TokenBucket budget() {
@@ -114,7 +123,7 @@ public final class Sending {
         }
     }
 
-    /** Sends a request over a new stream, and returns the stream's number. A relayed batch is charged only if the rate is capped. */
+    /** Sends a request through the {@link Carrier} or over a new stream, and returns its number. A relayed batch is charged only if the rate is capped. */
     public long request(Address to, StateFrame frame, Outbox out) {
         long stream = STREAMS | ++lastStream;
         StreamMessage.StateExchange request = new StreamMessage.StateExchange(withHeads(frame));
@@ -126,26 +135,24 @@ public final class Sending {
         } else {
             counters.add(Counter.STATE_BYTES_SENT, bytes);
         }
-        out.open(stream, to, request);
+        Member member = carrier == null ? null : members.find(to);
+        if (carrier == null || member == null || !member.claimed().live() || !carrier.carry(stream, member, request)) {
+            out.open(stream, to, request);
+        }
         return stream;
     }
 
-    /** Answers a request. */
-    public void reply(long stream, StateFrame frame, Outbox out) {
-        reply(stream, frame, 0, out);
-    }
-
     /**
-     * Answers with a frame that holds {@code newsBytes} of news. Those are charged as in packets, so the rate also
+     * Returns a reply that holds {@code newsBytes} of news. Those are charged as in packets, so the rate also
      * slows a writer of large values.
      */
-    public void reply(long stream, StateFrame frame, int newsBytes, Outbox out) {
+    public StreamMessage.StateExchange reply(StateFrame frame, int newsBytes) {
         StreamMessage.StateExchange reply = new StreamMessage.StateExchange(withHeads(frame));
         int bytes = (int) sizes.of(reply);
         int news = Math.min(bytes, newsBytes);
         pay(news);
         payStream(bytes - news);
-        out.reply(stream, reply);
+        return reply;
     }
 
     private StateFrame withHeads(StateFrame frame) {
