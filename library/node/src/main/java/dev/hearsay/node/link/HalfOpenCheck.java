@@ -40,7 +40,7 @@ final class HalfOpenCheck {
 
     private void onOverdue() {
         unreachable = true;
-        spare = link.isQuiet() ? links.openSpare(link) : null;
+        spare = link.isQuiet() ? link.siblings().dialSpare(link) : null;
     }
 
     /** A later link to the same member has finished its handshake. */
@@ -65,7 +65,7 @@ final class HalfOpenCheck {
 
     /** The link is going down. Returns whether the calls that have waited may take the next one. */
     boolean handOver() {
-        return !unreachable && links.replace(link, spare);
+        return !unreachable && link.siblings().replace(link, spare);
     }
 
     void cancel() {

@@ -62,6 +62,9 @@ public final class Link {
     private @Nullable Address address;
     private String member = "";
 
+    /** All links to that member. Null until the hello, if the other side has dialed. */
+    private @Nullable MemberLinks siblings;
+
     /** The member's process as it was listed when the connection began. */
     private ProcessId process = ApiConversion.process(null);
 
@@ -70,7 +73,7 @@ public final class Link {
     private int turn;
     private int holds;
     private int answersOwed;
-    private int tunnels;
+    private int passengers;
     private long chunksOut;
     private long chunksIn;
     private long lastUse;
@@ -137,11 +140,15 @@ public final class Link {
      * before sending a frame that must not be repeated, or cannot wait for the link to fail.
      */
     public void checkIfQuiet() {
-        if (check == null && (isOpen() || phase == Phase.RETIRING) && isQuiet()) {
+        if (check == null && mayBeHalfOpen()) {
             check = HalfOpenCheck.start(links, this, holds + answersOwed > 0);
             // A proposal to close is answered like a ping.
             probe();
         }
+    }
+
+    boolean mayBeHalfOpen() {
+        return (isOpen() || phase == Phase.RETIRING) && isQuiet();
     }
 
     /** Returns whether the member has yet to answer this node's dial, while no call waits for that. */
@@ -161,7 +168,7 @@ public final class Link {
         }
         abortUnusedDial();
         if (phase != Phase.CLOSED) {
-            bypass = links.openBeside(member, requireNonNull(address));
+            bypass = siblings().dialBeside(requireNonNull(address));
         }
         probe();
     }
@@ -246,9 +253,9 @@ public final class Link {
         answersOwed += answers;
     }
 
-    /** Counts the tunnels that the link carries, which keep it open. */
-    void carry(int more) {
-        tunnels += more;
+    /** Counts the tunnels and transfers that the link carries. They keep it open, but unlike calls they can begin again on another. */
+    public void carry(int more) {
+        passengers += more;
         liveness.watch();
     }
 
@@ -279,16 +286,30 @@ public final class Link {
         return lastUse;
     }
 
-    void dial(String name, Address to) {
-        member = name;
+    MemberLinks siblings() {
+        return requireNonNull(siblings);
+    }
+
+    private void join(MemberLinks others) {
+        member = others.name();
+        siblings = others;
+        others.add(this);
+    }
+
+    void dial(MemberLinks others, Address to) {
+        join(others);
+        dial(to);
+    }
+
+    private void dial(Address to) {
         address = to;
         inbound = false;
-        process = ApiConversion.process(links.loop.member(name));
+        process = ApiConversion.process(links.loop.member(member));
         chunksIn = 0;
         chunksOut = 0;
         begin();
         enter(Phase.DIALING);
-        connection = name.equals(links.self()) ? links.dial(name, to, listener) : DialedPath.dial(links, this, to);
+        connection = member.equals(links.self()) ? links.dial(member, to, listener) : DialedPath.dial(links, this, to);
     }
 
     void accept(Connection accepted) {
@@ -307,9 +328,9 @@ public final class Link {
         liveness.reset();
     }
 
-    /** Returns whether this is an earlier link to the same member. */
+    /** Returns whether this link's handshake has ended first. */
     boolean precedes(Link other) {
-        return number < other.number && member.equals(other.member);
+        return number < other.number;
     }
 
     boolean isSilentSinceVerdict() {
@@ -347,7 +368,7 @@ public final class Link {
                 process = ApiConversion.process(known);
                 control(ChunkTypes.WELCOME, Frame.EMPTY);
                 enter(Phase.OPEN);
-                links.onAdmitted(this);
+                siblings().onAdmitted(this);
             }
         } else if (known == null || (known.claimed() == MemberState.DEAD && !isOpen())) {
             fail("it has failed");
@@ -357,7 +378,7 @@ public final class Link {
             // It is not failed, because the new process may have connected ahead of the news. One that is still
             // connecting stays in use, or later messages would overtake those that wait in it.
             if (isOpen()) {
-                links.stopSendingOn(this);
+                siblings().stopSendingOn(this);
             }
         } else if (!known.address().equals(requireNonNull(address))) {
             fail("it has moved to " + known.address());
@@ -418,12 +439,15 @@ public final class Link {
         liveness.reset();
         Arrays.stream(queues).forEach(FrameQueue::clear);
         Arrays.stream(assemblers).forEach(FrameAssembler::clear);
+        if (siblings != null) {
+            siblings.onClosed(this);
+        }
         links.onClosed(this);
     }
 
-    /** Returns whether a reply is due, a frame is under way, or a tunnel is open. */
+    /** Returns whether a reply is due, a frame is under way, or a tunnel or transfer is open. */
     boolean needed() {
-        return holds > 0 || tunnels > 0 || transferring();
+        return holds > 0 || passengers > 0 || transferring();
     }
 
     private boolean transferring() {
@@ -454,7 +478,8 @@ public final class Link {
         long chunks = chunksIn + chunksOut;
         cancelTimer.run();
         // Frames that wait for a check have not stalled, and Liveness bounds their wait.
-        cancelTimer = links.loop.schedule(() -> onTimer(chunks != chunksIn + chunksOut || check != null ? 0 : idleNanos + delay), delay);
+        cancelTimer = links.loop.schedule(
+                () -> onTimer(chunks != chunksIn + chunksOut || check != null ? 0 : idleNanos + delay), delay);
         liveness.watch();
     }
 
@@ -542,7 +567,10 @@ public final class Link {
         boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
         liveness.onHeard(true);
         silentSinceVerdict = false;
-        boolean waiting = check != null || liveness.windowFull() || liveness.holdsBack(Frame.Kind.TOPIC) || queuedBytes(Frame.Kind.STATE) > 0;
+        boolean waiting = check != null
+                || liveness.windowFull()
+                || liveness.holdsBack(Frame.Kind.TOPIC)
+                || queuedBytes(Frame.Kind.STATE) > 0;
         if (type == ChunkTypes.STAY) {
             endCheck();
             bypass = null;
@@ -574,7 +602,7 @@ public final class Link {
     private void onOpened() {
         links.introductions.forget(this);
         enter(Phase.OPEN);
-        List<Link> earlier = links.before(this);
+        List<Link> earlier = siblings().before(this);
         for (Link old : earlier) {
             if (old.check != null) {
                 old.check.onOpened(this);
@@ -588,7 +616,7 @@ public final class Link {
     }
 
     private void replaceDoubted() {
-        links.before(this).stream()
+        siblings().before(this).stream()
                 .filter(Link::isSilentSinceVerdict)
                 .forEach(old -> old.fail("it answers only on a new connection"));
         awaitsPredecessor = false;
@@ -606,7 +634,7 @@ public final class Link {
             refuse("its maxLinks is " + links.config.maxLinks());
         } else {
             // A new member's first request can be faster than the gossip about it.
-            member = from;
+            join(links.of(from));
             enter(Phase.AWAITING_ADMISSION);
             onMemberChanged();
         }
@@ -636,7 +664,7 @@ public final class Link {
      */
     public boolean admitInOrder(Frame.Kind kind) {
         if (carried.add(kind)) {
-            links.before(this).forEach(earlier -> earlier.superseded.add(kind));
+            siblings().before(this).forEach(earlier -> earlier.superseded.add(kind));
         }
         if (superseded.contains(kind)) {
             fail("it has moved on to another connection");
@@ -657,7 +685,7 @@ public final class Link {
     private void onRetired() {
         if (transferring()) {
             requireNonNull(connection).close();
-            dial(member, requireNonNull(address));
+            dial(requireNonNull(address));
         } else {
             close();
         }

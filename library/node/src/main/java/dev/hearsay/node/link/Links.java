@@ -4,11 +4,9 @@ import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestException;
-import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
@@ -17,17 +15,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's links, by member. They open on demand, and both sides use them. Two members that dial each other at once get two links, and each
+ * A node's links, by {@linkplain MemberLinks member}. They open on demand, and both sides use them. Two members that dial each other at once get two links, and each
  * keeps sending on its own. A link that cannot connect directly leads through a third member ({@link DialedPath}). On the loop.
  */
 public final class Links {
@@ -65,13 +61,9 @@ public final class Links {
     private final Map<Frame.Kind, Receiver> receivers = new EnumMap<>(Frame.Kind.class);
     private final List<Receiver> listeners = new ArrayList<>();
     private final Set<Link> all = new LinkedHashSet<>();
-    private final Map<String, Link> sending = new HashMap<>();
 
-    /** The links of {@link #toLastAddress} to members that were not live. Requests must not wait on those. */
-    private final Map<String, Link> insisting = new HashMap<>();
-
-    /** The live members whose name a second process has claimed, and their addresses. Either process may dial this member. */
-    private final Map<String, Address> contested = new LinkedHashMap<>();
+    /** The members that have links, or whose names are contested. */
+    private final Map<String, MemberLinks> byMember = new HashMap<>();
 
     private @Nullable Tunnels tunnels;
     private long uses;
@@ -111,19 +103,15 @@ public final class Links {
      */
     public @Nullable Link forState(String member) {
         try {
-            return isCrowded() && !sending.containsKey(member) ? null : carrierTo(member).wantBriefly();
+            Link link = of(member).forState();
+            return link == null ? null : link.wantBriefly();
         } catch (RequestException e) {
             return null;
         }
     }
 
     Link carrierTo(String member) {
-        Link link = sending.get(member);
-        String absence = link == null ? null : link.absence();
-        if (absence != null) {
-            throw unreachable(member, absence);
-        }
-        return link != null && !link.isSilentSinceVerdict() ? link : open(member, addressOf(member), sending);
+        return of(member).toLive();
     }
 
     /**
@@ -131,17 +119,7 @@ public final class Links {
      * split it may take membership a few seconds to correct it.
      */
     public Link toLastAddress(String member) {
-        Member known = loop.member(member);
-        if (known == null || known.claimed().live() || loop.stopped()) {
-            return to(member);
-        }
-        Link link = lastLink(member);
-        return (link != null ? link : open(member, linkAddress(known), insisting)).want();
-    }
-
-    private @Nullable Link lastLink(String member) {
-        Link link = sending.get(member);
-        return link == null || link.isSilentSinceVerdict() ? insisting.get(member) : link;
+        return of(member).toLastAddress().want();
     }
 
     /**
@@ -149,53 +127,25 @@ public final class Links {
      * frames that may arrive twice, and cannot wait until a dead link fails. The first link may only be slow, so it keeps its calls.
      */
     public void bypass(String member) {
-        Link link = lastLink(member);
+        Link link = of(member).last();
         if (link != null) {
             link.openBypass();
             paths.search(link);
         }
     }
 
-    private Link open(String member, Address address, Map<String, Link> index) {
-        makeRoom();
-        if (all.size() >= config.maxLinks()) {
-            throw new OverloadedException(
-                    member, "cannot open a link to '" + member + "': maxLinks is " + config.maxLinks());
-        }
-        Link link = add();
-        index.put(member, link);
-        link.dial(member, address);
-        return link;
+    /** Returns a member's links. They are remembered only once there is one, because callers may name anybody. */
+    MemberLinks of(String member) {
+        MemberLinks known = byMember.get(member);
+        return known != null ? known : new MemberLinks(this, member);
     }
 
-    /** Dials a link that may {@linkplain #replace replace} this one. Returns null if there is no use or no room for it. */
-    @Nullable Link openSpare(Link link) {
-        Member known = loop.member(link.member());
-        if (sending.get(link.member()) != link
-                || known == null
-                || !known.claimed().live()) {
-            return null;
+    void remember(MemberLinks member) {
+        if (member.isEmpty()) {
+            byMember.remove(member.name());
+        } else {
+            byMember.put(member.name(), member);
         }
-        return openBeside(known.name(), known.address());
-    }
-
-    /** Dials a link that {@link #to} does not return. Returns null if there is no room for it. */
-    @Nullable Link openBeside(String member, Address address) {
-        if (all.size() >= config.maxLinks()) {
-            return null;
-        }
-        Link link = add().want();
-        link.dial(member, address);
-        return link;
-    }
-
-    /** Sends the next frames on the spare, or on a new link. Returns false if later frames may have taken another link. */
-    boolean replace(Link link, @Nullable Link spare) {
-        boolean current = sending.remove(link.member(), link);
-        if (current && spare != null && all.contains(spare)) {
-            sending.put(link.member(), spare);
-        }
-        return current;
     }
 
     /** Dials an address once, and runs the action if the machine refuses. Capabilities ask presence, which shares the result. */
@@ -235,7 +185,7 @@ public final class Links {
 
     /** Like {@link NodeLoop#compareMembers}, but with the relay if the link to the member has one. */
     public void compareMembers(String member) {
-        Link link = sending.get(member);
+        Link link = of(member).current();
         String relay = link == null ? null : link.relay();
         loop.compareMembers(relay == null ? member : relay);
     }
@@ -262,31 +212,15 @@ public final class Links {
         Set<String> changed = new LinkedHashSet<>();
         for (Event event : events) {
             if (event instanceof Event.MemberEvent about) {
-                changed.add(about.member().name());
-                trackNameConflict(about);
+                String member = about.member().name();
+                changed.add(member);
+                of(member).onEvent(about);
                 if (!about.member().claimed().live()) {
-                    paths.forget(about.member().name());
+                    paths.forget(member);
                 }
             }
         }
-        if (!changed.isEmpty()) {
-            for (Link link : new ArrayList<>(all)) {
-                if (changed.contains(link.member())) {
-                    link.onMemberChanged();
-                }
-            }
-        }
-    }
-
-    /** Only a link that this member has dialed is sure to reach the holder of a contested name. */
-    private void trackNameConflict(Event.MemberEvent event) {
-        Member member = event.member();
-        if (event instanceof Event.NameConflict) {
-            contested.put(member.name(), member.address());
-            sending.computeIfPresent(member.name(), (name, link) -> link.isInbound() ? null : link);
-        } else if (!member.claimed().live() || !Objects.equals(member.address(), contested.get(member.name()))) {
-            contested.remove(member.name());
-        }
+        changed.forEach(member -> of(member).onMemberChanged());
     }
 
     /** Closes all links without telling the receivers. */
@@ -295,36 +229,6 @@ public final class Links {
         // Their last frames need the carriers.
         all.stream().filter(link -> link.relay() != null).toList().forEach(Link::close);
         List.copyOf(all).forEach(Link::close);
-    }
-
-    private Address addressOf(String name) {
-        Member member = loop.member(name);
-        if (loop.stopped()) {
-            throw unreachable(name, "this member is closed");
-        }
-        if (member == null) {
-            throw unreachable(name, "no member has that name");
-        }
-        // Damping is one node's view. Both ends must agree on a link, so a damped member that answers has one.
-        if (!member.claimed().live()) {
-            throw unreachable(name, member.state() == MemberState.LEFT ? "it has left" : "it has failed");
-        }
-        return linkAddress(member);
-    }
-
-    private static Address linkAddress(Member member) {
-        String name = member.name();
-        if (!Trailer.decode(member.meta()).capabilities().contains(Capability.LINKS)) {
-            throw new UnsupportedMemberException(
-                    name,
-                    "member '" + name + "' cannot take requests: it lacks the capability 'links', "
-                            + "as Serf does. Use a query instead");
-        }
-        return member.address();
-    }
-
-    private static MemberUnreachableException unreachable(String member, String reason) {
-        return unreachable(member, reason, false);
     }
 
     public static MemberUnreachableException unreachable(String member, String reason, boolean sent) {
@@ -345,7 +249,21 @@ public final class Links {
         }
     }
 
-    private Link add() {
+    boolean isFull() {
+        return all.size() >= config.maxLinks();
+    }
+
+    /** Adds a link to that member, or throws {@link OverloadedException}. */
+    Link addWithinLimit(String member) {
+        makeRoom();
+        if (isFull()) {
+            throw new OverloadedException(
+                    member, "cannot open a link to '" + member + "': maxLinks is " + config.maxLinks());
+        }
+        return add();
+    }
+
+    Link add() {
         Link link = new Link(this);
         all.add(link);
         counters.add(LinkCount.LINKS, 1);
@@ -386,38 +304,13 @@ public final class Links {
         return receiver;
     }
 
-    /** Returns the earlier links to the same member. */
-    List<Link> before(Link link) {
-        return all.stream().filter(other -> other.precedes(link)).toList();
-    }
-
-    /** A member dials only when it has no link that answers, so it may have aborted the earlier one unheard. */
-    void onAdmitted(Link link) {
-        if (contested.containsKey(link.member())) {
-            return;
-        }
-        sending.merge(
-                link.member(),
-                link,
-                (earlier, later) -> earlier.drained() || earlier.isSilentSinceVerdict() || earlier.absence() != null
-                        ? later
-                        : earlier);
-    }
-
     void onWritable(Link link) {
         List.copyOf(listeners).forEach(receiver -> receiver.onWritable(link));
-    }
-
-    /** Makes the next frame to the member open another link. */
-    void stopSendingOn(Link link) {
-        sending.remove(link.member(), link);
-        insisting.remove(link.member(), link);
     }
 
     void onClosed(Link link) {
         all.remove(link);
         introductions.forget(link);
-        stopSendingOn(link);
         counters.add(LinkCount.LINKS, -1);
     }
 

@@ -8,7 +8,7 @@ import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.state.transfer.TransferCodec.Head;
-import dev.hearsay.node.state.transfer.TransferCodec.Type;
+import dev.hearsay.node.state.transfer.TransferCodec.Purpose;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -42,11 +42,11 @@ final class StateAnswers {
         StateExchange message = TransferCodec.decode(frame);
         if (message == null) {
             links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
-            decline(link, Type.NO_ANSWER, number);
+            decline(link, Purpose.NO_ANSWER, number);
         } else if (bringsEntries(message.frame()) || (waiting.isEmpty() && replyBytes < MAX_REPLY_BYTES)) {
             answer(link, number, message.frame());
         } else if (waitingBytes >= MAX_WAITING_BYTES || links.isCrowded()) {
-            decline(link, Type.NO_ROOM, number);
+            decline(link, Purpose.NO_ROOM, number);
         } else {
             waiting.add(new Waiting(link, number, message.frame(), WAITING_OVERHEAD_BYTES + frame.body().length));
             count(waiting.getLast(), 1);
@@ -59,23 +59,23 @@ final class StateAnswers {
 
     private void count(Waiting request, int sign) {
         waitingBytes += (long) sign * request.bytes;
-        request.link.owe(sign);
+        request.link.carry(sign);
     }
 
     private void answer(Link link, long number, StateFrame request) {
         links.loop.turn((node, now, out) -> {
             StateExchange reply = node.state().answer(request, now, out);
             if (reply == null) {
-                decline(link, Type.NO_ANSWER, number);
+                decline(link, Purpose.NO_ANSWER, number);
             } else if (!send(link, number, reply)) {
-                decline(link, Type.NO_ROOM, number);
+                decline(link, Purpose.NO_ROOM, number);
             }
         });
     }
 
     private boolean send(Link link, long number, StateExchange reply) {
         Frame frame = TransferCodec.encode(
-                new Head(Type.REPLY, number), reply, links.loop.wire().compress());
+                new Head(Purpose.REPLY, number), reply, links.loop.wire().compress());
         if (frame == null) {
             return false;
         }
@@ -103,7 +103,7 @@ final class StateAnswers {
         }
     }
 
-    void decline(Link link, Type why, long number) {
+    void decline(Link link, Purpose why, long number) {
         if (!link.send(new Head(why, number).frame(Frame.EMPTY))) {
             // The asker would wait for ever. This may be inside a turn, in which receivers must not be called.
             links.loop.command(() -> link.fail("it has no room for an answer about shared state"));

@@ -8,7 +8,7 @@ import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.transfer.TransferCodec.Head;
-import dev.hearsay.node.state.transfer.TransferCodec.Type;
+import dev.hearsay.node.state.transfer.TransferCodec.Purpose;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,15 +57,14 @@ final class StateCalls implements Links.Receiver {
         if (link == null) {
             return false;
         }
-        link.checkIfQuiet();
         Frame frame = TransferCodec.encode(
-                new Head(Type.REQUEST, stream), request, loop.wire().compress());
+                new Head(Purpose.REQUEST, stream), request, loop.wire().compress());
         if (frame == null || !link.send(frame)) {
             return false;
         }
         Call call = new Call(stream, to, request, link);
         open.put(stream, call);
-        link.hold();
+        link.carry(1);
         watch(call, false);
         return true;
     }
@@ -91,7 +90,7 @@ final class StateCalls implements Links.Receiver {
     @Override
     public void onFrame(Link link, Frame frame) {
         Head head = Head.read(frame.head());
-        if (head.type() == Type.REQUEST) {
+        if (head.purpose() == Purpose.REQUEST) {
             answers.onRequest(link, head.number(), frame);
             return;
         }
@@ -99,7 +98,7 @@ final class StateCalls implements Links.Receiver {
         if (call == null) {
             return;
         }
-        switch (head.type()) {
+        switch (head.purpose()) {
             case REPLY -> onReply(call, TransferCodec.decode(frame));
             case NO_ANSWER -> fail(call, StreamFailure.CLOSED);
             case REQUEST, NO_ROOM, UNKNOWN -> openStream(call);
@@ -117,8 +116,8 @@ final class StateCalls implements Links.Receiver {
     @Override
     public void onDropped(Link link, byte[] bytes) {
         Head head = Head.read(bytes);
-        if (head.type() == Type.REQUEST) {
-            answers.decline(link, Type.NO_ROOM, head.number());
+        if (head.purpose() == Purpose.REQUEST) {
+            answers.decline(link, Purpose.NO_ROOM, head.number());
             return;
         }
         Call call = end(link, head.number());
@@ -142,10 +141,6 @@ final class StateCalls implements Links.Receiver {
         Member known = loop.member(call.to.name());
         if (known == null || !known.claimed().live() || !known.address().equals(call.to.address())) {
             fail(call, StreamFailure.UNREACHABLE);
-        } else if (call.link.isReplaced()) {
-            if (!send(call.stream, call.to, call.request)) {
-                openStream(call);
-            }
         } else if (call.link.hasTimedOut()) {
             fail(call, StreamFailure.TIMEOUT);
         } else {
@@ -161,7 +156,7 @@ final class StateCalls implements Links.Receiver {
         }
         open.remove(stream);
         call.cancelTimer.run();
-        link.release();
+        link.carry(-1);
         return call;
     }
 

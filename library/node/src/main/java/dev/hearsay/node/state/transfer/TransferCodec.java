@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The frames of shared state on a link. A body is what a stream would carry, without label and encryption. */
 final class TransferCodec {
     /** The ordinal is on the wire. */
-    enum Type {
+    enum Purpose {
         REQUEST,
         REPLY,
         /** In place of a reply, where a stream would close without one. */
@@ -25,16 +25,16 @@ final class TransferCodec {
     }
 
     /** The asker numbers its requests, and an answer has the number of its request. */
-    record Head(Type type, long number) {
+    record Head(Purpose purpose, long number) {
         static Head read(byte[] bytes) {
             BinaryReader in = new BinaryReader("the head of a transfer", bytes);
-            return new Head(in.ordinal(Type.values(), Type.UNKNOWN), in.i64());
+            return new Head(in.ordinal(Purpose.values(), Purpose.UNKNOWN), in.i64());
         }
 
         Frame frame(byte[] body) {
             return new Frame(
                     Frame.Kind.STATE,
-                    new BinaryWriter().ordinal(type).i64(number).toArray(),
+                    new BinaryWriter().ordinal(purpose).i64(number).toArray(),
                     body);
         }
     }
