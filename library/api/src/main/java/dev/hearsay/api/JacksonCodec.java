@@ -29,7 +29,6 @@ final class JacksonCodec {
     }
 
     /** Returns a codec that uses a mapper of either version. */
-    @SuppressWarnings("unchecked") // The mapper reads the type that the caller names.
     static <V> Codec<V> of(Object mapper, Type type) {
         try {
             Class<?> mapperType = objectMapper(mapper.getClass());
@@ -37,10 +36,26 @@ final class JacksonCodec {
             Method write = mapperType.getMethod("writeValueAsBytes", Object.class);
             Method read = mapperType.getMethod("readValue", byte[].class, constructType.getReturnType());
             Object javaType = constructType.invoke(mapper, type);
-            return Codec.of(
-                    value -> (byte[]) call(write, mapper, value), bytes -> (V) call(read, mapper, bytes, javaType));
+            return Codec.of(new Writer<>(write, mapper), new Reader<>(read, mapper, javaType));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("Jackson cannot map " + type.getTypeName(), e);
+        }
+    }
+
+    // Records, so that the codecs of one mapper and type are equal, and share what a set has learnt of its elements.
+
+    private record Writer<V>(Method write, Object mapper) implements Codec.Conversion<V, byte[]> {
+        @Override
+        public byte[] apply(V value) throws Exception {
+            return (byte[]) call(write, mapper, value);
+        }
+    }
+
+    private record Reader<V>(Method read, Object mapper, Object javaType) implements Codec.Conversion<byte[], V> {
+        @Override
+        @SuppressWarnings("unchecked") // The mapper reads the type that the caller names.
+        public V apply(byte[] bytes) throws Exception {
+            return (V) call(read, mapper, bytes, javaType);
         }
     }
 

@@ -2,14 +2,15 @@ package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.HearsayArgumentException;
 import dev.hearsay.api.internal.JsonFields;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.slf4j.LoggerFactory;
 
 /**
  * The outcome of a query.
@@ -21,26 +22,25 @@ import org.slf4j.LoggerFactory;
  * @param took the time from the question to the last answer, or to the timeout
  */
 public record QueryResult(Set<String> acks, Map<String, Bytes> answers, Set<String> silent, Duration took) {
-    /** Returns the answers that a codec understands, by member. The others are left out, with one warning. Ordered by name, immutable. */
+    /**
+     * Returns the decoded answers by member. Ordered by name, immutable.
+     *
+     * @throws IllegalArgumentException if the codec does not understand an answer
+     */
     public <R> Map<String, R> answers(Codec<R> codec) {
         requireNonNull(codec, "codec is null");
         Map<String, R> decoded = new TreeMap<>();
-        TreeMap<String, IllegalArgumentException> failures = new TreeMap<>();
         answers.forEach((member, answer) -> {
             try {
                 decoded.put(member, codec.decode(answer.toArray()));
-            } catch (IllegalArgumentException notUnderstood) {
-                failures.put(member, notUnderstood);
+            } catch (IllegalArgumentException e) {
+                throw new HearsayArgumentException(
+                        Verdict.REFUSED,
+                        "the codec cannot decode the answer of '" + member
+                                + "': filter the query, or decode the bytes of answers() one by one. " + e.getMessage(),
+                        e);
             }
         });
-        if (!failures.isEmpty()) {
-            LoggerFactory.getLogger(QueryResult.class)
-                    .warn(
-                            "the codec cannot decode {} of a query's {} answers, so they are omitted. answers() has their bytes",
-                            failures.size(),
-                            answers.size(),
-                            failures.firstEntry().getValue());
-        }
         return Collections.unmodifiableMap(decoded);
     }
 

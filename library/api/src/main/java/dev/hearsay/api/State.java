@@ -50,8 +50,8 @@ import java.util.function.Function;
  * <p>To read, change and write a key, take a {@linkplain dev.hearsay.api.lease.Leases lock}. Its holder reads what
  * earlier holders wrote.
  *
- * <p>A read of a whole collection omits the values that its codec cannot decode. The member counts them in
- * {@code decode_failures} of {@link #stats}, and logs one a minute.
+ * <p>A read throws {@link IllegalArgumentException} if its codec cannot decode one of the values. Watchers skip such a
+ * value, and the member raises the condition {@code values_unreadable}.
  */
 public interface State {
 
@@ -178,9 +178,7 @@ public interface State {
          */
         @org.jspecify.annotations.Nullable V get(String key);
 
-        /**
-         * Returns a copy of all keys and values, ordered by key, without the values that the codec does not understand.
-         */
+        /** Returns a copy of all keys and values, ordered by key. */
         SortedMap<String, V> all();
 
         /** Returns the number of keys. */
@@ -242,12 +240,15 @@ public interface State {
         }
     }
 
-    /** A set that all members share. Elements are equal if their bytes are, so their encoding must never change. */
+    /**
+     * A set that all members share. Two elements are equal if this codec gives them equal bytes, even if another release
+     * has stored other bytes. To find those, a member decodes each element once for each codec, so reuse the codec.
+     */
     interface SharedSet<E> {
         /** Returns whether the set has this element. */
         boolean contains(E element);
 
-        /** Returns a copy of all elements that the codec understands, ordered by their bytes. */
+        /** Returns a copy of all elements, ordered by their bytes. */
         List<E> all();
 
         /** Returns the number of elements. */
@@ -284,11 +285,11 @@ public interface State {
         }
 
         /**
-         * Adds an amount, which may be negative. If this process does not add again within the given time, all that it
-         * has counted is forgotten. Zero for good.
+         * Adds an amount, which may be negative, and keeps the counter for at least this time; zero for good. All additions
+         * with a time to live expire together, when no member has renewed the counter. If several processes have added,
+         * that can be up to a sixteenth later.
          *
-         * <p>Each process's counts expire separately, so the value is partial from the first expiry on. For an exact
-         * window, put the window into the counter's name, and let all its additions expire after the last read.
+         * <p>A member renews the counts that it has received. Those beyond a split can expire earlier.
          */
         CompletableFuture<Long> add(long amount, Duration timeToLive);
 
@@ -304,7 +305,7 @@ public interface State {
     /** A register that all members share. */
     interface SharedRegister<V> {
         /**
-         * Returns the values that the codec understands: none if the register is empty, and several if members have set
+         * Returns the values: none if the register is empty, and several if members have set
          * it without knowing of each other.
          */
         List<V> values();
@@ -365,7 +366,7 @@ public interface State {
     /**
      * What a register had at one moment.
      *
-     * @param values those that the codec understands; immutable
+     * @param values immutable
      * @param context names these values for {@link SharedRegister#replace}. An opaque text that is safe in URLs and forms
      * @param <V> the type of the values
      */
@@ -380,14 +381,13 @@ public interface State {
         CompletableFuture<Void> remove();
 
         /**
-         * Returns a copy of the live members' values by member name, this member's included, without those that the codec does
-         * not understand. A value disappears when its member leaves, fails or restarts.
+         * Returns a copy of the live members' values by member name, this member's included. A value disappears when its member leaves, fails or restarts.
          */
         SortedMap<String, V> all();
 
         /**
-         * Gives the listener {@link #all} values, at first and after each change, on the application's executor. A slow
-         * listener skips to the latest values.
+         * Gives the listener {@link #all} values, at first and after each change, on the application's executor. It gets
+         * none that the codec cannot decode. A slow listener skips to the latest values.
          */
         Subscription watch(Consumer<SortedMap<String, V>> listener);
     }

@@ -73,6 +73,11 @@ class CodecTest {
     }
 
     @Test
+    void jsonCodecsOfOneTypeAreEqual() {
+        assertEquals(Codec.json(Order.class), Codec.json(Order.class));
+    }
+
+    @Test
     void theApplicationsMapperReadsGenericTypes() {
         ObjectMapper mapper = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
         Codec<List<Order>> lists = Codec.json(mapper, new TypeReference<List<Order>>() {}.getType());

@@ -1,7 +1,6 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -84,29 +83,6 @@ class StateLimitsTest {
                 }
             }
         }
-    }
-
-    @Test
-    void a_set_whose_encoding_has_changed_warns_once_and_can_be_repaired() {
-        State state = nodes.start("sets").state();
-        state.set("banned", Codec.TEXT).add("{\"id\":7}").join();
-        Codec<String> withField = Codec.of(
-                id -> Codec.TEXT.encode("{\"id\":" + id + ",\"reason\":null}"),
-                bytes -> Codec.TEXT.decode(bytes).substring(6, 7));
-        State.SharedSet<String> banned = state.set("banned", withField);
-        assertEquals(List.of("7"), banned.all());
-        assertFalse(banned.remove("7").join());
-
-        List<String> elements = state.set("banned", withField).all();
-        banned.clear().join();
-        elements.forEach(element -> banned.add(element).join());
-
-        assertTrue(banned.remove("7").join());
-        assertEquals(
-                1,
-                warnings.stream()
-                        .filter(line -> line.contains("set 'banned' encodes to other bytes"))
-                        .count());
     }
 
     @ParameterizedTest

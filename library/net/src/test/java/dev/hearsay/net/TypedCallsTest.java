@@ -57,14 +57,14 @@ class TypedCallsTest {
     }
 
     @Test
-    void aTypedQueryHasTheAnswersThatItsCodecUnderstands() throws Exception {
+    void aTypedQueryOmitsNoAnswer() throws Exception {
         List<Cluster> pool = nodes.cluster("n", 2);
         pool.get(0).onQuery("double", NUMBERS, NUMBERS, number -> 2 * number);
         pool.get(1).onQuery("double", NUMBERS, Codec.TEXT, number -> "no");
         QueryRequest question =
                 QueryRequest.named("double").withPayload(NUMBERS, 21).withTimeout(Duration.ofSeconds(20));
         QueryResult result = pool.get(1).query(question).get(30, SECONDS);
-        assertEquals(Map.of("n0", 42), result.answers(NUMBERS));
+        assertThrows(IllegalArgumentException.class, () -> result.answers(NUMBERS));
         assertEquals(Map.of("n0", "42", "n1", "no"), result.answers(Codec.TEXT));
     }
 

@@ -1,6 +1,7 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -14,10 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.slf4j.LoggerFactory;
 
 /** A value that a codec cannot decode is never omitted in silence. */
@@ -53,31 +56,29 @@ class UnreadableValuesTest {
     }
 
     @Test
-    void mapCountsEachOmissionAndWarnsOnce() {
+    void everyReadFailsAndNamesTheValue() {
         state.map("stock", Codec.TEXT)
                 .putAll(Map.of("tea", "plenty", "jam", "3"))
                 .join();
-        for (int read = 0; read < 2; read++) {
-            assertEquals(Map.of("jam", 3), state.map("stock", NUMBERS).all());
-        }
-        assertOneWarning("'tea' in map 'stock'");
-        assertEquals("2", state.stats().get("decode_failures"));
-    }
-
-    @Test
-    void setReportsAnOmittedElement() {
         state.set("sizes", Codec.TEXT).add("plenty").join();
-        assertEquals(List.of(), state.set("sizes", NUMBERS).all());
-        assertOneWarning("set 'sizes'");
-        assertEquals("1", state.stats().get("decode_failures"));
+        state.register("limit", Codec.TEXT).set("plenty").join();
+        state.memberValue("load", Codec.TEXT).set("plenty").join();
+        Map<String, Bytes> answers = Map.of("a", Bytes.of("3"), "b", Bytes.of("plenty"));
+
+        assertFails("'tea' in map 'stock'", state.map("stock", NUMBERS)::all);
+        assertFails("set 'sizes'", state.set("sizes", NUMBERS)::all);
+        assertFails("register 'limit'", state.register("limit", NUMBERS)::values);
+        assertFails("register 'limit'", state.register("limit", NUMBERS)::read);
+        assertFails("'load' of member 'one'", state.memberValue("load", NUMBERS)::all);
+        assertFails(
+                "answer of 'b'", () -> new QueryResult(Set.of(), answers, Set.of(), Duration.ZERO).answers(NUMBERS));
+        assertThrows(CompletionException.class, state.register("limit", NUMBERS).update(List::size)::join);
+        assertEquals(List.of("plenty"), state.register("limit", Codec.TEXT).values());
     }
 
-    @Test
-    void registerReportsAnOmittedValue() {
-        state.register("limit", Codec.TEXT).set("plenty").join();
-        assertEquals(List.of(), state.register("limit", NUMBERS).values());
-        assertOneWarning("register 'limit'");
-        assertEquals("1", state.stats().get("decode_failures"));
+    private static void assertFails(String part, Executable read) {
+        String message = assertThrows(IllegalArgumentException.class, read).getMessage();
+        assertTrue(message.contains(part), message);
     }
 
     @Test
@@ -86,16 +87,5 @@ class UnreadableValuesTest {
         state.map("stock", Codec.TEXT).put("tea", "plenty").join();
         Await.until("the change is logged", () -> !warnings.isEmpty());
         assertEquals("1", state.stats().get("decode_failures"));
-    }
-
-    @Test
-    void queryWarnsOnceOfItsOmittedAnswers() {
-        Map<String, Bytes> answers = Map.of("a", Bytes.of("3"), "b", Bytes.of("plenty"), "c", Bytes.of("plenty"));
-        assertEquals(Map.of("a", 3), new QueryResult(Set.of(), answers, Set.of(), Duration.ZERO).answers(NUMBERS));
-        assertOneWarning("2 of a query's 3 answers");
-    }
-
-    private void assertOneWarning(String part) {
-        assertTrue(warnings.size() == 1 && warnings.get(0).contains(part), warnings::toString);
     }
 }

@@ -68,6 +68,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState 
     private final StateWatchers watchers;
     private final LiveFacts liveFacts;
     private final UnreadableValues unreadable;
+    private volatile @Nullable SetAliases setAliases;
     private final StoredEntries stored;
     private final SyncProgress sync;
     private final StateLog stateLog;
@@ -224,7 +225,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState 
         }
         if (begun) {
             stored.onChanged(change, core);
-            countDelay(after);
+            countDelay(change.before(), after);
         }
     }
 
@@ -238,8 +239,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState 
         }
     }
 
-    private void countDelay(@Nullable Entry entry) {
-        if (entry != null && entry.writer() != core.replica()) {
+    /** Another form of a known version, such as a counter's prolonged share, has that version's time. */
+    private void countDelay(@Nullable Entry before, @Nullable Entry entry) {
+        if (entry != null && entry.writer() != core.replica() && (before == null || before.time() != entry.time())) {
             long written = HybridClock.millis(entry.time());
             if (written >= core.wallMillis(beganAt)) {
                 delays.count(turnMillis - written);
@@ -490,6 +492,16 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState 
     /** On the loop: returns whether the member has more data than its limits allow. */
     public boolean exceedsLimits() {
         return core.exceedsLimits();
+    }
+
+    /** Two threads may each make one at first, which only costs an index. */
+    SetAliases setAliases() {
+        SetAliases known = setAliases;
+        if (known == null) {
+            known = new SetAliases(entries, this::view);
+            setAliases = known;
+        }
+        return known;
     }
 
     UnreadableValues unreadable() {

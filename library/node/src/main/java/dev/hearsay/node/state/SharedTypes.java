@@ -13,6 +13,8 @@ import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.api.State.SharedSet;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
+import dev.hearsay.api.internal.HearsayArgumentException;
+import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -20,9 +22,9 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.state.view.KeyText;
+import dev.hearsay.node.text.ControlCharacters;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -98,12 +100,11 @@ public final class SharedTypes {
         @Override
         public SortedMap<String, V> all() {
             SortedMap<String, V> values = new TreeMap<>();
-            state.view().forEach(name, (key, value) -> {
-                V decoded = state.unreadable().decodeOrOmit(codec, value, () -> "'" + key + "' in map '" + name + "'");
-                if (decoded != null) {
-                    values.put(key, decoded);
-                }
-            });
+            state.view()
+                    .forEach(
+                            name,
+                            (key, value) -> values.put(
+                                    key, decodeOrFail(codec, value, () -> "'" + key + "' in map '" + name + "'")));
             return values;
         }
 
@@ -166,37 +167,25 @@ public final class SharedTypes {
 
         @Override
         public boolean contains(E element) {
-            return state.view().contains(name, encode(codec, "element", element).toArray());
+            Bytes content = encode(codec, "element", element);
+            return state.view().contains(name, content.toArray())
+                    || !state.setAliases().of(name, codec, content).isEmpty();
         }
 
         @Override
         public List<E> all() {
-            List<E> all = new ArrayList<>();
+            Map<Bytes, E> all = new LinkedHashMap<>();
             for (byte[] stored : state.view().set(name)) {
                 // A codec may change its array.
-                E element = state.unreadable()
-                        .decodeOrOmit(codec, stored.clone(), () -> "an element of set '" + name + "'");
-                if (element != null) {
-                    all.add(element);
-                    if (encodesDifferently(element, stored)) {
-                        state.log().elementEncodesDifferently(name);
-                    }
-                }
+                E element = decodeOrFail(codec, stored.clone(), () -> "an element of set '" + name + "'");
+                all.putIfAbsent(SetAliases.presentForm(codec, element, Bytes.adopt(stored)), element);
             }
-            return all;
-        }
-
-        private boolean encodesDifferently(E element, byte[] stored) {
-            try {
-                return !Arrays.equals(codec.encode(element), stored);
-            } catch (RuntimeException onlyDecodes) {
-                return false;
-            }
+            return new ArrayList<>(all.values());
         }
 
         @Override
         public int size() {
-            return state.view().size(StateKind.SET, name);
+            return state.setAliases().size(name, codec);
         }
 
         @Override
@@ -210,6 +199,15 @@ public final class SharedTypes {
         @Override
         public CompletableFuture<Boolean> remove(E element) {
             Bytes content = encode(codec, "element", element);
+            List<Bytes> aliases = state.isReadable() ? state.setAliases().of(name, codec, content) : List.of();
+            CompletableFuture<Boolean> removed = removeForm(content);
+            for (Bytes alias : aliases) {
+                removed = removed.thenCombine(removeForm(alias), Boolean::logicalOr);
+            }
+            return removed;
+        }
+
+        private CompletableFuture<Boolean> removeForm(Bytes content) {
             return writer.write(
                     writer.needingData(() -> new Write.SetRemove(KeyText.name(name), content)), StateWriter::any);
         }
@@ -273,16 +271,12 @@ public final class SharedTypes {
             return decode(new ArrayList<>());
         }
 
-        /** Returns the values that the codec understands, and adds the ids of their writes to a collection. */
+        /** Returns the values, and adds the ids of their writes to a collection. */
         private List<V> decode(Collection<Long> writes) {
             List<V> values = new ArrayList<>();
             for (Entry version : state.versions(name)) {
-                V value = state.unreadable()
-                        .decodeOrOmit(codec, version.value().toArray(), () -> "a value of register '" + name + "'");
-                if (value != null) {
-                    values.add(value);
-                    writes.add(version.writeId());
-                }
+                values.add(decodeOrFail(codec, version.value().toArray(), () -> "a value of register '" + name + "'"));
+                writes.add(version.writeId());
             }
             return values;
         }
@@ -370,26 +364,56 @@ public final class SharedTypes {
 
         @Override
         public SortedMap<String, V> all() {
-            return decode(state.liveFacts(LiveFacts.Keys.only(key)));
+            SortedMap<String, V> values = new TreeMap<>();
+            for (MemberFact fact : state.liveFacts(LiveFacts.Keys.only(key))) {
+                values.put(fact.member(), decodeOrFail(codec, fact.value().toArray(), () -> describe(fact)));
+            }
+            return values;
+        }
+
+        private String describe(MemberFact fact) {
+            return "'" + key + "' of member '" + fact.member() + "'";
         }
 
         @Override
         public Subscription watch(Consumer<SortedMap<String, V>> listener) {
             requireNonNull(listener, "listener is null");
-            return state.facts().watch(LiveFacts.Keys.only(key), facts -> listener.accept(decode(facts)));
+            return state.facts().watch(LiveFacts.Keys.only(key), facts -> listener.accept(decodeForWatcher(facts)));
         }
 
-        private SortedMap<String, V> decode(List<MemberFact> facts) {
+        /** A watcher cannot be given a failure, and without its call it would keep members that have gone. */
+        private SortedMap<String, V> decodeForWatcher(List<MemberFact> facts) {
             SortedMap<String, V> values = new TreeMap<>();
             for (MemberFact fact : facts) {
-                V value = state.unreadable()
-                        .decodeOrOmit(
-                                codec, fact.value().toArray(), () -> "'" + key + "' of member '" + fact.member() + "'");
+                V value = state.unreadable().decodeOrOmit(codec, fact.value().toArray(), () -> describe(fact));
                 if (value != null) {
                     values.put(fact.member(), value);
                 }
             }
             return values;
+        }
+    }
+
+    /**
+     * Returns the value for a read.
+     *
+     * @param what names the value in the failure
+     * @throws IllegalArgumentException if the codec cannot decode it
+     */
+    static <V> V decodeOrFail(Codec<V> codec, byte[] bytes, Supplier<String> what) {
+        try {
+            V value = codec.decode(bytes);
+            if (value == null) {
+                throw new IllegalArgumentException("the codec returned null");
+            }
+            return value;
+        } catch (IllegalArgumentException e) {
+            throw new HearsayArgumentException(
+                    Verdict.REFUSED,
+                    "the codec cannot decode " + ControlCharacters.escape(what.get())
+                            + ": correct the class or codec, or replace the value. Codec.BYTES reads it. "
+                            + e.getMessage(),
+                    e);
         }
     }
 

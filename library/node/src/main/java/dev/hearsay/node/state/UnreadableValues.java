@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs and counts the values that the application does not get, because its codec cannot read them. Thread-safe. */
+/** Logs and counts the values that watchers miss, because their codec cannot read them. Thread-safe. */
 final class UnreadableValues {
     private static final Logger log = LoggerFactory.getLogger(UnreadableValues.class);
 
@@ -24,18 +24,10 @@ final class UnreadableValues {
         this.context = context;
     }
 
-    /**
-     * Returns the value, or null if the read must omit it.
-     *
-     * @param what names the value in the log
-     */
+    /** Returns the value, or null if a watcher must do without it. */
     <V> @Nullable V decodeOrOmit(Codec<V> codec, byte[] bytes, Supplier<String> what) {
         try {
-            V value = codec.decode(bytes);
-            if (value == null) {
-                throw new IllegalArgumentException("the codec returned null");
-            }
-            return value;
+            return SharedTypes.decodeOrFail(codec, bytes, what);
         } catch (IllegalArgumentException e) {
             report(what.get());
             warn(what, e);
@@ -70,7 +62,7 @@ final class UnreadableValues {
     private synchronized void warn(Supplier<String> what, Throwable cause) {
         if (lines.pass(context.loop().nanoTime())) {
             log.warn(
-                    "member '{}' omits {} from a read, because the codec cannot decode it. The data is still stored: correct the class or codec, or read it with Codec.BYTES{}",
+                    "member '{}' omits {} for a watcher, because the codec cannot decode it. The data is still stored: correct the class or codec, or read it with Codec.BYTES{}",
                     context.name(),
                     ControlCharacters.escape(what.get()),
                     lines.takeHeldBack(),

@@ -95,14 +95,15 @@ class SkippedWorkTest {
     }
 
     @Test
-    void valueThatAReadOmitsIsReported() {
-        other.state()
-                .map("stock", Codec.TEXT)
-                .putAll(Map.of("a", "1", "b", "two"))
-                .join();
+    void valueThatAWatcherMissesIsReported() {
+        member.state().memberValue("stock", Codec.TEXT).set("1").join();
+        other.state().memberValue("stock", Codec.TEXT).set("two").join();
         clusters.run(MOMENT);
         assertEquals(List.of(), conditions());
-        assertEquals(Map.of("a", "1"), member.state().map("stock", DIGITS).all());
+        member.state()
+                .memberValue("stock", DIGITS)
+                .watch(values -> assertEquals(Map.of(member.self().name(), "1"), values));
+        clusters.run(MOMENT);
         assertEquals(List.of("values_unreadable"), conditions());
     }
 }

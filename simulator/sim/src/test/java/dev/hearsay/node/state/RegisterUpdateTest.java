@@ -164,10 +164,10 @@ class RegisterUpdateTest {
     }
 
     @Test
-    void anUpdateKeepsAValueThatItsCodecCannotRead() {
+    void anUpdateFailsAtAValueThatItsCodecCannotRead() {
         text(0).set("no number").join();
-        assertEquals(0, number(0).update(List::size).join());
-        assertEquals(Set.of("no number", "0"), Set.copyOf(text(0).values()));
+        assertInstanceOf(IllegalArgumentException.class, failure(number(0).update(List::size)));
+        assertEquals(Set.of("no number"), Set.copyOf(text(0).values()));
     }
 
     @Test
@@ -203,6 +203,10 @@ class RegisterUpdateTest {
         sim.cluster(1).state().memberValue("load", NUMBER).set(2).join();
         sim.cluster(1).state().memberValue("load-limit", NUMBER).set(9).join();
         sim.cluster(2).state().memberValue("load", Codec.TEXT).set("no number").join();
+        sim.run(ofSeconds(1));
+        assertEquals(Map.of("n0", 1, "n1", 2), heard.get(heard.size() - 1));
+        assertThrows(IllegalArgumentException.class, load::all);
+        sim.cluster(2).state().removeFact("load").join();
         sim.run(ofSeconds(1));
         assertEquals(Map.of("n0", 1, "n1", 2), load.all());
         assertEquals(load.all(), heard.get(heard.size() - 1));

@@ -57,7 +57,7 @@ public final class DeltaMutator {
         } else if (write instanceof Write.SetRemove remove) {
             return deletions(id(StateKind.SET, remove.set(), remove.element(), 0), 0);
         } else if (write instanceof Write.CounterAdd add) {
-            return counted(add);
+            return add.ttlMillis() == 0 ? counted(add) : prolonging(add);
         } else if (write instanceof Write.RegisterSet set) {
             EntryId id = id(StateKind.REGISTER, set.register(), Bytes.EMPTY, context.replica());
             List<Entry> entries = deletions(id, context.replica());
@@ -142,6 +142,33 @@ public final class DeltaMutator {
         EntryId own = id(StateKind.SET, add.set(), add.element(), shares.owner());
         Entry inherited = add.ttlMillis() != 0 || findLive(own) != null ? null : shares.findInherited(own);
         return value(inherited == null ? own : inherited.id(), Bytes.EMPTY, add.ttlMillis());
+    }
+
+    /** Adds, and gives all of the counter's shares that expire one end, so that no partial sum remains. */
+    private List<Entry> prolonging(Write.CounterAdd add) {
+        checkValue(Bytes.EMPTY, add.ttlMillis(), context.config());
+        List<Entry> others = new ArrayList<>();
+        long end = 0;
+        for (Entry known : Views.collection(context.table().entries(), StateKind.COUNTER, add.counter())) {
+            if (known.holds(wallMillis) && known.expires() != 0 && known.id().owner() != shares.owner()) {
+                others.add(known);
+                end = Math.max(end, known.expires());
+            }
+        }
+        long wanted = wallMillis + add.ttlMillis();
+        if (end < wanted) {
+            // A later end rewrites every share. Rounding it up makes that rare, and lets concurrent writers agree.
+            long step = others.isEmpty() ? 1 : Long.highestOneBit(Math.max(1, add.ttlMillis() / 16));
+            end = (wanted + step - 1) / step * step;
+        }
+        long ttlMillis = Math.min(end - wallMillis, MAX_TTL_MILLIS);
+        List<Entry> entries = new ArrayList<>(counted(new Write.CounterAdd(add.counter(), add.amount(), ttlMillis)));
+        for (Entry other : others) {
+            if (other.expires() < end && other.intact()) {
+                entries.add(Shares.prolonged(other, end));
+            }
+        }
+        return entries;
     }
 
     private List<Entry> counted(Write.CounterAdd add) {

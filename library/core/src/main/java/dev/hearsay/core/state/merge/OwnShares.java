@@ -74,7 +74,8 @@ public final class OwnShares {
 
     /** Notes an accepted addition to a counter or set, before the table has it. */
     public void onAdded(Entry version) {
-        if (version.id().owner() != owner) {
+        // An addition that expires may also prolong other processes' shares, which stay theirs.
+        if (version.id().owner() != owner && version.expires() == 0) {
             Entry before = Objects.requireNonNull(table.find(version.id()));
             long inherited = PnCount.of(before.value()).value() - ownCount(before);
             continued.put(before.id(), new Continued(version.hash(), inherited));

@@ -30,6 +30,18 @@ public final class Shares {
         return both.in(winner.successor(latest.expires()));
     }
 
+    /**
+     * Returns another writer's version with a later expiry. Like a {@linkplain Entry#successor successor}, it differs only in
+     * a tie-breaker, so the writer's next version and a clear still win. Of two, the one that expires later wins.
+     */
+    static Entry prolonged(Entry version, long expires) {
+        long writer = version.writer() + 2 * (expires - version.expires());
+        Entry next = Entry.of(version.id(), version.stamp(), writer, expires, version.value())
+                .withFloor(version.floor());
+        Share share = Share.of(version);
+        return share == null ? next : share.in(next);
+    }
+
     /** A member that lacks a share imports it without its series, and gives an old count the newest stamp. */
     private static boolean isStaleImport(Entry winner, Share lost) {
         return !winner.deleted()

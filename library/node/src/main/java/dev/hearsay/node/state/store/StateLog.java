@@ -13,10 +13,8 @@ import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.state.view.KeyText;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +50,6 @@ public final class StateLog {
     private final LogLimit quarantineLines = new LogLimit();
 
     private final List<Entry> returned = new ArrayList<>();
-    private final Set<String> warnedSets = new HashSet<>();
     private boolean nearlyFull;
     private double surveyedShare;
     private long surveyedAt;
@@ -138,16 +135,6 @@ public final class StateLog {
 
     private String limits() {
         return "It holds at most " + config.maxEntries() + " entries and " + config.maxBytes() + " bytes" + largest;
-    }
-
-    /** Warns once for each of the first sets whose codec does not give an element's stored bytes. Any thread. */
-    public synchronized void elementEncodesDifferently(String set) {
-        if (warnedSets.size() < NAMED && warnedSets.add(set)) {
-            log.warn(
-                    "member '{}': an element of the set '{}' encodes to other bytes than are stored, so contains and remove do not find it. Its class or codec has probably changed: remove it through Codec.BYTES, and keep such values in a map by id",
-                    node,
-                    set);
-        }
     }
 
     static String collection(EntryId id) {

@@ -3,20 +3,38 @@ package dev.hearsay.node.state.view;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.table.SortedView;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
 import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
 
 /** The node's entries and the sizes of their collections, as an immutable version that any thread may read. */
 public final class PublishedEntries {
+    /** A reader that misses more additions than this has to look at its whole set again. */
+    private static final int ADDITIONS_KEPT = 4096;
+
     /** On the loop: with the changes of this turn. */
     private CollectionSizes sizes = CollectionSizes.NONE;
 
+    /** The ids of the latest additions to sets. Guarded by itself, like their count, which only the loop writes. */
+    private final Deque<EntryId> added = new ArrayDeque<>();
+
+    private long additions;
+
     private record Version(
-            NavigableMap<EntryId, Entry> entries, NavigableMap<EntryId, Entry> undeleted, CollectionSizes sizes) {}
+            NavigableMap<EntryId, Entry> entries,
+            NavigableMap<EntryId, Entry> undeleted,
+            CollectionSizes sizes,
+            long additions) {}
 
     private volatile Version published =
-            new Version(Collections.emptyNavigableMap(), Collections.emptyNavigableMap(), sizes);
+            new Version(Collections.emptyNavigableMap(), Collections.emptyNavigableMap(), sizes, 0);
 
     /**
      * On the loop: applies a change.
@@ -25,6 +43,35 @@ public final class PublishedEntries {
      */
     public void apply(Event.StateChanged change, NavigableMap<EntryId, Entry> entries) {
         sizes = sizes.after(change, entries);
+        Entry after = change.after();
+        if (after != null && after.id().kind() == StateKind.SET && !after.deleted()) {
+            synchronized (added) {
+                additions++;
+                added.add(after.id());
+                if (added.size() > ADDITIONS_KEPT) {
+                    added.remove();
+                }
+            }
+        }
+    }
+
+    /** Returns how many additions to sets were ever published. A later {@link #view} includes them all. */
+    public long additions() {
+        return published.additions;
+    }
+
+    /** Returns the additions to sets after the first so many, the latest first; null if some are forgotten. */
+    public @Nullable List<EntryId> addedAfter(long known) {
+        synchronized (added) {
+            if (additions - known > added.size()) {
+                return null;
+            }
+            List<EntryId> ids = new ArrayList<>();
+            for (Iterator<EntryId> latest = added.descendingIterator(); ids.size() < additions - known; ) {
+                ids.add(latest.next());
+            }
+            return ids;
+        }
     }
 
     /**
@@ -33,7 +80,7 @@ public final class PublishedEntries {
      * @param snapshot the entries after all changes that were applied
      */
     public void publish(SortedView<Entry> snapshot) {
-        published = new Version(snapshot, snapshot.undeleted(), sizes);
+        published = new Version(snapshot, snapshot.undeleted(), sizes, additions);
     }
 
     /** Returns all entries, as of the end of the last turn. */

@@ -68,8 +68,11 @@ public final class StateChanges {
             case StateKind.FACT -> tellFacts(event, subject, entries, told);
             case StateKind.SET -> tellElement(event, subject, entries, told);
             case StateKind.MAP, StateKind.COUNTER, StateKind.REGISTER -> {
-                // Pinning a version is no write.
-                if (event.before() != null && event.before().isSameWrite(subject)) {
+                // Pinning a version is no write, and neither is prolonging a counter's share.
+                if (event.before() != null
+                        && (event.before().isSameWrite(subject)
+                                || (subject.id().kind() == StateKind.COUNTER
+                                        && event.before().stamp() == subject.stamp()))) {
                     tellIfOther(subject, value(event.before()), value(event.after()), told);
                 } else {
                     tell(subject, value(event.before()), value(event.after()), told);
