@@ -56,7 +56,9 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onAlive(Address from, Message.Alive alive, long now, Outbox out) {
-        node.membership.onAlive(from, alive, now, out);
+        if (!node.pingers.intercepts(from, alive, now, out)) {
+            node.membership.onAlive(from, alive, now, out);
+        }
     }
 
     @Override

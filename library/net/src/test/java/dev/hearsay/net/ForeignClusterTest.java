@@ -7,11 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.core.Address;
 import dev.hearsay.core.Config;
+import dev.hearsay.core.StreamMessage;
+import dev.hearsay.core.Versions;
+import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.wire.StreamCodec;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,13 +154,44 @@ class ForeignClusterTest {
     }
 
     @Test
-    void formerMemberThatReturnsToAnotherDatacenterIsReportedUntilItLeaves() throws Exception {
+    void formerMemberDoesNotReturnToAnotherDatacenter() throws Exception {
         Cluster plain = nodes.start(builder("plain"));
         joined(atPort("a").datacenter("us"), plain).close();
         Nodes.awaitStatus(plain, "a", ClusterMember.Status.LEFT);
-        Cluster eu = joined(builder("b").datacenter("eu"), plain);
+        joined(builder("b").datacenter("eu"), plain);
 
-        Cluster us = joined(atPort("a").datacenter("us"), plain);
+        Cluster us = nodes.start(atPort("a").datacenter("us"));
+
+        String failures = us.join(Nodes.address(plain)).join().failures();
+        assertTrue(failures.contains("wrong datacenter 'us', not of 'eu'"), failures);
+    }
+
+    /** Serf knows no datacenters, and lists the members of both. */
+    @Test
+    void poolThatIsMixedAlreadyIsReportedUntilOneDatacenterIsGone() throws Exception {
+        Cluster us = nodes.start(builder("a").datacenter("us"));
+        Cluster eu = nodes.start(builder("b").datacenter("eu"));
+        List<Claim> both = Stream.of(us.self(), eu.self())
+                .map(each -> new Claim(
+                        each.name(),
+                        each.incarnation(),
+                        Address.of(
+                                each.address().getAddress().getAddress(),
+                                each.address().getPort()),
+                        each.meta(),
+                        Versions.SERF,
+                        MemberState.ALIVE))
+                .toList();
+        try (ServerSocket serf = Nodes.silent()) {
+            serf.setSoTimeout(20_000);
+            for (Cluster member : List.of(us, eu)) {
+                var joined = member.join(serf.getInetAddress().getHostAddress() + ":" + serf.getLocalPort());
+                try (Socket stream = serf.accept()) {
+                    stream.getOutputStream().write(StreamCodec.encode(new StreamMessage.PushPull(true, both, null)));
+                    assertEquals("", joined.get(20, TimeUnit.SECONDS).failures());
+                }
+            }
+        }
 
         awaitCondition(us, "datacenters_mixed");
         awaitCondition(eu, "datacenters_mixed");

@@ -171,7 +171,8 @@ class StateLimitsTest {
 
         Nodes.join(nodes.start("b"), node);
 
-        awaitWarning("member 'a' drops 1 entries of shared state (damaged in memory): 'k' in map 'm'");
+        awaitWarning("member 'a': drops 1 entries of shared state (damaged in memory): 'k' in map 'm'");
+        awaitWarning("[entries_set_aside]");
         try (Stream<Path> files = Files.list(directory)) {
             Path saved = files.filter(file -> file.getFileName().toString().startsWith("state.set-aside-"))
                     .findAny()

@@ -10,7 +10,7 @@ public enum Call {
     OPERATOR,
     /**
      * The address is one of several seeds, and one of them may have been reused. So a new member first looks for a
-     * cluster that knows its seeds. A refusal is not reported, because a {@link #SEED} call follows.
+     * cluster that knows its seeds. A {@link #SEED} call follows a refusal.
      */
     CHOICE
 }

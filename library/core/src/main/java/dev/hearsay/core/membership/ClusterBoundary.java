@@ -67,15 +67,16 @@ public final class ClusterBoundary {
         int naming = 0;
         for (Claim claim : claims) {
             String datacenter = peers.datacenter(claim.meta());
-            if (datacenter.isEmpty()) {
+            if (datacenter.isEmpty() || claim.state() == MemberState.LEFT) {
                 continue;
             }
             Member known = table.find(claim.node());
-            if (known != null && datacenter.equals(peers.datacenter(known.meta()))) {
+            if (known != null
+                    && known.state() != MemberState.LEFT
+                    && datacenter.equals(peers.datacenter(known.meta()))) {
                 return null;
             }
-            boolean aboutSelf = known != null && node.isSelf(known) && isAbout(claim, known);
-            if (claim.state() != MemberState.LEFT && !aboutSelf) {
+            if (known == null || !node.isSelf(known) || !isAbout(claim, known)) {
                 naming++;
                 foreign = theirs.add(datacenter) ? claim : foreign;
             }

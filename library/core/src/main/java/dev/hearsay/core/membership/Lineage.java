@@ -33,35 +33,47 @@ record Lineage(
         /** It has a cluster's state file, but none of the seeds that the file knows, and has met nobody yet. */
         MOVED,
         /** It is new, still looks for its cluster, and has met at most members that do the same. */
-        STARTING;
+        STARTING,
+        /** It is new, but has bootstrapped as one of its own seeds. The others would know that seed. */
+        FOUNDER;
 
         boolean isNew() {
-            return this == NEW || this == STARTING;
+            return this != SETTLED && this != MOVED;
+        }
+
+        boolean seeks() {
+            return this == MOVED || this == STARTING;
         }
     }
 
     /** Returns whether two members that do not know each other may merge. Both come to the same answer. */
     static boolean mayMerge(Lineage caller, Lineage callee) {
-        boolean viaSeed = caller.call == Call.SEED || caller.call == Call.CHOICE;
-        if (caller.call == Call.OPERATOR) {
+        if (caller.call == Call.OPERATOR || caller.clusterSeeds.overlaps(callee.clusterSeeds)) {
             return true;
         }
+        boolean viaSeed = caller.call != Call.ROUTINE;
         if (caller.stage == Stage.MOVED || callee.stage == Stage.MOVED) {
             // Only the new seeds can show that the file is still in its cluster.
             return viaSeed
                     && caller.ids.overlaps(callee.ids)
                     && (callee.stage != Stage.MOVED || caller.seeds.overlaps(callee.seeds));
         }
-        return (caller.call == Call.SEED && caller.stage.isNew())
-                || caller.ids.overlaps(callee.ids)
-                || caller.clusterSeeds.overlaps(callee.clusterSeeds)
-                || caller.isExpectedBy(callee)
-                || callee.isExpectedBy(caller)
-                || (callee.seeds.isEmpty() && (viaSeed || caller.seeds.isEmpty()));
+        // Without seeds, there is nothing to compare.
+        return caller.ids.overlaps(callee.ids)
+                || caller.mayJoin(callee)
+                || callee.mayJoin(caller)
+                || (callee.seeds.isEmpty() && (caller.seeds.isEmpty() || (viaSeed && callee.clusterSeeds.isEmpty())));
     }
 
-    private boolean isExpectedBy(Lineage other) {
-        return stage.isNew() && (seeds.isEmpty() || seeds.overlaps(other.knownSeeds));
+    private boolean mayJoin(Lineage other) {
+        boolean takesAny = seeds.isEmpty() || (call == Call.SEED && stage != Stage.FOUNDER);
+        return stage.isNew() && (takesAny || seeds.overlaps(other.knownSeeds));
+    }
+
+    /** Returns whether a refusal stands. Otherwise a call to a seed follows, which may well lead to the same cluster. */
+    static boolean isFinal(Lineage caller, Lineage callee) {
+        return caller.call == Call.SEED
+                || (caller.call == Call.ROUTINE && !caller.stage.seeks() && !callee.stage.seeks());
     }
 
     Bytes encode() {

@@ -11,6 +11,13 @@ import org.jspecify.annotations.Nullable;
 public interface MergeRule {
     MergeRule ANY_CLUSTER = new MergeRule() {};
 
+    /**
+     * Why two members do not merge, and what ends that.
+     *
+     * @param isFinal false if a seed may yet show that both belong to one cluster
+     */
+    record Refusal(String reason, boolean isFinal) {}
+
     default boolean hasSeeds() {
         return false;
     }
@@ -31,17 +38,12 @@ public interface MergeRule {
     }
 
     /**
-     * Returns why this node does not merge with these members, and what ends that; null if it does.
+     * Returns why this node does not merge with these members; null if it does.
      *
      * @param call why this node has called them; null if they have called
      */
-    default @Nullable String refuse(List<Claim> claims, Bytes encoded, @Nullable Call call) {
+    default @Nullable Refusal refuse(List<Claim> claims, Bytes encoded, @Nullable Call call) {
         return null;
-    }
-
-    /** Returns whether a lineage belongs to a {@link Call#CHOICE}. */
-    default boolean isChoice(Bytes encoded) {
-        return false;
     }
 
     /** Merges the lineage that came with these members. */

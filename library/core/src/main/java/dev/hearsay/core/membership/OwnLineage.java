@@ -37,7 +37,7 @@ public final class OwnLineage implements MergeRule {
     }
 
     /**
-     * What a state file keeps; nothing if it has never been in a cluster. The lowest three bits of each number are 0, and
+     * What a state file keeps; no ids if it has always been alone. The lowest three bits of each number are 0, and
      * the file may use them.
      */
     public record Stored(List<Long> ids, List<Long> seeds) {}
@@ -46,6 +46,7 @@ public final class OwnLineage implements MergeRule {
     private @Nullable State state;
     private Stored stored = new Stored(List.of(), List.of());
     private boolean searching;
+    private boolean founded;
     private boolean hasMetStarters;
     private boolean hasMet;
     private Marks ids = Marks.NONE;
@@ -89,23 +90,29 @@ public final class OwnLineage implements MergeRule {
         searching = true;
     }
 
-    /** Notes that the search is over. If the node has bootstrapped, its seeds now lead to the cluster of its file. */
-    public void onReady(boolean bootstrapped) {
+    /**
+     * Notes that the search is over.
+     *
+     * @param asSeed whether the node has bootstrapped, and is one of its own seeds. They then lead to its cluster
+     */
+    public void onReady(boolean asSeed) {
         searching = false;
-        if (bootstrapped && stage() == Stage.MOVED) {
-            clusterSeeds = clusterSeeds.union(seeds);
+        founded = asSeed;
+        if (hasMetStarters) {
             settle();
-        } else if (hasMetStarters) {
-            settle();
+        } else if (founded && stage() == Stage.NEW) {
+            stored = new Stored(List.of(), seeds.values());
         }
     }
 
     private Stage stage() {
-        if (stored.ids().isEmpty()) {
+        if (stored.ids().isEmpty() && stored.seeds().isEmpty()) {
             return searching ? Stage.STARTING : Stage.NEW;
         }
-        boolean stayed = hasMet || seeds.isEmpty() || seeds.values().stream().anyMatch(stored.seeds()::contains);
-        return stayed ? Stage.SETTLED : Stage.MOVED;
+        if (!hasMet && !seeds.isEmpty() && seeds.values().stream().noneMatch(stored.seeds()::contains)) {
+            return Stage.MOVED;
+        }
+        return stored.ids().isEmpty() ? Stage.FOUNDER : Stage.SETTLED;
     }
 
     @Override
@@ -121,7 +128,11 @@ public final class OwnLineage implements MergeRule {
                 ids,
                 call,
                 seeds,
-                stage.isNew() ? clusterSeeds.union(seeds) : clusterSeeds,
+                switch (stage) {
+                    case NEW, STARTING, FOUNDER -> clusterSeeds.union(seeds);
+                    case SETTLED -> clusterSeeds;
+                    case MOVED -> founded ? seeds : Marks.NONE;
+                },
                 knownSeeds.union(seeds),
                 state == null ? 0 : state.fileSynced());
     }
@@ -144,13 +155,19 @@ public final class OwnLineage implements MergeRule {
     }
 
     @Override
-    public @Nullable String refuse(List<Claim> claims, Bytes encoded, @Nullable Call call) {
+    public @Nullable Refusal refuse(List<Claim> claims, Bytes encoded, @Nullable Call call) {
         Lineage theirs = state == null ? null : Lineage.decode(encoded);
-        if (theirs == null
-                || (call == null ? Lineage.mayMerge(theirs, own(Call.ROUTINE)) : Lineage.mayMerge(own(call), theirs))
-                || haveMerged(claims)) {
+        if (theirs == null) {
             return null;
         }
+        Lineage caller = call == null ? theirs : own(call);
+        Lineage callee = call == null ? own(Call.ROUTINE) : theirs;
+        return Lineage.mayMerge(caller, callee) || haveMerged(claims)
+                ? null
+                : new Refusal(reason(theirs), Lineage.isFinal(caller, callee));
+    }
+
+    private String reason(Lineage theirs) {
         if (stage() == Stage.MOVED || theirs.stage() == Stage.MOVED) {
             return (stage() == Stage.MOVED ? "this" : "that")
                     + " member's seeds have changed, and have not led to the cluster that its state file is from."
@@ -158,12 +175,6 @@ public final class OwnLineage implements MergeRule {
         }
         return "the members are from different clusters, and do not have the same seeds. A host may have moved, or a"
                 + " seed's address may be reused. Correct the seeds. To merge the clusters, use 'hearsay join'";
-    }
-
-    @Override
-    public boolean isChoice(Bytes encoded) {
-        Lineage lineage = Lineage.decode(encoded);
-        return lineage != null && lineage.call() == Call.CHOICE;
     }
 
     /** Returns whether both sides list two processes. One is not enough: its seeds may have led it to both. */

@@ -33,17 +33,22 @@ public final class Strangers {
         }
     }
 
+    /** Takes back the refusal of all who have turned out to be members. They may fail before they send a packet. */
+    public void onMerged() {
+        foreign.removeIf(this::isLive);
+    }
+
     /** Returns whether the address belongs to such a cluster. That ends when a member of this one is live there. */
     public boolean isForeign(Address address) {
-        if (foreign.isEmpty() || !foreign.contains(address)) {
-            return false;
-        }
-        Member member = table.find(address);
-        if (member != null && member.claimed().live()) {
+        if (!foreign.isEmpty() && isLive(address)) {
             foreign.remove(address);
-            return false;
         }
-        return true;
+        return !foreign.isEmpty() && foreign.contains(address);
+    }
+
+    private boolean isLive(Address address) {
+        Member member = table.find(address);
+        return member != null && member.claimed().live();
     }
 
     /** Returns whether an unlisted member has sent the ping. A node without seeds takes any cluster that finds it. */

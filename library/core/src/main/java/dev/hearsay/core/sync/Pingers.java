@@ -35,21 +35,40 @@ public final class Pingers {
         enabled = on;
     }
 
-    /** Begins at most one join in a protocol period, because a ping's sender can be forged. */
     public void onPing(Address from, Message.Ping ping, long now, Outbox out) {
-        if (!enabled
-                || membership.leaving()
-                || (hasTried && now - triedAt < node.config().protocolPeriodNanos())) {
-            return;
+        if (ping.target().equals(node.name())) {
+            ask(ping.sourceAddress() == null ? from : ping.sourceAddress(), now, out);
         }
-        Address pinger = ping.sourceAddress() == null ? from : ping.sourceAddress();
-        if (ping.target().equals(node.name())
-                && node.table().size() <= MAX_MEMBERS
-                && !isListed(pinger)
-                && node.admission().reaches(pinger)) {
+    }
+
+    /**
+     * Returns whether to ignore a rumor, because both its sender and its subject are strangers. The cluster that had this
+     * address before still gossips to it. This node joins the subject instead, which shows its cluster.
+     */
+    public boolean intercepts(Address from, Message.Alive news, long now, Outbox out) {
+        boolean doubtful = isWatching()
+                && membership.mergeRule().hasSeeds()
+                && node.table().find(news.node()) == null
+                && !isListed(from);
+        if (doubtful) {
+            ask(news.address(), now, out);
+        }
+        return doubtful;
+    }
+
+    private boolean isWatching() {
+        return enabled && !membership.leaving() && node.table().size() <= MAX_MEMBERS;
+    }
+
+    /** Begins at most one join in a protocol period, because a packet can be forged. */
+    private void ask(Address stranger, long now, Outbox out) {
+        if (isWatching()
+                && (!hasTried || now - triedAt >= node.config().protocolPeriodNanos())
+                && !isListed(stranger)
+                && node.admission().reaches(stranger)) {
             hasTried = true;
             triedAt = now;
-            antiEntropy.rejoin(JOIN, pinger, true, out);
+            antiEntropy.rejoin(JOIN, stranger, true, out);
         }
     }
 

@@ -190,8 +190,9 @@ public final class Joins {
             loop.turn((node, now, out) -> node.state().lineage().onSearching());
             lifecycle.when(() -> !lifecycle.isSearching(), () -> {
                 followsSearch = false;
-                loop.command(() ->
-                        loop.turn((node, now, out) -> node.state().lineage().onReady(lifecycle.founded())));
+                loop.command(() -> loop.turn((node, now, out) -> node.state()
+                        .lineage()
+                        .onReady(lifecycle.founded() && SeedOutcome.has(outcomes(), SeedAnswer.SELF))));
             });
         }
     }

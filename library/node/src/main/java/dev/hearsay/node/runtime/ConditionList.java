@@ -88,9 +88,11 @@ public final class ConditionList {
         put(kind, detail, remedy).expires = clock.getAsLong() + INCIDENT_NANOS;
     }
 
-    /** Lists lasting damage without a warning. It stays until {@link #onExamined}, and is an incident from then on. */
+    /** Lists and logs lasting damage. It stays until {@link #onExamined}, and is an incident from then on. */
     public synchronized void raiseUntilSeen(ConditionKind kind, String detail, String remedy) {
-        put(kind, detail, remedy).awaitsDoctor = true;
+        Slot slot = put(kind, detail, remedy);
+        slot.awaitsDoctor = true;
+        warn(slot, "");
     }
 
     /** Notes that the doctor has asked for the conditions. */

@@ -3,6 +3,7 @@ package dev.hearsay.node.join;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
@@ -145,6 +146,27 @@ class ClusterMergesTest {
                     hosts.join(3, "n0");
                     hosts.run(ofSeconds(20)).stop(3).wipe(3).start("", 3);
                 }),
+                merges("a member that bootstrapped before its seed ran", hosts -> {
+                    hosts.bootstrap("n1", 0).put(0, "a").start("n2", 2, 3).put(2, "b");
+                    hosts.start("n2", 1);
+                }),
+                merges("a change of seeds while all are off, and one bootstraps alone", hosts -> {
+                    hosts.start("n0", 0, 1, 2, 3).put(0, "a").put(0, "b").stop(0, 1, 2, 3);
+                    hosts.wipe(3).bootstrap("all", 0).start("all", 1, 2, 3);
+                }),
+                merges("a lone seed that is renamed, and then gets company", hosts -> {
+                    hosts.start("n0", 0).put(0, "a").stop(0).bootstrap("all", 0);
+                    hosts.start("all", 1, 2, 3).put(2, "b");
+                }),
+                merges("a seed without seeds, whose cluster has none either", hosts -> {
+                    hosts.start("", 2, 3).put(2, "b").pool.isolate(2, 3);
+                    hosts.join(3, "n2");
+                    hosts.bootstrap("n0 n2", 0)
+                            .start("n0 n2", 1)
+                            .put(0, "a")
+                            .pool
+                            .heal();
+                }),
                 merges("an operator's join", hosts -> hosts.two("n0", "n2").join(1, "n3")),
                 merges("a member without a lineage, as of Serf or 0.9.0", hosts -> {
                     hosts.two("n0", "n2");
@@ -233,6 +255,53 @@ class ClusterMergesTest {
                         PRODUCTION,
                         "n2 n3 n5: b",
                         hosts -> hosts.reuseSeed().stop(1).start("n4 n0", 1)),
+                new Row("a reused seed address at a member without seeds", PRODUCTION, "n2 n3 n5: b", hosts -> {
+                    hosts.two("n0 n4", "n2").start("n0 n4", 4).stop(4).wipe(4).run(ofSeconds(30));
+                    hosts.pool
+                            .partition(List.of(4), List.of(0, 1))
+                            .restartAs(4, 5)
+                            .seeds(Seeds.of());
+                    hosts.join(4, "n2");
+                    hosts.run(ofSeconds(20)).pool.heal();
+                }),
+                new Row(
+                        "a reused seed address of a seed that has always been alone",
+                        "n0: a",
+                        joined,
+                        hosts -> hosts.bootstrap("n0 n4", 0)
+                                .put(0, "a")
+                                .start("n2", 2, 3)
+                                .put(2, "b")
+                                .start("n2", 4)),
+                new Row("the same after a restart", "n0: a", joined, hosts -> {
+                    hosts.bootstrap("n0 n4", 0).put(0, "a").stop(0).pool.isolate(0);
+                    hosts.start("n2", 2, 3, 4)
+                            .put(2, "b")
+                            .bootstrap("n0 n4", 0)
+                            .pool
+                            .heal();
+                }),
+                new Row("a moved host that was its cluster's only member", "n0: a", STAGING, hosts -> {
+                    hosts.bootstrap("n0", 0).put(0, "a").stop(0).pool.isolate(0);
+                    hosts.start("n2", 2, 3).put(2, "b").bootstrap("n2", 0).pool.heal();
+                }),
+                new Row("a moved host that bootstraps alone", PRODUCTION, STAGING, hosts -> {
+                    hosts.two("n0", "n2").leaveProduction().pool.isolate(4);
+                    hosts.bootstrap("n2", 4).pool.heal();
+                }),
+                new Row("one that bootstraps as a seed takes its file along", PRODUCTION, "n2 n3 n4: a b", hosts -> {
+                    hosts.two("n0", "n2 n4").leaveProduction().pool.isolate(4);
+                    hosts.bootstrap("n2 n4", 4).pool.heal();
+                }),
+                new Row("a wiped host that production gossips to", PRODUCTION, joined, hosts -> {
+                    hosts.two("n0", "n2")
+                            .leaveProduction()
+                            .wipe(4)
+                            .pool
+                            .restart(4)
+                            .seeds(Seeds.of("n2"));
+                    hosts.pool.await(hosts.pool.cluster(1).tag("news", ""), ofSeconds(5));
+                }),
                 new Row(
                         "an operator takes the file along, and no member",
                         PRODUCTION,
@@ -306,6 +375,27 @@ class ClusterMergesTest {
         }
     }
 
+    /** Its snapshot and pings lead to its cluster before a seed has answered. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartWithNewSeedsOfTheSameClusterRaisesNoAlarm(boolean wiped) {
+        try (SimulatedClusters pool = pool(1)) {
+            Hosts hosts = new Hosts(pool).startAll("", "n0", "n0", "n0").put(0, "a");
+            pool.partition(List.of(3), List.of(1));
+            Cluster restarted = (wiped ? hosts.stop(3).wipe(3) : hosts.stop(3)).pool.restart(3);
+            restarted.lifecycle().bootstrap(Bootstrap.MAJORITY);
+            restarted.seeds(Seeds.of("n1"));
+            var unused = ((NodeCluster<?>) restarted).rejoin(List.of("n2"));
+            hosts.run(ofSeconds(20)).pool.heal();
+            hosts.run(ofMinutes(1));
+
+            for (int i = 0; i < 4; i++) {
+                assertEquals("n0 n1 n2 n3: a", hosts.view(i));
+                assertNull(pool.cluster(i).stats().get("hearsay.condition_foreign_cluster"), "n" + i);
+            }
+        }
+    }
+
     private static SimulatedClusters pool(long seed) {
         return SimulatedClusters.of(6)
                 .seed(seed)
@@ -334,6 +424,14 @@ class ClusterMergesTest {
                 pool.restart(machine).seeds(seeds.isEmpty() ? Seeds.of() : Seeds.of(seeds.split(" ")));
             }
             return run(ofSeconds(20));
+        }
+
+        Hosts bootstrap(String seeds, int machine) {
+            Cluster cluster = pool.restart(machine);
+            cluster.lifecycle().bootstrap(Bootstrap.ALWAYS);
+            cluster.seeds(Seeds.of(seeds.split(" ")));
+            pool.await(cluster.ready(), ofMinutes(1));
+            return this;
         }
 
         Hosts startAll(String... seeds) {

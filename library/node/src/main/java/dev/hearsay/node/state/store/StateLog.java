@@ -164,7 +164,6 @@ public final class StateLog {
     }
 
     private void report(ConditionKind kind, String detail, String remedy) {
-        log.warn("member '{}' {}", node, detail);
         conditions.raiseUntilSeen(kind, detail, remedy);
     }
 

@@ -108,6 +108,7 @@ public final class StoredEntries {
         } else if (after != null && after.deleted() && after.id().kind() == StateKind.REGISTER) {
             replacedValues.add(after.id());
         } else if (after != null) {
+            updateOrigin(store, core);
             store.changed(after.id(), after);
         } else if (before != null) {
             store.mark(core.mark());
