@@ -51,13 +51,18 @@ final class Carrier {
             engine.carried(from, to, message, LOST);
             return;
         }
+        long leaves = engine.now() + uplink;
         if (engine.tcp().enabled()) {
             long takes = engine.tcp().carry(from, to, message, fate);
             engine.carried(from, to, message, takes < 0 ? LOST : uplink + takes);
             if (takes < 0) {
                 traffic.packetsLost++;
             } else {
-                put(engine.now() + uplink + takes, to, from, new Packet(from.address(), carried, bytes, kind, hash));
+                put(
+                        leaves + takes,
+                        to,
+                        from,
+                        new Packet(from.address(), carried, bytes, kind, hash, from.process(), leaves));
             }
             return;
         }
@@ -81,10 +86,9 @@ final class Carrier {
             kind = digest.kind();
             hash = digest.hash();
         }
-        long leaves = engine.now() + uplink;
         long latency = path.packetLatency(fate);
         engine.carried(from, to, message, uplink + latency);
-        Packet packet = new Packet(from.address(), carried, bytes, kind, hash);
+        Packet packet = new Packet(from.address(), carried, bytes, kind, hash, from.process(), leaves);
         put(leaves + latency, to, from, packet);
         if (path.twice(fate)) {
             traffic.packetsDuplicated++;
@@ -129,6 +133,6 @@ final class Carrier {
                 to,
                 engine.nodes().size(),
                 sequence,
-                new Packet(source, carried, bytes, digest.kind(), digest.hash())));
+                new Packet(source, carried, bytes, digest.kind(), digest.hash(), null, 0)));
     }
 }

@@ -146,7 +146,7 @@ final class Path {
                 + (long) Math.ceil(nanos % 1_000_000_000L * (double) network.bandwidth() / 1e9);
     }
 
-    private long nanos(long bytes) {
+    long nanos(long bytes) {
         return bytes * 1_000_000_000L / network.bandwidth();
     }
 

@@ -16,14 +16,14 @@ final class ProcessFaults {
     }
 
     void crash(SimNode node) {
-        node.running();
+        node.running().onKilled(false);
         note(node, "crash");
         faults.excuse(node);
         node.end(false);
     }
 
     void powerOff(SimNode node) {
-        node.running();
+        node.running().onKilled(true);
         note(node, "power off");
         faults.excuse(node);
         node.powerOff();

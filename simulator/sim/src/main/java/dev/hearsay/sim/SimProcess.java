@@ -31,6 +31,9 @@ final class SimProcess implements Outbox {
     /** The reply that the core is taking; null at other times. */
     Timeline.@Nullable Reply reply;
 
+    private long killedAt = Long.MAX_VALUE;
+    private boolean lostPower;
+
     SimProcess(Engine engine, SimNode node, Node core) {
         this.engine = engine;
         this.node = node;
@@ -47,6 +50,21 @@ final class SimProcess implements Outbox {
 
     Node core() {
         return core;
+    }
+
+    void onKilled(boolean byPowerLoss) {
+        killedAt = engine.now();
+        lostPower = byPowerLoss;
+    }
+
+    /**
+     * Returns whether something that this process has sent has ended with it. A driver flushes after it has told the
+     * application, so a kill takes what was sent at the same instant. A power loss also takes what waits in the uplink.
+     *
+     * @param leavesAt when it is through the uplink
+     */
+    boolean hasLost(long sentAt, long leavesAt) {
+        return (lostPower ? leavesAt : sentAt) >= killedAt;
     }
 
     /** Gives a stream from a peer a number of its own. */

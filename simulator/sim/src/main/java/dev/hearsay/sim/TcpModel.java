@@ -3,6 +3,7 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.sim.digest.Digest;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,16 @@ public final class TcpModel {
         to.streamBytesReceived += bytes;
         long uplink = path.limited() ? path.streamUplink(from.index(), sent, engine.now(), Long.MAX_VALUE) : 0;
         return uplink + recovery + latency;
+    }
+
+    /** Returns a test, for later, of whether what the machine's process writes now has been lost with that process. */
+    public BooleanSupplier lossWithSender(SimNode from, SimNode to, int bytes) {
+        SimProcess sender = from.process();
+        Path path = engine.links().path(from.index(), to.index());
+        long now = engine.now();
+        long leaves = now
+                + (path.limited() ? path.streamUplink(from.index(), 0, now, Long.MAX_VALUE) + path.nanos(bytes) : 0);
+        return () -> sender != null && sender.hasLost(now, leaves);
     }
 
     /** Returns whether the sender's own machine rejects a dial at once. */

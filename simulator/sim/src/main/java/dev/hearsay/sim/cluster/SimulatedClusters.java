@@ -114,7 +114,8 @@ public final class SimulatedClusters implements AutoCloseable {
             clusters.add(null);
             schedulers.add(null);
             machines.add(new Machine());
-            machines.get(i).store = builder.durable.test(i) ? new VirtualStore(StoreCopy.EMPTY) : null;
+            machines.get(i).store =
+                    builder.durable.test(i) ? new VirtualStore(StoreCopy.EMPTY, builder.syncStores) : null;
         }
         var simulated = Simulation.of(builder.nodes)
                 .seed(builder.seed)
@@ -318,7 +319,7 @@ public final class SimulatedClusters implements AutoCloseable {
 
     /**
      * Kills the process with its node, listeners and timers, as {@code kill -9} does. Its pending futures never
-     * complete.
+     * complete. What it has sent at this very instant is lost, and so are the changes that its store has not saved.
      *
      * @throws IllegalStateException if none runs
      */
@@ -355,10 +356,16 @@ public final class SimulatedClusters implements AutoCloseable {
         return restart(node);
     }
 
-    /** Like {@link #crash}, but the machine answers nothing until the next start, so no connection breaks. */
+    /**
+     * Like {@link #crash}, but the machine answers nothing until the next start, so no connection breaks. It also loses what
+     * waits in its uplink, and what its store has {@linkplain SimulatedClustersBuilder#syncStores not synced}.
+     */
     public SimulatedClusters powerOff(int node) {
         simulation.powerOff(node);
         at(node).killed();
+        if (machine(node).store != null) {
+            machine(node).store = store(node).afterPowerLoss();
+        }
         return this;
     }
 
@@ -394,15 +401,15 @@ public final class SimulatedClusters implements AutoCloseable {
      * @throws IllegalStateException if it has none, or its node runs
      */
     public SimulatedClusters restoreStore(int node, StoreCopy copy) {
-        store(node);
+        VirtualStore old = store(node);
         requireDown(node);
-        machine(node).store = new VirtualStore(copy);
+        machine(node).store = old.holding(copy);
         return note(node, "store replaced, " + copy.entries.size() + " entries");
     }
 
     /**
-     * Makes the machine's state store take this long for each batch of changes, as a disk does. Changes for which nobody waits
-     * first gather for 100 ms, and a crash drops what is unsaved. With zero, the default, each change is saved at once.
+     * Makes the machine's state store take this long for each batch of changes, as a disk does. Default: zero. Changes for
+     * which nobody waits first gather for 100 ms in any case, and a crash drops what is unsaved.
      *
      * @throws IllegalArgumentException if the delay is negative
      * @throws IllegalStateException if the machine has no store

@@ -49,6 +49,7 @@ public final class SimulatedClustersBuilder {
     boolean callbackThreads;
     Duration blockingLimit = Duration.ofSeconds(20);
     IntPredicate durable = node -> false;
+    boolean syncStores = true;
     List<String> seeds = List.of();
     boolean bootstrapWaits;
     Predicate<? super Throwable> tolerated = thrown -> false;
@@ -144,7 +145,7 @@ public final class SimulatedClustersBuilder {
     }
 
     /**
-     * Gives every machine a state store that outlasts its process, like {@code Hearsay.Builder.stateStore} with sync.
+     * Gives every machine a state store that outlasts its process, like {@code Hearsay.Builder.stateStore}.
      */
     public SimulatedClustersBuilder durable() {
         return durable(node -> true);
@@ -153,6 +154,12 @@ public final class SimulatedClustersBuilder {
     /** Gives a state store only to the machines with matching indexes. */
     public SimulatedClustersBuilder durable(IntPredicate value) {
         durable = value;
+        return this;
+    }
+
+    /** With false, a power loss takes up to 5 s of saved changes, as after {@code stateStore(file, false)}. Default: true. */
+    public SimulatedClustersBuilder syncStores(boolean value) {
+        syncStores = value;
         return this;
     }
 

@@ -11,6 +11,7 @@ import dev.hearsay.sim.Timeline;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +111,12 @@ final class VirtualConnection implements Connection {
     public void write(byte[] prefix, byte[] body, int offset, int length) {
         ByteBuffer chunk = Connection.chunk(prefix, body, offset, length);
         process.clusters().tap.written(process.node(), remote, chunk);
-        send(FRAMING_BYTES + chunk.remaining(), () -> requireNonNull(peer).receive(chunk));
+        BooleanSupplier lost = tcp.lossWithSender(process.node(), remote, chunk.remaining());
+        send(FRAMING_BYTES + chunk.remaining(), () -> {
+            if (!lost.getAsBoolean()) {
+                requireNonNull(peer).receive(chunk);
+            }
+        });
     }
 
     private void receive(ByteBuffer chunk) {

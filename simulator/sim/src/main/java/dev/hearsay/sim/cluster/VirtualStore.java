@@ -1,5 +1,7 @@
 package dev.hearsay.sim.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.state.store.StateStore;
@@ -17,10 +19,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine's state store in memory. Entries are saved at once, unless {@linkplain SimulatedClusters#delaySaves saves take time}.
- * The store then works like the file of {@code net}: all that arrives during one save is the next batch, and a kill drops both.
+ * A machine's state store in memory, which works like the file of {@code net}. Changes gather until somebody waits for them, all
+ * that arrives during one save is the next batch, and a kill drops both. A save takes {@linkplain SimulatedClusters#delaySaves no time}
+ * by default.
  *
- * <p>The stamp of the last synchronization is saved only now and then, so a killed process leaves an old one.
+ * <p>The marks are saved with a batch of changes. The stamp of the last synchronization is also saved by itself, but only now and then.
  */
 final class VirtualStore implements StateStore {
     private static final long SAVE_STAMP_NANOS = 30_000_000_000L;
@@ -28,15 +31,23 @@ final class VirtualStore implements StateStore {
     /** How long changes gather while nobody waits for them, as in {@code net}. */
     private static final long GATHER_NANOS = 100_000_000;
 
+    /** How soon after a save a store without fsync reaches the disk, as in {@code net}. */
+    private static final long SYNC_NANOS = 5_000_000_000L;
+
+    private final boolean sync;
     private final Map<EntryId, Entry> entries = new TreeMap<>();
-    private long mark;
-    private Set<Long> writers;
-    private long savedStamp;
-    private long stamp;
+    private Marks saved;
+    private Marks latest;
     private long savedAt;
+
+    /** What a power loss would leave; null if that is all that is saved. */
+    private @Nullable StoreCopy onDisk;
+
     private @Nullable VirtualProcess user;
     private @Nullable Batch gathering;
     private @Nullable Batch saving;
+
+    private record Marks(Set<Long> writers, long synced, long dropped) {}
 
     private static final class Batch {
         final Map<EntryId, Optional<Entry>> changes = new TreeMap<>();
@@ -44,18 +55,29 @@ final class VirtualStore implements StateStore {
         boolean due;
     }
 
-    VirtualStore(StoreCopy content) {
+    /** @param sync whether each save reaches the disk */
+    VirtualStore(StoreCopy content, boolean sync) {
+        this.sync = sync;
         content.entries.forEach(entry -> entries.put(entry.id(), entry));
-        writers = content.writers;
-        savedStamp = content.synced;
-        mark = content.mark;
+        saved = new Marks(content.writers, content.synced, content.mark);
+        latest = saved;
+    }
+
+    /** Returns the same kind of store with other content. */
+    VirtualStore holding(StoreCopy content) {
+        return new VirtualStore(content, sync);
+    }
+
+    VirtualStore afterPowerLoss() {
+        return onDisk == null ? this : holding(onDisk);
     }
 
     /** Gives the store to a process that is starting. */
     VirtualStore openedBy(VirtualProcess process) {
         user = process;
-        stamp = savedStamp;
+        latest = saved;
         savedAt = process.nanos();
+        onDisk = null;
         return this;
     }
 
@@ -64,7 +86,7 @@ final class VirtualStore implements StateStore {
     }
 
     StoreCopy copy() {
-        return new StoreCopy(List.copyOf(entries.values()), writers, savedStamp, mark);
+        return new StoreCopy(List.copyOf(entries.values()), saved.writers, saved.synced, saved.dropped);
     }
 
     @Override
@@ -74,27 +96,27 @@ final class VirtualStore implements StateStore {
 
     @Override
     public Set<Long> writtenBy() {
-        return new LinkedHashSet<>(writers);
+        return new LinkedHashSet<>(saved.writers);
     }
 
     @Override
     public long synced() {
-        return savedStamp;
+        return saved.synced;
     }
 
     @Override
     public long mark() {
-        return mark;
+        return saved.dropped;
     }
 
     @Override
     public void mark(long height) {
-        mark = height;
+        latest = new Marks(latest.writers, latest.synced, height);
     }
 
     @Override
     public void begin(Set<Long> unreplicatedWriters) {
-        writers = new LinkedHashSet<>(unreplicatedWriters);
+        latest = new Marks(new LinkedHashSet<>(unreplicatedWriters), latest.synced, latest.dropped);
     }
 
     @Override
@@ -102,11 +124,7 @@ final class VirtualStore implements StateStore {
 
     @Override
     public void changed(EntryId id, @Nullable Entry after) {
-        if (user == null || (user.machine().saveNanos == 0 && isIdle())) {
-            save(id, after);
-        } else {
-            nextBatch(user).changes.put(id, Optional.ofNullable(after));
-        }
+        nextBatch(requireNonNull(user)).changes.put(id, Optional.ofNullable(after));
     }
 
     private boolean isIdle() {
@@ -130,37 +148,51 @@ final class VirtualStore implements StateStore {
 
     private void beginSave(VirtualProcess process) {
         if (saving == null && gathering != null && gathering.due) {
-            saving = gathering;
+            Batch batch = gathering;
+            Marks marks = latest;
+            saving = batch;
             gathering = null;
-            process.later(saving.changes.isEmpty() ? 0 : process.machine().saveNanos, () -> {
-                save(saving);
-                saving = null;
-                beginSave(process);
+            process.later(batch.changes.isEmpty() ? 0 : process.machine().saveNanos, () -> {
+                // Null if close() has saved it.
+                if (saving != null) {
+                    saving = null;
+                    save(batch, marks, process);
+                    beginSave(process);
+                }
             });
         }
     }
 
-    private void save(@Nullable Batch batch) {
-        if (batch != null) {
-            batch.changes.forEach((id, after) -> save(id, after.orElse(null)));
-            batch.waiting.forEach(done -> done.accept(null));
+    private void save(Batch batch, Marks marks, VirtualProcess process) {
+        if (!sync && onDisk == null) {
+            onDisk = copy();
+            process.later(SYNC_NANOS, () -> onDisk = null);
         }
-    }
-
-    private void save(EntryId id, @Nullable Entry after) {
-        if (after == null) {
-            entries.remove(id);
-        } else {
-            entries.put(id, after);
-        }
+        saved = marks;
+        savedAt = process.nanos();
+        saveStampWhenDue(process);
+        batch.changes.forEach((id, after) -> entries.compute(id, (same, before) -> after.orElse(null)));
+        batch.waiting.forEach(done -> done.accept(null));
     }
 
     @Override
     public void synced(long newer) {
-        stamp = newer;
-        if (user != null && user.nanos() - savedAt >= SAVE_STAMP_NANOS) {
-            savedAt = user.nanos();
-            savedStamp = stamp;
+        boolean first = latest.synced == saved.synced;
+        latest = new Marks(latest.writers, newer, latest.dropped);
+        if (first) {
+            saveStampWhenDue(requireNonNull(user));
+        }
+    }
+
+    private void saveStampWhenDue(VirtualProcess process) {
+        long left = savedAt + SAVE_STAMP_NANOS - process.nanos();
+        if (latest.synced == saved.synced) {
+            return;
+        } else if (left > 0) {
+            process.later(left, () -> saveStampWhenDue(process));
+        } else {
+            saved = latest;
+            savedAt = process.nanos();
         }
     }
 
@@ -179,9 +211,11 @@ final class VirtualStore implements StateStore {
     @Override
     public CompletableFuture<Void> close() {
         if (user != null && user.alive()) {
-            savedStamp = stamp;
-            save(saving);
-            save(gathering);
+            if (saving != null) {
+                save(saving, latest, user);
+            }
+            save(gathering == null ? new Batch() : gathering, latest, user);
+            onDisk = null;
         }
         saving = null;
         gathering = null;

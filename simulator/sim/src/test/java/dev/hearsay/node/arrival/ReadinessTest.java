@@ -220,7 +220,7 @@ class ReadinessTest {
         fill(0, "k");
         assertReadyWithData(1, start(1, "n0"), AT_ONCE);
         limits[0] = StateConfig.DEFAULTS.with(small -> small.maxEntries = 30);
-        clusters.crash(1).restart(1);
+        clusters.run(ofSeconds(1)).crash(1).restart(1);
         assertWaits(1, start(1, "n0"), "no room");
 
         // With equal limits, waiting would not help.

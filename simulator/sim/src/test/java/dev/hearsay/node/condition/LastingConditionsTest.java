@@ -39,7 +39,7 @@ class LastingConditionsTest {
                 .start()) {
             var routes = pool.cluster(0).state().map("routes", Codec.TEXT);
             pool.await(routes.put("retired", "yes"), ofSeconds(1));
-            pool.run(ofSeconds(30)).crash(2).run(ofSeconds(30));
+            pool.run(ofSeconds(61)).crash(2).run(ofSeconds(30));
             pool.await(routes.remove("retired"), ofSeconds(1));
             pool.run(ofMinutes(15));
 

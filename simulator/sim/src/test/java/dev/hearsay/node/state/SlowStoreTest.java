@@ -60,8 +60,12 @@ class SlowStoreTest {
 
     @Test
     void writesOfOtherMembersGatherBeforeTheyAreSaved() {
-        clusters.joinAll(ofSeconds(5)).run(ofSeconds(5)).delaySaves(1, ofMillis(1));
-        var unused = map(0).put("a", "paid");
+        clusters.joinAll(ofSeconds(5)).run(ofSeconds(5));
+        var unused = clusters.cluster(0)
+                .state()
+                .confirmedBy(0)
+                .map("orders", Codec.TEXT)
+                .put("a", "paid");
         clusters.run(ofMillis(50));
         assertEquals("paid", map(1).get("a"));
         assertFalse(clusters.hasSaved(1, "orders", "a"));
