@@ -27,6 +27,8 @@ module dev.hearsay {
     // For gRPC checks, if the application requires it.
     requires static jdk.net;
     requires static io.netty.codec.http2;
+    // For the probe address, if the application requires it.
+    requires static jdk.httpserver;
     // The native transport, if the application has it.
     requires static io.netty.transport.classes.epoll;
     requires static io.netty.transport.unix.common;

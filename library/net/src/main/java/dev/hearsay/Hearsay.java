@@ -28,6 +28,7 @@ import dev.hearsay.net.NetMemberlist;
 import dev.hearsay.net.NodeSettings;
 import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
+import dev.hearsay.net.probe.ProbeServer;
 import dev.hearsay.node.feature.Metadata;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
@@ -35,6 +36,7 @@ import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
+import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -61,6 +63,9 @@ import org.slf4j.LoggerFactory;
 public final class Hearsay {
     /** The port of memberlist and Serf, for UDP and TCP. */
     public static final int DEFAULT_PORT = 7946;
+
+    /** The port of the {@linkplain Builder#probeAddress probe address}, as for the agent. */
+    private static final int PROBE_PORT = 7475;
 
     private Hearsay() {}
 
@@ -94,6 +99,9 @@ public final class Hearsay {
         private @Nullable Duration drain;
         private @Nullable Duration readyTimeout;
         private boolean shutdownHook = true;
+        private boolean acceptsTraffic = true;
+        private Duration restartTime = Duration.ZERO;
+        private @Nullable HostPort probeAddress;
 
         private Builder() {
             settings.bindPort = DEFAULT_PORT;
@@ -204,7 +212,7 @@ public final class Hearsay {
 
         /**
          * Internal: cuts the member off from the cluster that earlier calls describe, for a test that shares the application's
-         * set-up. It forgets seeds, seed sources, voters, the bootstrap mode, the advertised address, the state file and
+         * set-up. It forgets seeds, seed sources, voters, the bootstrap mode, the advertised and probe addresses, the state file and
          * the snapshot file, and listens on a free port of loopback. Later calls apply as usual.
          */
         public Builder isolate() {
@@ -217,6 +225,7 @@ public final class Hearsay {
             settings.advertisePort = 0;
             settings.stateStore = null;
             settings.snapshotFile = null;
+            probeAddress = null;
             return bind("127.0.0.1", 0);
         }
 
@@ -310,6 +319,7 @@ public final class Hearsay {
          *   <li>{@code HEARSAY_VOTERS}: {@link #voters}, separated by commas
          *   <li>{@code HEARSAY_LABEL}: {@link #label}
          *   <li>{@code HEARSAY_ENCRYPT}: {@link #encrypt}
+         *   <li>{@code HEARSAY_PROBE_ADDR}: {@link #probeAddress}
          *   <li>{@code HEARSAY_TAGS_ZONE}: the {@link #tag} {@code zone}, and likewise for other tags
          * </ul>
          *
@@ -348,6 +358,7 @@ public final class Hearsay {
                 case VOTERS -> voters(value);
                 case LABEL -> label(value);
                 case ENCRYPT -> encrypt(value);
+                case PROBE_ADDR -> probeAddress(value);
                 case TAGS -> tag(variable.tag(), value);
             };
         }
@@ -616,6 +627,52 @@ public final class Hearsay {
         }
 
         /**
+         * Makes {@link Cluster#close} and SIGTERM {@linkplain Cluster#announceRestart announce a restart} within this time,
+         * instead of leaving. The member then keeps its place in maps of partitions, so use it for a member that returns
+         * with its name and its data. {@link Cluster#leave} still leaves for good. Default zero: every stop is a leave.
+         *
+         * @throws IllegalArgumentException unless the time is zero to an hour
+         */
+        public Builder restartTime(Duration time) {
+            if (requireNonNull(time, "time is null").isNegative()
+                    || time.compareTo(Duration.ofSeconds(Trailer.MAX_RESTART_SECONDS)) > 0) {
+                throw new IllegalArgumentException("restartTime is " + time + ": must be zero to an hour");
+            }
+            restartTime = time;
+            return this;
+        }
+
+        /**
+         * With false, the member is not {@linkplain dev.hearsay.api.ClusterMember#serving serving} until the application
+         * calls {@link dev.hearsay.api.Lifecycle#acceptTraffic acceptTraffic(true)}. Use it if handlers or a server start
+         * after {@link #open}. Default true: the member serves as soon as it is ready.
+         */
+        public Builder acceptTraffic(boolean accepts) {
+            acceptsTraffic = accepts;
+            return this;
+        }
+
+        /**
+         * Answers {@code /livez}, {@code /readyz} and {@code /metrics} over HTTP, as an agent's {@code -probe-addr} does,
+         * from before the join until the shutdown ends. {@code /readyz} passes while the member is ready and
+         * {@linkplain #acceptTraffic accepts traffic}. Anyone who reaches the address can read the metrics. On the
+         * module path, the application must require {@code jdk.httpserver}. Default {@code "off"}.
+         *
+         * @param address such as {@code "0.0.0.0:7475"}; without a port, it has that one
+         * @throws IllegalArgumentException if the address is malformed, or has no host
+         */
+        public Builder probeAddress(String address) {
+            String text = requireNonNull(address, "address is null").strip();
+            try {
+                probeAddress = text.equals("off") ? null : HostPort.parse(text, PROBE_PORT).requireHost();
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        "probeAddress is '" + address + "': " + e.getMessage() + ". Write it like 0.0.0.0:7475", e);
+            }
+            return this;
+        }
+
+        /**
          * Whether {@link #open} and {@link #start} install a JVM shutdown hook that closes the member at SIGTERM, SIGINT and
          * {@code System.exit}. Turn the hook off if a framework closes the member. Default true.
          */
@@ -700,7 +757,16 @@ public final class Hearsay {
                     node.transport != TransportMode.UDP,
                     node.datacenter);
             node.meta = metadata.encode(node.name, tags, new SecureRandom().nextInt(), 0);
-            return begin(NetCluster.start(node));
+            return probeAddress == null ? begin(NetCluster.start(node)) : startWithProbes(node, probeAddress);
+        }
+
+        private NetCluster startWithProbes(NodeSettings node, HostPort address) {
+            if (ModuleLayer.boot().findModule("jdk.httpserver").isEmpty()) {
+                throw new HearsayException(
+                        "probeAddress needs the JDK's module jdk.httpserver: require it, or add it with --add-modules",
+                        null);
+            }
+            return ProbeServer.around(address, node.state.enabled(), () -> begin(NetCluster.start(node)));
         }
 
         /**
@@ -739,6 +805,10 @@ public final class Hearsay {
             if (settings.interceptor != null) {
                 throw new IllegalArgumentException(
                         "interceptor is set: must not be set on bare memberlist, which has no requests");
+            }
+            if (probeAddress != null || !acceptsTraffic || !restartTime.isZero()) {
+                throw new IllegalArgumentException(
+                        "probeAddress, acceptTraffic or restartTime is set: must not be on bare memberlist, which has no life cycle");
             }
             if (transport == TransportMode.MIXED) {
                 throw new IllegalArgumentException(
@@ -790,6 +860,12 @@ public final class Hearsay {
         }
 
         private NetCluster begin(NetCluster cluster) {
+            if (!acceptsTraffic) {
+                cluster.lifecycle().acceptTraffic(false);
+            }
+            if (!restartTime.isZero()) {
+                cluster.restartAtClose(restartTime);
+            }
             if (bootstrap != Bootstrap.AUTO) {
                 cluster.lifecycle().bootstrap(bootstrap);
             }

@@ -96,6 +96,12 @@ final class AgentCluster implements Cluster {
     }
 
     @Override
+    public <Q, R> CompletableFuture<Map<String, R>> request(
+            Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
+        return node.request(members, needed, type, payload);
+    }
+
+    @Override
     public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
         return node.send(member, type, payload);
     }

@@ -497,6 +497,20 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
+     * Sends one request to several members at once, and completes with the first {@code needed} replies, by member and
+     * in the order of their arrival. The other requests go on within their timeout, so a write still reaches slow members.
+     * The future fails with a {@link dev.hearsay.api.message.QuorumException} as soon as too few members are left to
+     * reply. Cancelling it tells all handlers. Otherwise like {@link #request(String, RequestType, Object)}.
+     *
+     * @param members may include this one. A repeated name counts once. If they are fewer than needed, none is asked
+     * @throws IllegalArgumentException if {@code needed} is less than 1, or the payload is too long
+     */
+    default <Q, R> CompletableFuture<Map<String, R>> request(
+            Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
+        throw new UnsupportedOperationException("this cluster has no requests");
+    }
+
+    /**
      * Sends a one-way message to a handler of requests. The member handles one sender's messages of one name in order,
      * one at a time. The future completes when the message's turn has come, without waiting for the handler. Limits
      * and failures are those of {@link #request(String, String, byte[])}.

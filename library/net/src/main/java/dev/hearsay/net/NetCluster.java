@@ -57,6 +57,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     private final AddressWatch address;
     private final AtomicBoolean addressVerified = new AtomicBoolean();
 
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
     /** Completes when ports and files are free. */
     private final CompletableFuture<Void> free = new CompletableFuture<>();
 
@@ -297,8 +299,14 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     @Override
     protected final CompletableFuture<Void> onClosed() {
         gracefulLeave().report().ifPresent(report -> JvmExit.printLoss(name(), report));
+        stopped.complete(null);
         free.complete(null);
         return resources.release();
+    }
+
+    /** Internal: runs the action when the member has stopped, before {@link #close} returns. */
+    public final void beforeFree(Runnable action) {
+        var unused = stopped.thenRun(action);
     }
 
     /**

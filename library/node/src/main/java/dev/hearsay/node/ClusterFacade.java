@@ -26,6 +26,7 @@ import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.topic.NodeTopics;
 import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,6 +130,12 @@ public abstract class ClusterFacade implements Cluster {
     public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
         checkCall(member, type, payload);
         return requests().request(member, type, payload);
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<Map<String, R>> request(
+            Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
+        return requests().request(members, needed, type, payload);
     }
 
     @Override

@@ -328,6 +328,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         shutdown.close();
     }
 
+    /** See {@link NodeShutdown#restartAtClose}. */
+    public final void restartAtClose(Duration within) {
+        shutdown.restartAtClose(within);
+    }
+
     /** Returns whether a framework manages this member, and so closes it. */
     public final boolean hasFramework() {
         return lifecycle.hasFramework();

@@ -46,6 +46,7 @@ record RawValue(
             case VOTERS -> Setting.VOTERS;
             case LABEL -> Setting.LABEL;
             case ENCRYPT -> Setting.ENCRYPT;
+            case PROBE_ADDR -> Setting.PROBE_ADDR;
             case TAGS -> Setting.TAGS;
         };
         String text = setting == Setting.TAGS ? variable.tag() + "=" + variable.value() : variable.value();

@@ -71,7 +71,7 @@ public enum Setting {
                     .flag(
                             "-environment",
                             "Reads HEARSAY_NAME, HEARSAY_ADVERTISE, HEARSAY_SEEDS, HEARSAY_BOOTSTRAP, HEARSAY_VOTERS, "
-                                    + "HEARSAY_LABEL and HEARSAY_TAGS_KEY. Files and flags override them. HEARSAY_ENCRYPT is always read.")),
+                                    + "HEARSAY_LABEL, HEARSAY_PROBE_ADDR and HEARSAY_TAGS_KEY. Files and flags override them. HEARSAY_ENCRYPT is always read.")),
     CONFIG(list("", RawValue::texts)
             .alias("-config-dir")
             .flag(

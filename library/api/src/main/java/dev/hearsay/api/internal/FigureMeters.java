@@ -1,8 +1,6 @@
 package dev.hearsay.api.internal;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
+import dev.hearsay.api.internal.MeterSink.Meter;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,6 +68,11 @@ public final class FigureMeters {
     /** Figures that {@link MemberMeters} has by status. */
     public static final Set<String> ELSEWHERE = Set.of("failed", "left", "members");
 
+    /** The one histogram, which each exporter makes from {@link dev.hearsay.api.State#propagation}. */
+    public static final String PROPAGATION = "hearsay_state_propagation_seconds";
+
+    public static final String PROPAGATION_HELP = "Time until other members' writes to shared state were readable here";
+
     private static final String OURS = "hearsay.";
     private static final String DROPPED = "dropped_";
     private static final String CONDITION = "condition_";
@@ -79,24 +82,24 @@ public final class FigureMeters {
     /** Micrometer does not announce a scrape. Reads within this time count as one. */
     private static final long FRESH_NANOS = 500_000_000;
 
-    private final MeterRegistry registry;
+    private final MeterSink sink;
     private final Supplier<Map<String, ?>> source;
     private final Map<String, Double> values = new ConcurrentHashMap<>();
-    private final Map<String, Gauge> jobs = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> jobs = new ConcurrentHashMap<>();
     private volatile long refreshed;
 
-    public FigureMeters(MeterRegistry registry, Supplier<Map<String, ?>> source) {
-        this.registry = registry;
+    public FigureMeters(MeterSink sink, Supplier<Map<String, ?>> source) {
+        this.sink = sink;
         this.source = source;
     }
 
     /** Reads the figures anew. */
     public void refresh() {
-        refreshed = registry.config().clock().monotonicTime();
+        refreshed = sink.nanoTime();
         Map<String, ?> figures = source.get();
-        jobs.forEach((name, gauge) -> {
-            if (!figures.containsKey(OURS + name) && jobs.remove(name, gauge)) {
-                registry.remove(gauge);
+        jobs.forEach((name, removal) -> {
+            if (!figures.containsKey(OURS + name) && jobs.remove(name, removal)) {
+                removal.run();
                 values.remove(name);
             }
         });
@@ -106,10 +109,8 @@ public final class FigureMeters {
             if (value != null && !ELSEWHERE.contains(name) && values.put(name, value) == null) {
                 register(name);
             } else if (name.equals("version") && values.put(name, 1.0) == null) {
-                Gauge.builder(OURS + "build.info", () -> 1)
-                        .description("The release of Hearsay")
-                        .tag("version", String.valueOf(counted))
-                        .register(registry);
+                Meter meter = Meter.gauge(OURS + "build.info", "The release of Hearsay");
+                sink.add(meter.with("version", String.valueOf(counted)), () -> 1);
             }
         });
     }
@@ -120,41 +121,32 @@ public final class FigureMeters {
     }
 
     private void register(String name) {
+        String help = "'" + name + "' of hearsay info";
         if (GAUGES.contains(name)) {
             boolean millis = name.endsWith(MILLIS);
             String shown = millis ? name.substring(0, name.length() - MILLIS.length()) + "_seconds" : name;
-            Gauge.builder(OURS + shown, values, from -> value(from, name) / (millis ? 1000 : 1))
-                    .description("'" + name + "' of hearsay info")
-                    .register(registry);
+            sink.add(Meter.gauge(OURS + shown, help), () -> value(name) / (millis ? 1000 : 1));
         } else if (name.startsWith(CONDITION)) {
-            Gauge.builder(OURS + "condition", values, from -> value(from, name))
-                    .description("1 while the member has the condition")
-                    .tag("name", name.substring(CONDITION.length()))
-                    .register(registry);
+            Meter meter = Meter.gauge(OURS + "condition", "1 while the member has the condition");
+            sink.add(meter.with("name", name.substring(CONDITION.length())), () -> value(name));
         } else if (name.startsWith(JOB)) {
-            Gauge gauge = Gauge.builder(
-                            OURS + "job_last_success_timestamp_seconds", values, from -> value(from, name) / 1000)
-                    .description("When the periodic job last returned at this member; 0 if it has not")
-                    .tag("name", name.substring(JOB.length()))
-                    .register(registry);
-            jobs.put(name, gauge);
+            Meter meter = Meter.gauge(
+                    OURS + "job_last_success_timestamp_seconds",
+                    "When the periodic job last returned at this member; 0 if it has not");
+            jobs.put(name, sink.add(meter.with("name", name.substring(JOB.length())), () -> value(name) / 1000));
         } else if (name.startsWith(DROPPED)) {
-            FunctionCounter.builder(OURS + "packets.rejected", values, from -> value(from, name))
-                    .description("Incoming packets that were dropped, by reason")
-                    .tag("reason", name.substring(DROPPED.length()))
-                    .register(registry);
+            Meter meter = Meter.counter(OURS + "packets.rejected", "Incoming packets that were dropped, by reason");
+            sink.add(meter.with("reason", name.substring(DROPPED.length())), () -> value(name));
         } else {
-            FunctionCounter.builder(OURS + name, values, from -> value(from, name))
-                    .description("'" + name + "' of hearsay info")
-                    .register(registry);
+            sink.add(Meter.counter(OURS + name, help), () -> value(name));
         }
     }
 
-    private double value(Map<String, Double> from, String name) {
-        if (registry.config().clock().monotonicTime() - refreshed > FRESH_NANOS) {
+    private double value(String name) {
+        if (sink.nanoTime() - refreshed > FRESH_NANOS) {
             refresh();
         }
-        return from.getOrDefault(name, 0.0);
+        return values.getOrDefault(name, 0.0);
     }
 
     /** Returns 1 for true, 0 for false, and null for a word. */

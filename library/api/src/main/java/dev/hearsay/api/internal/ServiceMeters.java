@@ -1,44 +1,37 @@
 package dev.hearsay.api.internal;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.MeterSink.Meter;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.util.function.Supplier;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 /** Counts services and instances. No label has a name: their number has no bound, and the probe address shows metrics without a token. */
 public final class ServiceMeters {
     private ServiceMeters() {}
 
-    public static void register(MeterRegistry registry, Cluster cluster) {
-        Gauge.builder(
-                        "hearsay.services",
-                        orUnknown(() -> cluster.services().names().size()))
-                .description("Services that have an instance")
-                .register(registry);
-        Gauge.builder("hearsay.services.down", orUnknown(() -> down(cluster.services())))
-                .description("Services whose instances are all critical")
-                .register(registry);
+    public static void register(MeterSink sink, Cluster cluster) {
+        sink.add(
+                Meter.gauge("hearsay.services", "Services that have an instance"),
+                orUnknown(() -> cluster.services().names().size()));
+        sink.add(
+                Meter.gauge("hearsay.services.down", "Services whose instances are all critical"),
+                orUnknown(() -> down(cluster.services())));
+        Meter all = Meter.gauge("hearsay.service.instances", "Instances on all members by status, as this member sees them");
+        Meter local = Meter.gauge("hearsay.service.local.instances", "Instances on this member by status");
         for (HealthStatus status : HealthStatus.values()) {
-            Gauge.builder("hearsay.service.instances", orUnknown(() -> count(all(cluster.services()), status)))
-                    .description("Instances on all members by status, as this member sees them")
-                    .tag("status", status.text())
-                    .register(registry);
-            Gauge.builder("hearsay.service.local.instances", () -> count(local(cluster), status))
-                    .description("Instances on this member by status")
-                    .tag("status", status.text())
-                    .register(registry);
+            sink.add(all.with("status", status.text()), orUnknown(() -> count(all(cluster.services()), status)));
+            sink.add(local.with("status", status.text()), () -> count(local(cluster), status));
         }
     }
 
     /** A member without the catalog has no figure. Zero would fire alerts. */
-    private static Supplier<Number> orUnknown(Supplier<Number> figure) {
+    private static DoubleSupplier orUnknown(DoubleSupplier figure) {
         return () -> {
             try {
-                return figure.get();
+                return figure.getAsDouble();
             } catch (HearsayStateException noCatalog) {
                 return Double.NaN;
             }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.internal.FigureMeters;
 import dev.hearsay.api.internal.MemberMeters;
+import dev.hearsay.api.internal.MicrometerSink;
 import dev.hearsay.api.internal.ServiceMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -31,10 +32,11 @@ public final class ClusterMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        new FigureMeters(registry, this::figures).refresh();
-        MemberMeters.register(registry, cluster);
+        MicrometerSink sink = new MicrometerSink(registry);
+        new FigureMeters(sink, this::figures).refresh();
+        MemberMeters.start(cluster).register(sink);
         if (cluster.wire().serf()) {
-            ServiceMeters.register(registry, cluster);
+            ServiceMeters.register(sink, cluster);
         }
     }
 

@@ -27,6 +27,7 @@ public record EnvironmentVariable(Kind kind, String name, String value) {
         VOTERS,
         LABEL,
         ENCRYPT,
+        PROBE_ADDR,
         TAGS;
 
         private boolean matches(String variable) {

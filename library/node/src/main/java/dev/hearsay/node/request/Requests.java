@@ -8,6 +8,7 @@ import dev.hearsay.api.internal.ProtocolHandler;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.feature.Serving;
@@ -17,7 +18,10 @@ import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -32,6 +36,7 @@ public final class Requests implements HandsOver, Links.Receiver {
     static final byte[] LEAVING = {1};
 
     private final Links links;
+    private final Promises promises;
     private final Interception interception;
     private final OutgoingCalls outgoing;
     private final IncomingCalls incoming;
@@ -40,6 +45,7 @@ public final class Requests implements HandsOver, Links.Receiver {
     /** Starts nothing. Any thread. */
     public Requests(FeatureContext context) {
         this.links = context.links();
+        this.promises = context.promises();
         this.interception = context.feature(Interception.class);
         this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this);
         this.failures = new HandlerFailures(links);
@@ -65,6 +71,23 @@ public final class Requests implements HandsOver, Links.Receiver {
             String member, RequestType<Q, R> type, Map<String, String> headers, Q payload) {
         byte[] body = encode("payload", type.request(), payload);
         return outgoing.start(member, type, interception.headersFor(member, headers), body, type.reply());
+    }
+
+    /** See {@link Cluster#request(Collection, int, RequestType, Object)}. Any thread. */
+    public <Q, R> CompletableFuture<Map<String, R>> request(
+            Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
+        Set<String> distinct = new LinkedHashSet<>(requireNonNull(members, "members is null"));
+        distinct.forEach(member -> requireNonNull(member, "a name in members is null"));
+        if (needed < 1) {
+            throw new IllegalArgumentException("needed is " + needed + ": must be at least 1");
+        }
+        byte[] body = encode(
+                "payload", requireNonNull(type, "type is null").request(), requireNonNull(payload, "payload is null"));
+        return new QuorumCall<R>(promises, type.name(), distinct, needed)
+                .start(member -> interception.send(
+                        type.name(),
+                        headers -> outgoing.start(
+                                member, type, interception.headersFor(member, headers), body, type.reply())));
     }
 
     /** See {@link Cluster#send}. Any thread. */

@@ -14,6 +14,9 @@ final class Intent {
     volatile long budget;
     volatile long drain = UNSET;
 
+    /** Within how many seconds a member that closes will be back; 0 if it leaves. */
+    volatile int restartSeconds;
+
     // The calls that begin a shutdown set these, on the loop.
     long workTimeout = UNSET;
     boolean restarts;

@@ -74,7 +74,15 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
     // ---- the ways to stop
 
     public CompletableFuture<Void> leave() {
-        return call(Stage.GONE, () -> request(Stage.REPORT, this::sayGoodbye));
+        return call(Stage.GONE, () -> {
+            intent.restartSeconds = 0;
+            request(Stage.REPORT, this::sayGoodbye);
+        });
+    }
+
+    /** Makes a close announce a restart instead of a leave. Any thread. */
+    public void restartAtClose(Duration within) {
+        intent.restartSeconds = restartSeconds(within);
     }
 
     public CompletableFuture<Void> announceRestart(Duration within) {
@@ -96,7 +104,7 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
     public void close() {
         close(() -> request(Stage.REPORT, () -> {
             if (!goodbyeHasBegun) {
-                sayGoodbye();
+                sayUsualGoodbye();
             }
         }));
     }
@@ -142,7 +150,7 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
             } else if (whenLate == WhenLate.LEAVE) {
                 sequence.runThrough(Stage.REPORT, () -> {
                     if (!intent.isRequested(Stage.REPORT)) {
-                        sayGoodbye();
+                        sayUsualGoodbye();
                         request(Stage.GONE, () -> {});
                     }
                 });
@@ -220,6 +228,14 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
     }
 
     // ---- goodbyes
+
+    private void sayUsualGoodbye() {
+        if (intent.restartSeconds == 0 || context.isNameTaken()) {
+            sayGoodbye();
+        } else {
+            sayRestart(intent.restartSeconds, context.promises().make());
+        }
+    }
 
     private void sayGoodbye() {
         goodbyeHasBegun = true;

@@ -6,9 +6,9 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.HttpMeters;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.internal.FigureMeters;
 import dev.hearsay.api.internal.MemberMeters;
+import dev.hearsay.api.internal.MicrometerSink;
 import dev.hearsay.api.internal.ServiceMeters;
 import io.micrometer.core.instrument.binder.jvm.JvmInfoMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -21,9 +21,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,10 +40,7 @@ public final class PrometheusMetrics {
     private final Cluster cluster;
     private final Supplier<Map<String, ?>> figures;
     private final HttpMeters http = new HttpMeters();
-    /** Counts member events until Micrometer does. */
-    private final Cluster.Subscription earlyListener;
-
-    private final Map<MemberEvent.Kind, Long> earlyEvents = new ConcurrentHashMap<>();
+    private final MemberMeters members;
     private @Nullable Registry registry;
 
     private record Registry(PrometheusMeterRegistry meters, FigureMeters figures) {}
@@ -58,7 +53,7 @@ public final class PrometheusMetrics {
     public PrometheusMetrics(Cluster cluster, Supplier<Map<String, ?>> figures) {
         this.cluster = cluster;
         this.figures = figures;
-        this.earlyListener = cluster.listen(event -> earlyEvents.merge(event.kind(), 1L, Long::sum));
+        this.members = MemberMeters.start(cluster);
     }
 
     /** Registers the meters ahead of the first scrape. */
@@ -69,19 +64,16 @@ public final class PrometheusMetrics {
     private synchronized Registry registry() {
         if (registry == null) {
             PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-            MemberMeters.register(meters, cluster);
+            MicrometerSink sink = new MicrometerSink(meters);
+            members.register(sink);
             registerProcess(meters);
-            earlyListener.close();
-            earlyEvents.forEach((kind, count) -> meters.counter(
-                            "hearsay.member.events", "kind", kind.name().toLowerCase(Locale.ROOT))
-                    .increment(count.doubleValue()));
             try {
                 meters.getPrometheusRegistry().register(new PropagationHistogram(cluster.state()));
-                ServiceMeters.register(meters, cluster);
+                ServiceMeters.register(sink, cluster);
             } catch (IllegalStateException e) {
                 LOG.debug("There is no shared state to measure", e);
             }
-            registry = new Registry(meters, new FigureMeters(meters, figures));
+            registry = new Registry(meters, new FigureMeters(sink, figures));
         }
         return registry;
     }

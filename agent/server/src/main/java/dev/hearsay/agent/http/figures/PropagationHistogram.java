@@ -2,6 +2,7 @@ package dev.hearsay.agent.http.figures;
 
 import dev.hearsay.api.Propagation;
 import dev.hearsay.api.State;
+import dev.hearsay.api.internal.FigureMeters;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
@@ -11,7 +12,7 @@ import java.util.List;
 
 /** The delays of other members' writes, as a histogram. The node counts them, and each scrape reads them. */
 final class PropagationHistogram implements Collector {
-    static final String NAME = "hearsay_state_propagation_seconds";
+    static final String NAME = FigureMeters.PROPAGATION;
     private static final double MILLIS = 1000;
 
     private final State state;
@@ -28,7 +29,7 @@ final class PropagationHistogram implements Collector {
         bounds.add(Double.POSITIVE_INFINITY);
         return HistogramSnapshot.builder()
                 .name(NAME)
-                .help("Time until other members' writes to shared state were readable here")
+                .help(FigureMeters.PROPAGATION_HELP)
                 .dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()
                         .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, delays.counts()))
                         .sum(delays.sumMillis() / MILLIS)

@@ -21,6 +21,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Lifecycle;
+import dev.hearsay.net.probe.Probes;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.text.HostPort;
@@ -44,12 +45,12 @@ final class AgentRoutes {
 
     private final HttpContext context;
     private final Cluster cluster;
-    private final ProbeRoutes probes;
+    private final Probes probes;
 
     AgentRoutes(HttpContext context) {
         this.context = context;
         this.cluster = context.cluster();
-        this.probes = new ProbeRoutes(cluster, context.agent());
+        this.probes = new Probes(cluster, context.agent()::notReady);
     }
 
     /** The agent. */

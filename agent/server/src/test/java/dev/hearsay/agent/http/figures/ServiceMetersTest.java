@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.api.internal.MicrometerSink;
 import dev.hearsay.api.internal.ServiceMeters;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -18,7 +19,7 @@ class ServiceMetersTest {
         try (SimulatedClusters pool =
                 SimulatedClusters.of(size).seed(1).together().start()) {
             SimpleMeterRegistry meters = new SimpleMeterRegistry();
-            ServiceMeters.register(meters, pool.cluster(0));
+            ServiceMeters.register(new MicrometerSink(meters), pool.cluster(0));
             pool.await(pool.cluster(1).services().register(Service.of("web", 80)), ofSeconds(1));
             pool.run(ofSeconds(5));
             assertEquals(0, meters.get("hearsay.services.down").gauge().value());
