@@ -133,7 +133,7 @@ final class PartitionsCommand extends FormattedCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
-        List<RpcMember> members = agent.members("", "alive|leaving", Map.of());
+        List<RpcMember> members = agent.members("", "alive|leaving|failed", Map.of());
         if (!agent.joining().isEmpty()) {
             throw new RpcException(agent.joining() + ": try again");
         }
@@ -157,7 +157,7 @@ final class PartitionsCommand extends FormattedCommand {
         return 0;
     }
 
-    /** A map depends only on name, tags, status and restarting. */
+    /** A map depends only on name, tags, status, damped and restarting. */
     private static ClusterMember candidate(RpcMember member) {
         return new ClusterMember(
                 member.name(),
@@ -168,7 +168,7 @@ final class PartitionsCommand extends FormattedCommand {
                 0,
                 Versions.SERF,
                 Set.of(),
-                false,
+                member.damped(),
                 member.restarting());
     }
 

@@ -34,6 +34,7 @@ import org.msgpack.core.MessagePacker;
  * @param delegate the Serf protocol it speaks
  * @param capabilities what it can do beyond that, in words; only Hearsay agents say so
  * @param restarting whether it has stopped and said that it will be back; only Hearsay agents say so
+ * @param damped whether it answers, but counts as failed until it is stable; only Hearsay agents say so
  * @param phi how suspicious its silence is; only of members that an agent of Hearsay judges by their heartbeats
  */
 public record RpcMember(
@@ -51,6 +52,7 @@ public record RpcMember(
         long delegate,
         List<String> capabilities,
         boolean restarting,
+        boolean damped,
         OptionalDouble phi) {
     private static final int SERF_FIELDS = 11;
     private static final int BRIEF_FIELDS = 5;
@@ -81,6 +83,7 @@ public record RpcMember(
                 member.versions().delegate(),
                 Collections.unmodifiableList(capabilities),
                 member.restarting(),
+                member.damped(),
                 phi == null ? OptionalDouble.empty() : OptionalDouble.of(phi));
     }
 
@@ -101,16 +104,17 @@ public record RpcMember(
                 map.number("DelegateCur"),
                 map.texts("Capabilities"),
                 map.flag("Restarting"),
+ map.flag("Damped"),
                 map.optionalDecimal("Phi"));
     }
 
     /**
-     * Writes the member as Serf does, with keys in its order. {@code Capabilities}, {@code Phi}, {@code Restarting} and
+     * Writes the member as Serf does, with keys in its order. {@code Capabilities}, {@code Damped}, {@code Phi}, {@code Restarting} and
      * {@code Suspect} are ours. They appear only where they apply, and Go's decoder skips keys that it does not know.
      */
     void write(MessagePacker out) throws IOException {
         int ours =
-                (capabilities.isEmpty() ? 0 : 1) + (phi.isPresent() ? 1 : 0) + (restarting ? 1 : 0) + (suspect ? 1 : 0);
+                (capabilities.isEmpty() ? 0 : 1) + (phi.isPresent() ? 1 : 0) + (restarting ? 1 : 0) + (suspect ? 1 : 0) + (damped ? 1 : 0);
         out.packMapHeader(SERF_FIELDS + ours);
         writeAddress(out);
         out.packString("DelegateCur").packLong(delegate);
@@ -128,6 +132,7 @@ public record RpcMember(
                 out.packString(capability);
             }
         }
+        writeDamped(out);
         if (phi.isPresent()) {
             out.packString("Phi").packDouble(phi.getAsDouble());
         }
@@ -142,12 +147,19 @@ public record RpcMember(
 
     /** Writes only what a plain list shows. */
     void writeBrief(MessagePacker out) throws IOException {
-        out.packMapHeader(BRIEF_FIELDS);
+        out.packMapHeader(BRIEF_FIELDS + (damped ? 1 : 0));
         writeAddress(out);
+        writeDamped(out);
         out.packString("Name").packString(name);
         out.packString("Port").packLong(port);
         out.packString("Status").packString(status);
         writeTags(out);
+    }
+
+    private void writeDamped(MessagePacker out) throws IOException {
+        if (damped) {
+            out.packString("Damped").packBoolean(true);
+        }
     }
 
     private void writeAddress(MessagePacker out) throws IOException {

@@ -2,9 +2,11 @@ package dev.hearsay.examples.dynamo;
 
 import static dev.hearsay.examples.dynamo.Versions.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.message.QuorumException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -81,7 +83,7 @@ class DynamoTest {
         Versions read = nodes.put(0, CART, NONE, "tea");
         nodes.net.isolate(at[0]).run(Duration.ofMinutes(2));
         var refused = assertThrows(CompletionException.class, () -> nodes.get(at[0], CART));
-        assertEquals("no quorum: 1 of 2", refused.getCause().getMessage());
+        assertInstanceOf(QuorumException.class, refused.getCause());
         nodes.put(at[1], CART, read);
         nodes.heal();
         nodes.repair();

@@ -7,6 +7,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -86,6 +87,16 @@ public interface Partitions extends AutoCloseable {
 
     /** Sends a request to a key with the codecs and timeout of a type. */
     default <Q, R> CompletableFuture<R> request(String key, RequestType<Q, R> type, Q payload) {
+        throw new UnsupportedOperationException("these partitions have no requests");
+    }
+
+    /**
+     * Sends a request to all of a key's {@linkplain #owners replicas}, and completes with the first {@code needed} replies;
+     * see {@link Cluster#request(java.util.Collection, int, RequestType, Object)}. The replicas handle it with
+     * {@link Cluster#onRequest}. Each side of a split has its own replicas, so <b>a quorum can then read old data</b>.
+     */
+    default <Q, R> CompletableFuture<Map<String, R>> requestReplicas(
+            String key, int needed, RequestType<Q, R> type, Q payload) {
         throw new UnsupportedOperationException("these partitions have no requests");
     }
 
@@ -189,6 +200,16 @@ public interface Partitions extends AutoCloseable {
          */
         default Builder amongAll() {
             throw new UnsupportedOperationException("this builder cannot select all members");
+        }
+
+        /**
+         * Leaves out the members that are not {@linkplain dev.hearsay.api.ClusterMember#serving serving}, for a map that
+         * only routes. If none of the selected members serves, the map keeps them all. It also does while a member of a
+         * release without this setting runs, so that both name the same owners. {@link #build} refuses it beside callbacks
+         * or replicas, because a failed readiness probe must move no data.
+         */
+        default Builder amongServing() {
+            throw new UnsupportedOperationException("this builder cannot select serving members");
         }
 
         /** Sets the number of partitions. Default: 1,024. */

@@ -3,6 +3,7 @@ package dev.hearsay.node.condition;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.PoolReport;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
 import dev.hearsay.core.membership.Member;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Offers a node's conditions to the application and to other members, and keeps those that follow from its member list. */
 public final class NodeConditions implements Conditions, Feature {
@@ -38,6 +40,7 @@ public final class NodeConditions implements Conditions, Feature {
     private final Joins joins;
     private final OutgoingPackets outgoing;
     private final List<Consumer<Checkup>> checks = new CopyOnWriteArrayList<>();
+    private @Nullable DampingNotices damping;
     private Reach reach = Reach.REACHED;
     private long checkedMembers = -1;
     private boolean pastFirstTurn;
@@ -52,13 +55,17 @@ public final class NodeConditions implements Conditions, Feature {
         this.outgoing = new OutgoingPackets(list);
     }
 
-    /** Lets the node answer the doctor. */
+    /** Lets the node answer the doctor, and hear that it is damped. */
     public static void answer(FeatureContext context, Requests requests) {
         requests.register(
                 MemberReport.REQUEST,
                 request -> context.promises()
                         .ask((node, now) ->
                                 context.feature(NodeConditions.class).report().encode()));
+        requests.register(RequestType.of(DampingNotices.REQUEST), request -> {
+            DampingNotices.onNotice(context.loop().conditions(), request.from());
+            return CompletableFuture.completedFuture(new byte[0]);
+        });
     }
 
     @Override
@@ -132,6 +139,10 @@ public final class NodeConditions implements Conditions, Feature {
             if (event instanceof Event.ReachChanged changed) {
                 reach = changed.reach();
                 ReachAdvice.tell(context.name(), changed, view.live(), list);
+            } else if (event instanceof Event.MemberDamped damped
+                    && !context.setup().bare()) {
+                damping = damping == null ? new DampingNotices(context) : damping;
+                damping.onDamped(damped.member().name());
             } else if (event instanceof Event.MergeRefused refused) {
                 list.observe(
                         ConditionKind.FOREIGN_CLUSTER,

@@ -14,11 +14,13 @@ import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.service.NodeServices;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -86,13 +88,14 @@ final class LivePartitions implements Partitions {
             NodePartitions node,
             String name,
             @Nullable String service,
+            boolean amongServing,
             PartitionSettings settings,
             @Nullable HandoffSettings handoff) {
         this.host = host;
         this.node = node;
         this.name = name;
         this.service = service;
-        this.map = PartitionMap.of(host.members().all(), settings, this::select);
+        this.map = PartitionMap.of(host.members().all(), settings, amongServing ? all -> ServingMembers.of(select(all), all, settings) : this::select);
         this.nextRefresh = host.loop().nanoTime();
         this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node.counters);
         this.requests = new KeyRequests(host, name, this::map);
@@ -377,6 +380,26 @@ final class LivePartitions implements Partitions {
                 ? CompletableFuture.failedFuture(
                         new HearsayStateException(Verdict.REFUSED, new Subject(name) + " are closed"))
                 : requests.start(key, type, payload);
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<Map<String, R>> requestReplicas(
+            String key, int needed, RequestType<Q, R> type, Q payload) {
+        requireNonNull(key, "key is null");
+        if (closed) {
+            return CompletableFuture.failedFuture(
+                    new HearsayStateException(Verdict.REFUSED, new Subject(name) + " are closed"));
+        }
+        host.context().lifecycle().awaitJoin();
+        if (!host.context().lifecycle().reads().isOpen()) {
+            // The map of a member that has not joined names the wrong replicas.
+            return CompletableFuture.failedFuture(
+                    new HearsayStateException(Verdict.NOT_NOW, "this member has not joined its cluster yet"));
+        }
+        PartitionMap current = map;
+        return host.context()
+                .feature(Requests.class)
+                .request(current.ownersOf(current.partition(key)), needed, type, payload);
     }
 
     @Override

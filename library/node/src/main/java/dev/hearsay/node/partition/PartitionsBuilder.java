@@ -52,6 +52,7 @@ final class PartitionsBuilder implements Partitions.Builder {
     private boolean hasLoad;
     private boolean amongAll;
     private boolean amongHolders;
+    private boolean amongServing;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
     PartitionsBuilder(Host host, NodePartitions node) {
@@ -84,6 +85,12 @@ final class PartitionsBuilder implements Partitions.Builder {
     @Override
     public Partitions.Builder amongAll() {
         amongAll = true;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder amongServing() {
+        amongServing = true;
         return this;
     }
 
@@ -266,6 +273,10 @@ final class PartitionsBuilder implements Partitions.Builder {
             throw new IllegalArgumentException(
                     "loadConcurrency is " + loadConcurrency + ": must be at most concurrency, which is " + concurrency);
         }
+        if (amongServing && (handsOver || settings.replicas() > 1)) {
+            throw new IllegalArgumentException("amongServing() is set: must not be with callbacks or replicas, "
+                    + "because a failed readiness probe would move their data");
+        }
         checkChoices();
         HandoffSettings handoff = handsOver
                 ? new HandoffSettings(
@@ -283,7 +294,7 @@ final class PartitionsBuilder implements Partitions.Builder {
                         loadConcurrency != null ? loadConcurrency : Math.max(1, concurrency / 2))
                 : null;
         PartitionSettings selection = amongHolders ? HoldsTag.select(settings, name) : settings;
-        LivePartitions partitions = new LivePartitions(host, node, name, service, selection, handoff);
+        LivePartitions partitions = new LivePartitions(host, node, name, service, amongServing, selection, handoff);
         node.add(partitions);
         return partitions;
     }

@@ -42,6 +42,7 @@ final class IncomingCalls {
     private final NodeLifecycle lifecycle;
     private final HandlerFailures failures;
     private final OutgoingCalls outgoing;
+    private final Reunions reunions;
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
 
@@ -49,6 +50,9 @@ final class IncomingCalls {
 
     /** The calls that wait for the application's start, in their order of arrival. They count as in flight. */
     private final List<Call<?, ?>> held = new ArrayList<>();
+
+    /** Likewise, the calls that wait until this member has caught up with their caller; see {@link Reunions}. */
+    private final List<Call<?, ?>> behind = new ArrayList<>();
 
     private record Key(Link link, long id) {
         // Written out, because linking a record's own methods costs a new JVM dozens of generated classes.
@@ -74,7 +78,9 @@ final class IncomingCalls {
             Callbacks callbacks,
             HandlerFailures failures,
             NodeLifecycle lifecycle,
-            OutgoingCalls outgoing) {
+            OutgoingCalls outgoing,
+            Reunions reunions) {
+        this.reunions = reunions;
         this.outgoing = outgoing;
         this.links = links;
         this.lifecycle = lifecycle;
@@ -103,6 +109,10 @@ final class IncomingCalls {
 
     void onCall(Link link, CallHead head, byte[] body) {
         links.counters.add(LinkCount.REQUESTS_IN, 1);
+        if (head.text().equals(Reunions.MISSED)) {
+            // Its handler would run only after the calls that follow it.
+            reunions.onMissed(link.member());
+        }
         Key key = new Key(link, head.id());
         Handler<?, ?> handler = handlers.get(head.text());
         if (handler == null) {
@@ -123,10 +133,35 @@ final class IncomingCalls {
         if (unanswered.put(key, call) == null) {
             link.owe(1);
         }
-        if (lifecycle.serving().isStarting() && !Interception.isInternal(head.text())) {
+        if (Requests.isApplications(head.text()) && reunions.holds(link.member())) {
+            behind.add(call);
+        } else {
+            admit(call);
+        }
+    }
+
+    private void admit(Call<?, ?> call) {
+        if (lifecycle.serving().isStarting() && !Interception.isInternal(call.handler.type().name())) {
             hold(call);
         } else {
             dispatch(call);
+        }
+    }
+
+    void onCaughtUp(String caller) {
+        take(behind, call -> call.from().equals(caller)).forEach(this::admit);
+    }
+
+    /** A call can arrive before the news that its caller is back. */
+    void onMembersChanged() {
+        for (Call<?, ?> call : behind) {
+            reunions.holds(call.from());
+        }
+    }
+
+    private void dropCancelled() {
+        if (!behind.isEmpty()) {
+            take(behind, call -> call.cancelled).forEach(call -> call.finish(call::takeTurnToAnswer));
         }
     }
 
@@ -137,7 +172,7 @@ final class IncomingCalls {
             return;
         }
         Serving serving = lifecycle.serving();
-        Runnable serve = () -> takeHeld(each -> each.from().equals(call.from())).forEach(this::dispatch);
+        Runnable serve = () -> take(held, each -> each.from().equals(call.from())).forEach(this::dispatch);
         serving.askIfStarting(call.from(), fromStart -> {
             if (fromStart) {
                 lifecycle.when(serving::servesStarts, serve);
@@ -148,13 +183,14 @@ final class IncomingCalls {
 
     void onServingChanged() {
         if (!lifecycle.serving().isStarting()) {
-            takeHeld(any -> true).forEach(this::dispatch);
+            take(held, any -> true).forEach(this::dispatch);
         }
     }
 
-    /** The start has failed or was given up, so the stop need not wait for these calls. */
+    /** The stop must not wait for a start or a comparison, and callers may repeat these calls. */
     void refuseHeld() {
-        for (Call<?, ?> call : takeHeld(any -> true)) {
+        held.addAll(take(behind, any -> true));
+        for (Call<?, ?> call : take(held, any -> true)) {
             call.finish(() -> {
                 if (call.takeTurnToAnswer()) {
                     refuseAsLeaving(call.key);
@@ -163,9 +199,9 @@ final class IncomingCalls {
         }
     }
 
-    private List<Call<?, ?>> takeHeld(Predicate<Call<?, ?>> due) {
-        List<Call<?, ?>> calls = held.stream().filter(due).toList();
-        held.removeIf(due);
+    private List<Call<?, ?>> take(List<Call<?, ?>> waiting, Predicate<Call<?, ?>> due) {
+        List<Call<?, ?>> calls = waiting.stream().filter(due).toList();
+        waiting.removeIf(due);
         return calls;
     }
 
@@ -203,6 +239,7 @@ final class IncomingCalls {
         Call<?, ?> call = unanswered.get(new Key(link, id));
         if (call != null && call.takeTurnToAnswer()) {
             call.cancelled = true;
+            dropCancelled();
         }
     }
 
@@ -212,6 +249,7 @@ final class IncomingCalls {
                 call.cancelled = true;
             }
         });
+        dropCancelled();
     }
 
     void stop() {

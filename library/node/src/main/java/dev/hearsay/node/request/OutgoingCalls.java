@@ -18,6 +18,7 @@ import dev.hearsay.node.runtime.CallLimiter;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ final class OutgoingCalls {
     private final Promises promises;
     private final Links.Receiver receiver;
     private final InFlight inFlight;
+    private final Reunions reunions;
 
     /** The calls since the timer last ran. Nearly all end before it runs again, and so are never sorted by deadline. */
     private final Map<Long, Call<?>> recent = new LinkedHashMap<>();
@@ -50,7 +52,8 @@ final class OutgoingCalls {
     private @Nullable Runnable cancelTimer;
     private long timerDue;
 
-    OutgoingCalls(Links links, InFlight inFlight, Promises promises, Links.Receiver receiver) {
+    OutgoingCalls(Links links, InFlight inFlight, Promises promises, Links.Receiver receiver, Reunions reunions) {
+        this.reunions = reunions;
         this.links = links;
         this.loop = links.loop;
         this.promises = promises;
@@ -133,7 +136,7 @@ final class OutgoingCalls {
     /** Returns the results of the application's open calls to that member. */
     List<CompletableFuture<?>> openTo(String member) {
         return calls().filter(call -> call.member.equals(member))
-                .filter(call -> !Interception.isInternal(call.name) || call.name.startsWith(Requests.TO_KEY))
+                .filter(call -> Requests.isApplications(call.name))
                 .<CompletableFuture<?>>map(call -> call.result)
                 .toList();
     }
@@ -210,6 +213,11 @@ final class OutgoingCalls {
         public void run() {
             // Here, because the caller's thread would take the counters out of the loop's cache with each call.
             links.counters.add(LinkCount.REQUESTS_OUT, 1);
+            if (Requests.isApplications(name) && reunions.takeUntold(member)) {
+                var notice = new Call<>(member, RequestType.of(Reunions.MISSED), Collections.emptyMap(), Frame.EMPTY, RequestType.RAW);
+                reunions.onTelling(member, notice.result);
+                notice.run();
+            }
             enqueue();
         }
 

@@ -8,6 +8,7 @@ import dev.hearsay.api.internal.ProtocolHandler;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
@@ -20,6 +21,7 @@ import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,20 +43,39 @@ public final class Requests implements HandsOver, Links.Receiver {
     private final OutgoingCalls outgoing;
     private final IncomingCalls incoming;
     private final HandlerFailures failures;
+    private final Reunions reunions;
 
     /** Starts nothing. Any thread. */
     public Requests(FeatureContext context) {
         this.links = context.links();
         this.promises = context.promises();
         this.interception = context.feature(Interception.class);
-        this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this);
+        this.reunions = new Reunions(context, this::onCaughtUp);
+        this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this, reunions);
         this.failures = new HandlerFailures(links);
         this.incoming = new IncomingCalls(
-                links, newInFlight(context), context.callbacks(), failures, context.lifecycle(), outgoing);
+                links, newInFlight(context), context.callbacks(), failures, context.lifecycle(), outgoing, reunions);
         Serving serving = context.lifecycle().serving();
         serving.observe(incoming::onServingChanged);
         register(RequestType.of(Serving.IS_STARTING), request -> CompletableFuture.completedFuture(serving.answer()));
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
+        register(RequestType.of(Reunions.MISSED), request -> CompletableFuture.completedFuture(Frame.EMPTY));
+        context.loop().command(reunions::begin);
+    }
+
+    /** Returns whether a request is the application's, or carries one to a key. */
+    static boolean isApplications(String name) {
+        return !Interception.isInternal(name) || name.startsWith(TO_KEY);
+    }
+
+    private void onCaughtUp(String member) {
+        incoming.onCaughtUp(member);
+    }
+
+    @Override
+    public void onEvents(List<Event> events) {
+        reunions.onEvents(events);
+        incoming.onMembersChanged();
     }
 
     private static InFlight newInFlight(FeatureContext context) {

@@ -4,15 +4,18 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.GracefulLeave.WhenLate;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -136,5 +140,109 @@ class PublishedServingTest {
         clusters.run(ofMillis(500));
         assertEquals(List.of("n0", "n1", "n2"), providers(clusters.cluster(0)));
         assertEquals(List.of(), moves);
+    }
+
+    /** Sends a request every 10 ms to the owner of a key that n3 had, and returns the failures. */
+    private static List<String> failuresWhileRouting(SimulatedClusters clusters, Partitions ring, Runnable change) {
+        String key = IntStream.range(0, 99)
+                .mapToObj(i -> "k" + i)
+                .filter(each -> ring.owner(each).equals("n3"))
+                .findFirst()
+                .orElseThrow();
+        change.run();
+        List<String> failures = new ArrayList<>();
+        for (int i = 0; i < 1000; i++, clusters.run(ofMillis(10))) {
+            var unused = clusters.cluster(0)
+                    .request(ring.owner(key), "work", new byte[0])
+                    .whenComplete((reply, failure) -> {
+                        if (failure != null) {
+                            failures.add(failure.toString());
+                        }
+                    });
+        }
+        clusters.run(ofSeconds(11));
+        return failures;
+    }
+
+    private static void serve(Cluster member) {
+        member.onRequest("work", request -> new byte[0]);
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 5, loss = 0.02, together = true)
+    void leavingOwnerRefusesNoRoutedRequest(SimulatedClusters clusters) {
+        clusters.clusters().forEach(PublishedServingTest::serve);
+        Partitions ring = clusters.cluster(0).partitions().amongServing().build();
+        clusters.cluster(3).onRequestAsync(RequestType.of("slow"), request -> {
+            CompletableFuture<byte[]> done = new CompletableFuture<>();
+            clusters.after(ofSeconds(7), () -> done.complete(new byte[0]));
+            return done;
+        });
+        var unused = clusters.cluster(1).request("n3", "slow", new byte[0]);
+        clusters.run(NEWS);
+
+        assertEquals(List.of(), failuresWhileRouting(clusters, ring, () -> clusters.terminate(3)));
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 5)
+    void startingOwnerGetsRequestsOnlyOnceItAcceptsThem(SimulatedClustersBuilder builder) {
+        try (var clusters = builder.seeds(0, 1).start()) {
+            clusters.run(ofSeconds(20)).clusters().forEach(PublishedServingTest::serve);
+            Partitions ring = clusters.cluster(0).partitions().amongServing().build();
+
+            List<String> failures = failuresWhileRouting(clusters, ring, () -> {
+                clusters.await(clusters.terminate(3), ofSeconds(30));
+                Cluster next = clusters.restart(3);
+                next.lifecycle().acceptTraffic(false);
+                clusters.after(ofSeconds(3), () -> {
+                    serve(next);
+                    next.lifecycle().acceptTraffic(true);
+                });
+            });
+
+            assertEquals(List.of(), failures);
+            assertEquals(4, ring.map().members().size());
+        }
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void mapKeepsAllIfNoneOfItsOwnMembersServes(SimulatedClustersBuilder builder) {
+        try (var clusters = builder.tags(i -> Map.of("role", i == 0 ? "caller" : "ingest")).together().start()) {
+            Partitions ring = clusters.cluster(0).partitions().among("role", "ingest").amongServing().build();
+
+            clusters.cluster(1).lifecycle().acceptTraffic(false);
+            clusters.run(NEWS);
+            assertEquals(List.of("n2"), ring.map().members());
+
+            clusters.cluster(2).lifecycle().acceptTraffic(false);
+            clusters.run(NEWS);
+            assertEquals(List.of("n1", "n2"), ring.map().members());
+        }
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void bothReleasesNameTheSameOwnersEvenIfTheOldOneOnlyCalls(SimulatedClustersBuilder builder) {
+        try (var clusters = LinkAccess.withoutServing(builder, i -> i == 0).together().start()) {
+            register(clusters);
+            clusters.await(clusters.cluster(0).services().deregister("ingest"), NEWS);
+            Partitions old = clusters.cluster(0).partitions().amongService("ingest").build();
+            Partitions ring = clusters.cluster(1).partitions().amongService("ingest").amongServing().build();
+
+            clusters.cluster(3).lifecycle().acceptTraffic(false);
+            clusters.run(ofSeconds(3));
+            assertEquals(old.map().version(), ring.map().version());
+
+            clusters.await(clusters.terminate(0), ofSeconds(30));
+            clusters.run(NEWS);
+            assertEquals(List.of("n1", "n2"), ring.map().members());
+        }
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void mapWithDataCannotFollowIt(SimulatedClusters clusters) {
+        for (Partitions.Builder withData : List.of(
+                clusters.cluster(0).partitions().replicas(3).noLoadLimit(),
+                clusters.cluster(0).partitions().onAcquireWithoutData(partition -> {}))) {
+            assertThrows(IllegalArgumentException.class, withData.amongServing()::build);
+        }
     }
 }

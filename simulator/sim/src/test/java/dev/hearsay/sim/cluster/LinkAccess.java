@@ -28,6 +28,12 @@ public final class LinkAccess {
         return builder;
     }
 
+    /** Makes some members announce that their maps cannot follow who serves. The predicate is asked at each start. */
+    public static SimulatedClustersBuilder withoutServing(SimulatedClustersBuilder builder, IntPredicate members) {
+        builder.withheld = node -> members.test(node) ? Set.of(Capability.SERVING) : Set.of();
+        return builder;
+    }
+
     /** Makes some members announce nothing that concerns the member list, like Serf's agents. */
     public static SimulatedClustersBuilder playSerf(SimulatedClustersBuilder builder, IntPredicate members) {
         Set<Capability> unknown =

@@ -124,6 +124,7 @@ class ExpectedTest {
                     5,
                     List.of(),
                     false,
+                    false,
                     OptionalDouble.empty());
         } catch (UnknownHostException e) {
             throw new IllegalStateException(e);

@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
             "",
             "Lists the members that an agent knows: name, address, status and tags.",
             "The status is alive, leaving, left or failed. Expressions must match the whole value.",
+            "A failed member that is marked Damped answers, but has failed and come back too often.",
             ""
         },
         footer = {
@@ -112,11 +113,16 @@ public final class MembersCommand extends FormattedCommand {
 
     private List<String> row(RpcMember m) {
         List<String> row = new ArrayList<>(List.of(m.name(), m.address(), m.status(), tagText(m.tags())));
+        if (m.damped() && !detailedFlag) {
+            // After the columns that scripts read.
+            row.add("Damped");
+        }
         if (detailedFlag) {
             row.add("Protocol Version: " + m.delegate());
             row.add("Available Protocol Range: [" + m.delegateMin() + ", " + m.delegateMax() + "]"
                     + (m.suspect() ? "  Suspected" : "")
                     + (m.restarting() ? "  Restarting" : "")
+                    + (m.damped() ? "  Damped" : "")
                     + (m.capabilities().isEmpty() ? "" : "  Capabilities: " + String.join(",", m.capabilities()))
                     + (m.phi().isPresent() ? "  Phi: " + shown(m.phi().getAsDouble()) : ""));
         }
@@ -143,6 +149,9 @@ public final class MembersCommand extends FormattedCommand {
         each.put("tags", m.tags());
         each.put("status", m.status());
         each.put("protocol", object("max", m.delegateMax(), "min", m.delegateMin(), "version", m.delegate()));
+        if (m.damped()) {
+            each.put("damped", true);
+        }
         if (detailedFlag) {
             // Serf's JSON is the same with and without -detailed. Ours has more fields with it.
             each.put("capabilities", m.capabilities());

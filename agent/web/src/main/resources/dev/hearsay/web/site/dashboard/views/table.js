@@ -111,9 +111,9 @@ export class MemberTable {
       row.here.hidden = member.name !== own;
       row.own = own;
     }
-    if (before?.status !== member.status) {
+    if (before?.status !== member.status || before.damped !== member.damped) {
       row.element.dataset.status = member.status;
-      row.cells.status.replaceChildren(statusIcon(member.status), ` ${member.status}`);
+      row.cells.status.replaceChildren(statusIcon(member.status), ` ${member.status}${member.damped === true ? " (damped)" : ""}`);
     }
     if (before !== member) {
       setText(row.cells.address, address(member));

@@ -1,0 +1,125 @@
+package dev.hearsay.node.request;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks that a member which returns answers no caller with what that caller has seen replaced. */
+class ReunionsTest {
+    private static final RequestType<String, String> LIMIT = RequestType.of("limit", Codec.TEXT, Codec.TEXT);
+
+    private static void serve(Cluster member) {
+        member.onRequest(LIMIT, request -> member.state().map("limits", Codec.TEXT).get("tenant"));
+    }
+
+    private static void write(SimulatedClusters clusters, String value) {
+        var limits = clusters.cluster(0).state().confirmedByAll().map("limits", Codec.TEXT);
+        clusters.await(limits.put("tenant", value), ofSeconds(30));
+    }
+
+    private static void awaitFailed(SimulatedClusters clusters, String name) {
+        clusters.await(() -> !isLive(clusters, name), ofSeconds(60));
+    }
+
+    private static boolean isLive(SimulatedClusters clusters, String name) {
+        return clusters.cluster(0).member(name).orElseThrow().status().live();
+    }
+
+    /** In the short cases, the absent member has not given its caller up. */
+    @ParameterizedTest
+    @CsvSource({"isolate, 5, 60", "isolate, 2, 60", "isolate, 16, 10", "pause, 5, 60", "pause, 16, 10"})
+    void returningMemberGivesNoStaleAnswer(String fault, int size, int seconds) {
+        for (long seed = 1; seed <= 3; seed++) {
+            try (var clusters = SimulatedClusters.of(size).seed(seed).together().start()) {
+                serve(clusters.cluster(1));
+                write(clusters, "old");
+                var unusedFault = fault.equals("pause") ? clusters.pause(1) : clusters.isolate(1);
+                awaitFailed(clusters, "n1");
+                write(clusters, "new");
+                clusters.run(ofSeconds(seconds));
+                var unusedRepair = fault.equals("pause") ? clusters.resume(1) : clusters.heal();
+
+                clusters.await(() -> isLive(clusters, "n1"), ofSeconds(90));
+                Set<String> answers = new TreeSet<>();
+                for (int i = 0; i < 200; i++, clusters.run(ofMillis(10))) {
+                    var unused = clusters.cluster(0)
+                            .request("n1", LIMIT, "")
+                            .whenComplete((reply, failure) -> answers.add(failure == null ? reply : failure.toString()));
+                }
+                clusters.run(ofSeconds(11));
+
+                assertEquals(Set.of("new"), answers, "seed " + seed);
+            }
+        }
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3, together = true)
+    void heldMessagesKeepTheirOrder(SimulatedClusters clusters) {
+        List<String> heard = new ArrayList<>();
+        clusters.cluster(1).onRequest(LIMIT, request -> String.valueOf(heard.add(request.payload())));
+        clusters.isolate(1).run(ofSeconds(60)).heal().await(() -> isLive(clusters, "n1"), ofSeconds(90));
+
+        List<String> sent = IntStream.range(0, 100).mapToObj(String::valueOf).toList();
+        for (String each : sent) {
+            var unused = clusters.cluster(0).send("n1", LIMIT, each);
+            clusters.run(ofMillis(1));
+        }
+        clusters.run(ofSeconds(10));
+
+        assertEquals(sent, heard);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void memberThatCannotCatchUpStillAnswers(SimulatedClustersBuilder builder) {
+        List<StateConfig> states =
+                List.of(StateConfig.DEFAULTS, StateConfig.DEFAULTS.with(b -> b.maxEntries = 100), StateConfig.OFF);
+        try (var clusters = builder.stateOf(states::get).together().start()) {
+            clusters.clusters().forEach(each -> each.onRequest(LIMIT, request -> "here"));
+            clusters.isolate(0).run(ofSeconds(60));
+            for (int i = 0; i < 300; i++) {
+                clusters.await(clusters.cluster(0).state().map("m", Codec.TEXT).put("k" + i, "v"), ofSeconds(1));
+            }
+            clusters.heal().await(() -> isLive(clusters, "n1") && isLive(clusters, "n2"), ofSeconds(90));
+
+            for (String member : List.of("n1", "n2")) {
+                assertEquals("here", clusters.await(clusters.cluster(0).request(member, LIMIT, ""), ofSeconds(10)));
+            }
+        }
+    }
+
+    @SimulatedTest(nodes = 6, seeds = 3, together = true)
+    void dampedMemberAnswersAndHasACondition(SimulatedClusters clusters) {
+        serve(clusters.cluster(5));
+        write(clusters, "new");
+        for (int flap = 0; flap < 5 && !clusters.cluster(0).member("n5").orElseThrow().damped(); flap++) {
+            assertFalse(hasCondition(clusters.cluster(0)));
+            clusters.run(ofSeconds(8)).pause(5).run(ofSeconds(20)).resume(5).run(ofSeconds(2));
+        }
+
+        assertTrue(clusters.cluster(0).member("n5").orElseThrow().serving());
+        assertEquals("new", clusters.await(clusters.cluster(0).request("n5", LIMIT, ""), ofSeconds(10)));
+        clusters.await(() -> hasCondition(clusters.cluster(5)), ofSeconds(6));
+        clusters.await(() -> !hasCondition(clusters.cluster(5)), ofSeconds(300));
+    }
+
+    private static boolean hasCondition(Cluster member) {
+        return member.conditions().current().stream().anyMatch(each -> each.name().equals("damped"));
+    }
+}
