@@ -664,7 +664,9 @@ public final class Hearsay {
         public Builder probeAddress(String address) {
             String text = requireNonNull(address, "address is null").strip();
             try {
-                probeAddress = text.equals("off") ? null : HostPort.parse(text, PROBE_PORT).requireHost();
+                probeAddress = text.equals("off")
+                        ? null
+                        : HostPort.parse(text, PROBE_PORT).requireHost();
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
                         "probeAddress is '" + address + "': " + e.getMessage() + ". Write it like 0.0.0.0:7475", e);

@@ -120,8 +120,8 @@ class ProbeAddressTest {
     @ValueSource(booleans = {false, true})
     void restartTimeTurnsACloseButNoLeaveIntoARestart(boolean leaves) throws Exception {
         Cluster seed = nodes.start(Nodes.builder("seed"));
-        Cluster member = nodes.start(
-                Nodes.builder("member").seeds(Nodes.address(seed)).restartTime(Duration.ofMinutes(1)));
+        Cluster member =
+                nodes.start(Nodes.builder("member").seeds(Nodes.address(seed)).restartTime(Duration.ofMinutes(1)));
         member.ready().get();
 
         if (leaves) {

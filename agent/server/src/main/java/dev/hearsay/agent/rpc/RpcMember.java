@@ -104,7 +104,7 @@ public record RpcMember(
                 map.number("DelegateCur"),
                 map.texts("Capabilities"),
                 map.flag("Restarting"),
- map.flag("Damped"),
+                map.flag("Damped"),
                 map.optionalDecimal("Phi"));
     }
 
@@ -113,8 +113,11 @@ public record RpcMember(
      * {@code Suspect} are ours. They appear only where they apply, and Go's decoder skips keys that it does not know.
      */
     void write(MessagePacker out) throws IOException {
-        int ours =
-                (capabilities.isEmpty() ? 0 : 1) + (phi.isPresent() ? 1 : 0) + (restarting ? 1 : 0) + (suspect ? 1 : 0) + (damped ? 1 : 0);
+        int ours = (capabilities.isEmpty() ? 0 : 1)
+                + (phi.isPresent() ? 1 : 0)
+                + (restarting ? 1 : 0)
+                + (suspect ? 1 : 0)
+                + (damped ? 1 : 0);
         out.packMapHeader(SERF_FIELDS + ours);
         writeAddress(out);
         out.packString("DelegateCur").packLong(delegate);

@@ -38,7 +38,7 @@ class RpcMemberTest {
                     6,
                     (bits & 2) != 0 ? List.of("a", "b") : List.of(),
                     (bits & 4) != 0,
- (bits & 16) != 0,
+                    (bits & 16) != 0,
                     (bits & 8) != 0 ? OptionalDouble.of(0.5) : OptionalDouble.empty()));
         }
         ByteArrayOutputStream written = new ByteArrayOutputStream();

@@ -19,7 +19,8 @@ public final class ServiceMeters {
         sink.add(
                 Meter.gauge("hearsay.services.down", "Services whose instances are all critical"),
                 orUnknown(() -> down(cluster.services())));
-        Meter all = Meter.gauge("hearsay.service.instances", "Instances on all members by status, as this member sees them");
+        Meter all = Meter.gauge(
+                "hearsay.service.instances", "Instances on all members by status, as this member sees them");
         Meter local = Meter.gauge("hearsay.service.local.instances", "Instances on this member by status");
         for (HealthStatus status : HealthStatus.values()) {
             sink.add(all.with("status", status.text()), orUnknown(() -> count(all(cluster.services()), status)));

@@ -121,7 +121,12 @@ public final class ProbeServer {
             switch (exchange.getRequestURI().getPath()) {
                 case "/livez" -> answer(exchange, member.probes().notLive());
                 case "/readyz" -> answer(exchange, member.probes().notReady());
-                case "/metrics" -> send(exchange, 200, PrometheusText.CONTENT_TYPE, member.metrics().scrape());
+                case "/metrics" ->
+                    send(
+                            exchange,
+                            200,
+                            PrometheusText.CONTENT_TYPE,
+                            member.metrics().scrape());
                 default -> send(exchange, 404, TEXT, "this address has only /livez, /readyz and /metrics\n");
             }
         }

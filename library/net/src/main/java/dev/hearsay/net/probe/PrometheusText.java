@@ -58,7 +58,12 @@ final class PrometheusText implements MeterSink {
                 family = name;
                 describe(text, name, meter.help(), counts ? "counter" : "gauge");
             }
-            sample(text, name, meter.label(), meter.labelValue(), each.getValue().getAsDouble());
+            sample(
+                    text,
+                    name,
+                    meter.label(),
+                    meter.labelValue(),
+                    each.getValue().getAsDouble());
         }
         if (sharesState) {
             histogram(text, cluster.state().propagation());

@@ -95,7 +95,10 @@ final class LivePartitions implements Partitions {
         this.node = node;
         this.name = name;
         this.service = service;
-        this.map = PartitionMap.of(host.members().all(), settings, amongServing ? all -> ServingMembers.of(select(all), all, settings) : this::select);
+        this.map = PartitionMap.of(
+                host.members().all(),
+                settings,
+                amongServing ? all -> ServingMembers.of(select(all), all, settings) : this::select);
         this.nextRefresh = host.loop().nanoTime();
         this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node.counters);
         this.requests = new KeyRequests(host, name, this::map);

@@ -141,7 +141,8 @@ final class IncomingCalls {
     }
 
     private void admit(Call<?, ?> call) {
-        if (lifecycle.serving().isStarting() && !Interception.isInternal(call.handler.type().name())) {
+        if (lifecycle.serving().isStarting()
+                && !Interception.isInternal(call.handler.type().name())) {
             hold(call);
         } else {
             dispatch(call);
@@ -172,7 +173,8 @@ final class IncomingCalls {
             return;
         }
         Serving serving = lifecycle.serving();
-        Runnable serve = () -> take(held, each -> each.from().equals(call.from())).forEach(this::dispatch);
+        Runnable serve =
+                () -> take(held, each -> each.from().equals(call.from())).forEach(this::dispatch);
         serving.askIfStarting(call.from(), fromStart -> {
             if (fromStart) {
                 lifecycle.when(serving::servesStarts, serve);

@@ -214,7 +214,8 @@ final class OutgoingCalls {
             // Here, because the caller's thread would take the counters out of the loop's cache with each call.
             links.counters.add(LinkCount.REQUESTS_OUT, 1);
             if (Requests.isApplications(name) && reunions.takeUntold(member)) {
-                var notice = new Call<>(member, RequestType.of(Reunions.MISSED), Collections.emptyMap(), Frame.EMPTY, RequestType.RAW);
+                var notice = new Call<>(
+                        member, RequestType.of(Reunions.MISSED), Collections.emptyMap(), Frame.EMPTY, RequestType.RAW);
                 reunions.onTelling(member, notice.result);
                 notice.run();
             }

@@ -180,7 +180,9 @@ class PublishedServingTest {
         var unused = clusters.cluster(1).request("n3", "slow", new byte[0]);
         clusters.run(NEWS);
 
-        assertEquals(List.of(), failuresWhileRouting(clusters, ring, () -> clusters.terminate(3)));
+        assertEquals(List.of(), failuresWhileRouting(clusters, ring, () -> {
+ var unusedStop = clusters.terminate(3);
+}));
     }
 
     @SimulatedTest(nodes = 4, seeds = 5)
@@ -206,8 +208,14 @@ class PublishedServingTest {
 
     @SimulatedTest(nodes = 3, seeds = 1)
     void mapKeepsAllIfNoneOfItsOwnMembersServes(SimulatedClustersBuilder builder) {
-        try (var clusters = builder.tags(i -> Map.of("role", i == 0 ? "caller" : "ingest")).together().start()) {
-            Partitions ring = clusters.cluster(0).partitions().among("role", "ingest").amongServing().build();
+        try (var clusters = builder.tags(i -> Map.of("role", i == 0 ? "caller" : "ingest"))
+                .together()
+                .start()) {
+            Partitions ring = clusters.cluster(0)
+                    .partitions()
+                    .among("role", "ingest")
+                    .amongServing()
+                    .build();
 
             clusters.cluster(1).lifecycle().acceptTraffic(false);
             clusters.run(NEWS);
@@ -221,11 +229,17 @@ class PublishedServingTest {
 
     @SimulatedTest(nodes = 4, seeds = 1)
     void bothReleasesNameTheSameOwnersEvenIfTheOldOneOnlyCalls(SimulatedClustersBuilder builder) {
-        try (var clusters = LinkAccess.withoutServing(builder, i -> i == 0).together().start()) {
+        try (var clusters =
+                LinkAccess.withoutServing(builder, i -> i == 0).together().start()) {
             register(clusters);
             clusters.await(clusters.cluster(0).services().deregister("ingest"), NEWS);
-            Partitions old = clusters.cluster(0).partitions().amongService("ingest").build();
-            Partitions ring = clusters.cluster(1).partitions().amongService("ingest").amongServing().build();
+            Partitions old =
+                    clusters.cluster(0).partitions().amongService("ingest").build();
+            Partitions ring = clusters.cluster(1)
+                    .partitions()
+                    .amongService("ingest")
+                    .amongServing()
+                    .build();
 
             clusters.cluster(3).lifecycle().acceptTraffic(false);
             clusters.run(ofSeconds(3));

@@ -106,7 +106,8 @@ class QuorumCallTest {
     @SimulatedTest(nodes = 5, seeds = 1, together = true)
     void requestToAKeyReachesItsReplicasOnly(SimulatedClusters clusters) {
         Set<String> stored = store(clusters, 0, 1, 2, 3, 4);
-        Partitions ring = clusters.cluster(0).partitions().replicas(3).noLoadLimit().build();
+        Partitions ring =
+                clusters.cluster(0).partitions().replicas(3).noLoadLimit().build();
 
         var replies = clusters.await(ring.requestReplicas("cart", 2, PUT, "v"), ofSeconds(1));
         clusters.run(ofSeconds(1));

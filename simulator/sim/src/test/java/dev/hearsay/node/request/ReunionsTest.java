@@ -1,6 +1,7 @@
 package dev.hearsay.node.request;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -26,7 +27,8 @@ class ReunionsTest {
     private static final RequestType<String, String> LIMIT = RequestType.of("limit", Codec.TEXT, Codec.TEXT);
 
     private static void serve(Cluster member) {
-        member.onRequest(LIMIT, request -> member.state().map("limits", Codec.TEXT).get("tenant"));
+        member.onRequest(
+                LIMIT, request -> member.state().map("limits", Codec.TEXT).get("tenant"));
     }
 
     private static void write(SimulatedClusters clusters, String value) {
@@ -61,7 +63,8 @@ class ReunionsTest {
                 for (int i = 0; i < 200; i++, clusters.run(ofMillis(10))) {
                     var unused = clusters.cluster(0)
                             .request("n1", LIMIT, "")
-                            .whenComplete((reply, failure) -> answers.add(failure == null ? reply : failure.toString()));
+                            .whenComplete(
+                                    (reply, failure) -> answers.add(failure == null ? reply : failure.toString()));
                 }
                 clusters.run(ofSeconds(11));
 
@@ -108,7 +111,9 @@ class ReunionsTest {
     void dampedMemberAnswersAndHasACondition(SimulatedClusters clusters) {
         serve(clusters.cluster(5));
         write(clusters, "new");
-        for (int flap = 0; flap < 5 && !clusters.cluster(0).member("n5").orElseThrow().damped(); flap++) {
+        for (int flap = 0;
+                flap < 5 && !clusters.cluster(0).member("n5").orElseThrow().damped();
+                flap++) {
             assertFalse(hasCondition(clusters.cluster(0)));
             clusters.run(ofSeconds(8)).pause(5).run(ofSeconds(20)).resume(5).run(ofSeconds(2));
         }
@@ -116,10 +121,11 @@ class ReunionsTest {
         assertTrue(clusters.cluster(0).member("n5").orElseThrow().serving());
         assertEquals("new", clusters.await(clusters.cluster(0).request("n5", LIMIT, ""), ofSeconds(10)));
         clusters.await(() -> hasCondition(clusters.cluster(5)), ofSeconds(6));
-        clusters.await(() -> !hasCondition(clusters.cluster(5)), ofSeconds(300));
+        clusters.await(() -> !hasCondition(clusters.cluster(5)), ofMinutes(5));
     }
 
     private static boolean hasCondition(Cluster member) {
-        return member.conditions().current().stream().anyMatch(each -> each.name().equals("damped"));
+        return member.conditions().current().stream()
+                .anyMatch(each -> each.name().equals("damped"));
     }
 }

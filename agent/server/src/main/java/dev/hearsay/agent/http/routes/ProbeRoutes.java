@@ -27,7 +27,11 @@ public final class ProbeRoutes {
     /** Returns the two routes. */
     public List<Route> routes() {
         return List.of(
-                Route.of(GET, "/livez", "Whether the member's event loop responds", call -> answer(call, probes.notLive()))
+                Route.of(
+                                GET,
+                                "/livez",
+                                "Whether the member's event loop responds",
+                                call -> answer(call, probes.notLive()))
                         .open()
                         .answersWhether(Probed.class),
                 Route.of(

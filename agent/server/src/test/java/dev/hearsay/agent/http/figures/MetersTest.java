@@ -73,17 +73,24 @@ class MetersTest {
     @Test
     void theLibrarysPageHasTheAgentsNamesAndLabels() throws Exception {
         String address = "127.0.0.1:" + Ports.free();
-        try (Cluster cluster = Hearsay.builder().name("m").bind("127.0.0.1", 0).probeAddress(address).start();
+        try (Cluster cluster = Hearsay.builder()
+                        .name("m")
+                        .bind("127.0.0.1", 0)
+                        .probeAddress(address)
+                        .start();
                 HttpServer server = Site.start(cluster, new FakeHost(cluster), HttpLimits.DEFAULTS);
                 var body = URI.create("http://" + address + "/metrics").toURL().openStream()) {
             Page library = Page.parse(new String(body.readAllBytes(), StandardCharsets.UTF_8));
             Page agent = Page.parse(metrics(server));
 
-            for (Set<String> names : List.of(agent.types().keySet(), agent.samples().keySet())) {
+            for (Set<String> names :
+                    List.of(agent.types().keySet(), agent.samples().keySet())) {
                 names.removeIf(name -> !name.startsWith("hearsay_") || name.startsWith("hearsay_http_"));
             }
             assertEquals(agent.types(), library.types());
-            assertEquals(new TreeSet<>(agent.samples().keySet()), new TreeSet<>(library.samples().keySet()));
+            assertEquals(
+                    new TreeSet<>(agent.samples().keySet()),
+                    new TreeSet<>(library.samples().keySet()));
         }
     }
 
