@@ -38,16 +38,26 @@ public final class ReplicaCalls {
             members.nodes().forEach(each -> each.onRequest(ECHO, request -> request.payload()));
             Cluster caller = members.nodes().get(0);
             Map<String, Callable<?>> rows = new LinkedHashMap<>();
-            calls(caller).forEach((name, call) -> rows.put(name, () -> call.get().join()));
+            calls(caller)
+                    .forEach((name, call) -> rows.put(name, () -> call.get().join()));
             alternate("loopback, us", 1e3, 1000, rows);
 
             Partitions all = caller.partitions().build();
             Partitions serving = caller.partitions().amongServing().build();
-            alternate("owner(key), ns", 1, 1_000_000, rows("all", () -> all.owner("cart-42"), "amongServing", () -> serving.owner("cart-42")));
+            alternate(
+                    "owner(key), ns",
+                    1,
+                    1_000_000,
+                    rows("all", () -> all.owner("cart-42"), "amongServing", () -> serving.owner("cart-42")));
         }
-        Cluster probed = Hearsay.builder().bind("127.0.0.1", 0).probeAddress(PROBES).open();
+        Cluster probed =
+                Hearsay.builder().bind("127.0.0.1", 0).probeAddress(PROBES).open();
         try (probed) {
-            alternate("probe address, ms", 1e6, 20, rows("/readyz", () -> get("/readyz"), "/metrics", () -> get("/metrics")));
+            alternate(
+                    "probe address, ms",
+                    1e6,
+                    20,
+                    rows("/readyz", () -> get("/readyz"), "/metrics", () -> get("/metrics")));
         }
     }
 
@@ -77,15 +87,18 @@ public final class ReplicaCalls {
         calls.put("one request", () -> caller.request(replicas.get(0), ECHO, PAYLOAD));
         calls.put("2 of 3 replicas", () -> ring.requestReplicas(remote, 2, ECHO, PAYLOAD));
         calls.put("3 of 3 replicas", () -> ring.requestReplicas(remote, 3, ECHO, PAYLOAD));
-        calls.put("three requests by hand", () -> CompletableFuture.allOf(replicas.stream()
-                .map(member -> caller.request(member, ECHO, PAYLOAD))
-                .toArray(CompletableFuture<?>[]::new)));
+        calls.put(
+                "three requests by hand",
+                () -> CompletableFuture.allOf(replicas.stream()
+                        .map(member -> caller.request(member, ECHO, PAYLOAD))
+                        .toArray(CompletableFuture<?>[]::new)));
         return calls;
     }
 
     /** Each member has its own machine, and only the network takes time. */
     private static void simulated() {
-        try (SimulatedClusters clusters = SimulatedClusters.of(4).seed(1).together().start()) {
+        try (SimulatedClusters clusters =
+                SimulatedClusters.of(4).seed(1).together().start()) {
             clusters.clusters().forEach(each -> each.onRequest(ECHO, request -> request.payload()));
             calls(clusters.cluster(0)).forEach((name, call) -> {
                 List<Double> micros = new ArrayList<>();

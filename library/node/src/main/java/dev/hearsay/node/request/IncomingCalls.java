@@ -112,6 +112,7 @@ final class IncomingCalls {
         if (head.text().equals(Reunions.MISSED)) {
             // Its handler would run only after the calls that follow it.
             reunions.onMissed(link.member());
+            resumeComparisons();
         }
         Key key = new Key(link, head.id());
         Handler<?, ?> handler = handlers.get(head.text());
@@ -154,7 +155,7 @@ final class IncomingCalls {
     }
 
     /** A call can arrive before the news that its caller is back. */
-    void onMembersChanged() {
+    void resumeComparisons() {
         for (Call<?, ?> call : behind) {
             reunions.holds(call.from());
         }

@@ -86,6 +86,13 @@ final class OutgoingCalls {
         return promises.post(CallLimiter.Kind.REQUEST, call.frame.body().length, call);
     }
 
+    private void tellMissed(String member, @Nullable Codec<byte[]> reply) {
+        Call<byte[]> notice =
+                new Call<>(member, RequestType.of(Reunions.MISSED), Collections.emptyMap(), Frame.EMPTY, reply);
+        reunions.onTelling(member, notice.result);
+        notice.run();
+    }
+
     void onAnswer(Link link, CallHead head, byte[] body) {
         Call<?> call = recent.get(head.id());
         if (call == null) {
@@ -214,10 +221,9 @@ final class OutgoingCalls {
             // Here, because the caller's thread would take the counters out of the loop's cache with each call.
             links.counters.add(LinkCount.REQUESTS_OUT, 1);
             if (Requests.isApplications(name) && reunions.takeUntold(member)) {
-                var notice = new Call<>(
-                        member, RequestType.of(Reunions.MISSED), Collections.emptyMap(), Frame.EMPTY, RequestType.RAW);
-                reunions.onTelling(member, notice.result);
-                notice.run();
+                // Requests and messages have separate queues, and can overtake each other.
+                tellMissed(member, RequestType.RAW);
+                tellMissed(member, null);
             }
             enqueue();
         }

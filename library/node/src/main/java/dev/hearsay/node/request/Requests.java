@@ -75,7 +75,7 @@ public final class Requests implements HandsOver, Links.Receiver {
     @Override
     public void onEvents(List<Event> events) {
         reunions.onEvents(events);
-        incoming.onMembersChanged();
+        incoming.resumeComparisons();
     }
 
     private static InFlight newInFlight(FeatureContext context) {

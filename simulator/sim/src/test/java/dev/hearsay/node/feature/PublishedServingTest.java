@@ -181,8 +181,8 @@ class PublishedServingTest {
         clusters.run(NEWS);
 
         assertEquals(List.of(), failuresWhileRouting(clusters, ring, () -> {
- var unusedStop = clusters.terminate(3);
-}));
+            var unusedStop = clusters.terminate(3);
+        }));
     }
 
     @SimulatedTest(nodes = 4, seeds = 5)
