@@ -140,6 +140,8 @@ public final class ProbeServer {
         byte[] body = text.getBytes(UTF_8);
         boolean head = exchange.getRequestMethod().equals("HEAD");
         exchange.getResponseHeaders().set("Content-Type", type);
+        // On a reused connection, Nagle's algorithm would hold the body back for 40 ms.
+        exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(status, head ? -1 : body.length);
         if (!head) {
             exchange.getResponseBody().write(body);

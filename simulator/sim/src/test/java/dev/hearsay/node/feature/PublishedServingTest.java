@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The one answer to "can this member take work?", and what follows it. */
 class PublishedServingTest {
@@ -168,21 +169,25 @@ class PublishedServingTest {
         member.onRequest("work", request -> new byte[0]);
     }
 
-    @SimulatedTest(nodes = 4, seeds = 5, loss = 0.02, together = true)
-    void leavingOwnerRefusesNoRoutedRequest(SimulatedClusters clusters) {
-        clusters.clusters().forEach(PublishedServingTest::serve);
-        Partitions ring = clusters.cluster(0).partitions().amongServing().build();
-        clusters.cluster(3).onRequestAsync(RequestType.of("slow"), request -> {
-            CompletableFuture<byte[]> done = new CompletableFuture<>();
-            clusters.after(ofSeconds(7), () -> done.complete(new byte[0]));
-            return done;
-        });
-        var unused = clusters.cluster(1).request("n3", "slow", new byte[0]);
-        clusters.run(NEWS);
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void leavingOwnerRefusesNoRoutedRequest(long seed) {
+        try (var clusters =
+                SimulatedClusters.of(4).seed(seed).loss(0.02).together().start()) {
+            clusters.clusters().forEach(PublishedServingTest::serve);
+            Partitions ring = clusters.cluster(0).partitions().amongServing().build();
+            clusters.cluster(3).onRequestAsync(RequestType.of("slow"), request -> {
+                CompletableFuture<byte[]> done = new CompletableFuture<>();
+                clusters.after(ofSeconds(7), () -> done.complete(new byte[0]));
+                return done;
+            });
+            var unused = clusters.cluster(1).request("n3", "slow", new byte[0]);
+            clusters.run(NEWS);
 
-        assertEquals(List.of(), failuresWhileRouting(clusters, ring, () -> {
-            var unusedStop = clusters.terminate(3);
-        }));
+            assertEquals(List.of(), failuresWhileRouting(clusters, ring, () -> {
+                var unusedStop = clusters.terminate(3);
+            }));
+        }
     }
 
     @SimulatedTest(nodes = 4, seeds = 5)

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a member which returns answers no caller with what that caller has seen replaced. */
 class ReunionsTest {
@@ -44,19 +44,31 @@ class ReunionsTest {
         return clusters.cluster(0).member(name).orElseThrow().status().live();
     }
 
-    /** In the short cases, the absent member has not given its caller up. */
+    private record Absence(boolean paused, int members, int seconds) {}
+
+    /** After a pause or a short split, the absent member has not given its caller up. */
+    private static final List<Absence> ABSENCES = List.of(
+            new Absence(false, 5, 60),
+            new Absence(false, 2, 60),
+            new Absence(false, 16, 10),
+            new Absence(true, 5, 60),
+            new Absence(true, 16, 10));
+
     @ParameterizedTest
-    @CsvSource({"isolate, 5, 60", "isolate, 2, 60", "isolate, 16, 10", "pause, 5, 60", "pause, 16, 10"})
-    void returningMemberGivesNoStaleAnswer(String fault, int size, int seconds) {
-        for (long seed = 1; seed <= 3; seed++) {
-            try (var clusters = SimulatedClusters.of(size).seed(seed).together().start()) {
+    @ValueSource(longs = {1, 2, 3})
+    void returningMemberGivesNoStaleAnswer(long seed) {
+        for (Absence absence : ABSENCES) {
+            try (var clusters = SimulatedClusters.of(absence.members())
+                    .seed(seed)
+                    .together()
+                    .start()) {
                 serve(clusters.cluster(1));
                 write(clusters, "old");
-                var unusedFault = fault.equals("pause") ? clusters.pause(1) : clusters.isolate(1);
+                var unusedFault = absence.paused() ? clusters.pause(1) : clusters.isolate(1);
                 awaitFailed(clusters, "n1");
                 write(clusters, "new");
-                clusters.run(ofSeconds(seconds));
-                var unusedRepair = fault.equals("pause") ? clusters.resume(1) : clusters.heal();
+                clusters.run(ofSeconds(absence.seconds()));
+                var unusedRepair = absence.paused() ? clusters.resume(1) : clusters.heal();
 
                 clusters.await(() -> isLive(clusters, "n1"), ofSeconds(90));
                 Set<String> answers = new TreeSet<>();
@@ -68,7 +80,7 @@ class ReunionsTest {
                 }
                 clusters.run(ofSeconds(11));
 
-                assertEquals(Set.of("new"), answers, "seed " + seed);
+                assertEquals(Set.of("new"), answers, absence.toString());
             }
         }
     }
