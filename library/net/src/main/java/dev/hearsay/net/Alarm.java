@@ -6,19 +6,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The one wake-up that a node has scheduled on its loop. Its lateness measures the loop's lag. Belongs to the loop. */
-final class Alarm {
+final class Alarm implements Runnable {
     private final EventLoop loop;
-    private final Runnable ring;
+    private final Runnable action;
     private @Nullable Future<?> scheduled;
     private long due;
     private boolean started;
 
     Alarm(EventLoop loop, Runnable action) {
         this.loop = loop;
-        this.ring = () -> {
-            scheduled = null;
-            action.run();
-        };
+        this.action = action;
+    }
+
+    @Override
+    public void run() {
+        scheduled = null;
+        action.run();
     }
 
     /** Moves the alarm, into the past if a timer is overdue. One that is due already stays, so that a stream of packets cannot put it off. */
@@ -28,7 +31,7 @@ final class Alarm {
             cancel();
             due = next;
             started = true;
-            scheduled = loop.schedule(ring, delayNanos, TimeUnit.NANOSECONDS);
+            scheduled = loop.schedule(this, delayNanos, TimeUnit.NANOSECONDS);
         }
     }
 

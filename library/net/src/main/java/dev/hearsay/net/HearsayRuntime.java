@@ -14,7 +14,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,8 +74,11 @@ public final class HearsayRuntime implements AutoCloseable {
         this.resolvers = pool(RESOLVER_THREADS, new LinkedBlockingQueue<>(), threads.forNodes("hearsay-resolver"));
         this.handshakes = pool(1, new HandshakeQueue(), threads.forNodes("hearsay-handshake"));
         GcTime gc = new GcTime();
-        this.lanes =
-                IntStream.range(0, count).mapToObj(i -> lane(loops.next(), gc)).toList();
+        Lane[] all = new Lane[count];
+        for (int i = 0; i < count; i++) {
+            all[i] = lane(loops.next(), gc);
+        }
+        this.lanes = List.of(all);
     }
 
     /**
@@ -191,10 +193,12 @@ public final class HearsayRuntime implements AutoCloseable {
 
     /** Returns the lane for the next member, round robin among those whose loop has not died. */
     Lane nextLane() {
-        List<Lane> running =
-                lanes.stream().filter(lane -> !lane.loop().isShuttingDown()).toList();
-        List<Lane> choice = running.isEmpty() ? lanes : running;
-        return choice.get(Math.floorMod(nextLane.getAndIncrement(), choice.size()));
+        for (int left = lanes.size(); ; left--) {
+            Lane lane = lanes.get(Math.floorMod(nextLane.getAndIncrement(), lanes.size()));
+            if (!lane.loop().isShuttingDown() || left == 0) {
+                return lane;
+            }
+        }
     }
 
     /** Returns the probe phase for the next member. */

@@ -21,6 +21,7 @@ import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.NodeFuture;
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.runtime.CallQueue;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.HeapBudget;
@@ -65,8 +66,8 @@ import org.slf4j.LoggerFactory;
  * then delivers the events, so a listener finds in the member list what it has just heard. While members keep changing,
  * the last two steps are delayed ({@link #PACE_NANOS}) and done once for many turns.
  *
- * <p>If the node throws, only this node is stopped. Everything here belongs to the loop, except {@link #snapshot} and
- * {@link #execute}.
+ * <p>If the node throws, only this node is stopped. Everything here belongs to the loop, except {@link #snapshot},
+ * {@link #execute} and {@link #submit}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A stopped node ignores what is still scheduled.
 final class NodeDriver implements NodeLoop, Outbox {
@@ -76,12 +77,16 @@ final class NodeDriver implements NodeLoop, Outbox {
      */
     private static final long PACE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
+    /** How long the loop works on the application's calls before it reads its sockets. */
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
     /** The tag of streams that no join opened. */
     static final long NO_JOIN = 0;
 
     private static final Logger log = LoggerFactory.getLogger(NodeDriver.class);
 
     private final HeapBudget budget = new HeapBudget(Runtime.getRuntime().maxMemory());
+    private final CallQueue calls = new Calls();
     private final EventLoop loop;
     private final String name;
     private final Sockets sockets;
@@ -193,10 +198,57 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     @Override
     public void execute(Runnable action) {
-        try {
-            loop.execute(() -> runGuarded(action));
-        } catch (RejectedExecutionException e) {
-            log.debug("member '{}' is gone, and its loop too", name);
+        calls.execute(action);
+    }
+
+    @Override
+    public void submit(Runnable call) {
+        if (!loop.isShutdown()) {
+            calls.submit(call);
+        }
+    }
+
+    private final class Calls extends CallQueue {
+        Calls() {
+            super(SLICE_NANOS, System.nanoTime());
+        }
+
+        @Override
+        protected void post(Runnable task) {
+            try {
+                loop.execute(() -> runGuarded(task));
+            } catch (RejectedExecutionException e) {
+                log.debug("member '{}' is gone, and its loop too", name);
+            }
+        }
+
+        /** Netty reads its sockets before it turns to scheduled tasks again. While it has other tasks, it does so only once a second. */
+        @Override
+        protected void afterReading(Runnable task) {
+            if (loop.isShuttingDown()) {
+                post(task);
+            } else {
+                loop.schedule(task, 0, TimeUnit.NANOSECONDS);
+            }
+        }
+
+        @Override
+        protected void runGuarded(Runnable action) {
+            try {
+                NodeDriver.this.runGuarded(action);
+            } catch (RuntimeException e) {
+                log.warn("a task of member '{}' has failed", name, e);
+            }
+        }
+
+        @Override
+        protected long nanoTime() {
+            return System.nanoTime();
+        }
+
+        @Override
+        protected Object thread() {
+            return Thread.currentThread();
         }
     }
 

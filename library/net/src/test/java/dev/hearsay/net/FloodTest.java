@@ -75,7 +75,7 @@ class FloodTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"event", "tag", "write"})
+    @ValueSource(strings = {"event", "tag", "write", "key", "publish"})
     void shutdownDuringABurstLosesNothing(String kind) throws Exception {
         String output = Child.run("export JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError", BusyShutdown.class, kind);
         assertTrue(output.contains("lost data: false"), output);
@@ -170,15 +170,16 @@ class FloodTest {
             Nodes.join(member, other);
             Partitions partitions = partitions(member);
             var unusedPartitions = partitions(other);
+            other.topic("news").subscribe(message -> {});
             for (int i = 0; i < 100; i++) {
                 var unused = partitions.request("k" + i, TYPE, new byte[1]).join();
             }
             for (int i = 0; i < EARLIER_CALLS; i++) {
-                var unused = call(member, kind[0], i);
+                var unused = call(member, partitions, kind[0], i);
             }
             var shutdown = member.shutdown();
             for (int i = 0; !shutdown.isDone(); i++) {
-                var unused = call(member, kind[0], i);
+                var unused = call(member, partitions, kind[0], i);
             }
             System.out.println("lost data: " + shutdown.join().lostData());
             Runtime.getRuntime().halt(0);
@@ -194,10 +195,12 @@ class FloodTest {
                     .build();
         }
 
-        private static CompletableFuture<?> call(Cluster member, String kind, int i) {
+        private static CompletableFuture<?> call(Cluster member, Partitions partitions, String kind, int i) {
             return switch (kind) {
                 case "event" -> member.event("tick", new byte[100]);
                 case "tag" -> member.tag("load", String.valueOf(i));
+                case "key" -> partitions.request("k" + i % 100, TYPE, new byte[100]);
+                case "publish" -> member.topic("news").publish(new byte[100]);
                 default -> member.state().map("rows", Codec.TEXT).put("k" + i % 100, "v" + i);
             };
         }

@@ -101,7 +101,7 @@ class CallLimiterRuleTest {
     }
 
     private static boolean posts(JavaAccess<?> access) {
-        return is(access, NodeLoop.class, "execute") || is(access, NodeLoop.class, "command");
+        return Stream.of("execute", "submit", "command").anyMatch(method -> is(access, NodeLoop.class, method));
     }
 
     private static boolean is(JavaAccess<?> access, Class<?> type, String method) {

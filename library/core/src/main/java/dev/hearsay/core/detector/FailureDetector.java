@@ -85,7 +85,7 @@ public final class FailureDetector implements Prober {
         this.coordinates = coordinates;
         this.probes = new Probes(counters);
         this.helpers = new HelperSelection(node, coordinates);
-        this.targets = new ProbeTargets(node, membership.restarts(), probes, heartbeats::judges);
+        this.targets = new ProbeTargets(node, membership.restarts(), probes, heartbeats);
         this.reach = new ReachMonitor(node, membership, targets);
         this.rollCall = new RollCall(node);
     }

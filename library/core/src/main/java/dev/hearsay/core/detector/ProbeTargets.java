@@ -38,7 +38,7 @@ final class ProbeTargets {
     private final MemberTable table;
     private final Restarts restarts;
     private final Probes probes;
-    private final Predicate<Member> watched;
+    private final Heartbeats heartbeats;
     private final long period;
 
     /** The members before this index have had their turn in this round. */
@@ -54,13 +54,12 @@ final class ProbeTargets {
     /** No burst begins before this time. */
     private long restsUntil;
 
-    /** @param watched selects the members that heartbeats cover, which get no turn */
-    ProbeTargets(NodeContext node, Restarts restarts, Probes probes, Predicate<Member> watched) {
+    ProbeTargets(NodeContext node, Restarts restarts, Probes probes, Heartbeats heartbeats) {
         this.node = node;
         this.table = node.table();
         this.restarts = restarts;
         this.probes = probes;
-        this.watched = watched;
+        this.heartbeats = heartbeats;
         this.period = node.config().protocolPeriodNanos();
     }
 
@@ -126,7 +125,7 @@ final class ProbeTargets {
 
     /** Returns whether probes judge the member: heartbeats do not cover it, and it has announced no restart. */
     boolean isEligible(Member member, long now) {
-        return !watched.test(member) && !restarts.awaited(member, now);
+        return !heartbeats.judges(member) && !restarts.awaited(member, now);
     }
 
     private List<Member> turn(Predicate<Member> wanted) {

@@ -97,10 +97,6 @@ public abstract class ZonedMemberTable implements MemberTable {
     }
 
     private static int zone(MemberState state) {
-        return switch (state) {
-            case ALIVE, SUSPECT -> LIVE;
-            case DEAD -> FAILED;
-            case LEFT -> LEFT;
-        };
+        return state.live() ? LIVE : state == MemberState.DEAD ? FAILED : LEFT;
     }
 }

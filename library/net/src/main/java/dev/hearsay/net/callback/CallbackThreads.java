@@ -133,7 +133,7 @@ public final class CallbackThreads extends ThreadPoolExecutor {
     /** Its fields belong to the loop. */
     private final class FromLoop implements BatchingExecutor {
         private final EventLoop loop;
-        private final SpinWait reply = new SpinWait(System::nanoTime);
+        private final SpinWait reply = new SpinWait();
 
         /** Whether a wake-up is among the loop's tasks. */
         private boolean due;

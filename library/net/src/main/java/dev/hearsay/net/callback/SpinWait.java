@@ -19,7 +19,11 @@ public final class SpinWait {
     private int backoff;
     private int skips;
 
-    public SpinWait(LongSupplier nanoTime) {
+    public SpinWait() {
+        this(System::nanoTime);
+    }
+
+    SpinWait(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 

@@ -16,8 +16,8 @@ public final class SpinningStrategy implements WaitStrategy {
     private static final int MAX_RELEASES = 16;
 
     private final EventLoop loop;
-    private final SpinWait result = new SpinWait(System::nanoTime);
-    private final SpinWait nextCommand = new SpinWait(System::nanoTime);
+    private final SpinWait result = new SpinWait();
+    private final SpinWait nextCommand = new SpinWait();
 
     /** How many writers the loop has released or passed to the store since it last read its sockets. */
     private final AtomicInteger releases = new AtomicInteger();

@@ -57,7 +57,7 @@ public final class StoreWriter implements StateStore {
     private volatile Kept kept;
     private volatile @Nullable Thread thread;
     private volatile Runnable onAwaited = () -> {};
-    private final SpinWait nextCaller = new SpinWait(System::nanoTime);
+    private final SpinWait nextCaller = new SpinWait();
 
     /** Whether a caller has begun to wait since the last batch was taken. Only ends the spinning. */
     private volatile boolean awaited;

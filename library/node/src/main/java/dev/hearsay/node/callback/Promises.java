@@ -186,7 +186,7 @@ public final class Promises {
         if (!limiter.enter(kind, contentBytes)) {
             return false;
         }
-        loop.execute(() -> {
+        loop.submit(() -> {
             limiter.leave(kind, contentBytes);
             // The future of a late call has failed already, and says that nothing has changed.
             if (!closing && !loop.stopped()) {

@@ -414,7 +414,7 @@ final class LivePartitions implements Partitions {
     public synchronized void close() {
         if (!closed) {
             detach();
-            host.loop().execute(this::handOverAndEnd);
+            host.loop().submit(this::handOverAndEnd);
         }
     }
 

@@ -301,7 +301,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     @Override
     public CompletableFuture<Void> handOver() {
         CompletableFuture<Void> result = host.promises().make();
-        host.loop().execute(() -> {
+        host.loop().submit(() -> {
             if (!host.loop().stopped()) {
                 withdrawn |= !handoffs.isEmpty();
                 var unused = beginHandoff(Long.MAX_VALUE)

@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
  * <p>The calls of all kinds share an eighth of the heap, and borrow as much again while the {@link HeapBudget} has room. Beyond
  * that limit they are refused. Each kind is guaranteed a small part, so that a flood of one kind does not shut out the others.
  *
- * <p>A write or a command waits instead, and already when its kind alone fills the share. That leaves room for callers that cannot
- * wait. Requests, publishes and updates have limits that their callers expect, and a wait for a member may never end.
+ * <p>A write or a command waits instead, and already when its kind alone fills the share or a short backlog. That leaves room for
+ * callers that cannot wait. Requests, publishes and updates have limits that their callers expect, and a wait for a member may never end.
  *
  * <p>What frees something does not come here, and is never refused: releases, cancellations and stops.
  */
@@ -25,8 +25,8 @@ public final class CallLimiter {
     /** A kind is guaranteed an eighth of the share. */
     private static final int GUARANTEE_DIVISOR = 8;
 
-    /** What writes and commands may queue during a shutdown before their callers wait. That is a few milliseconds of work. */
-    private static final long SHUTDOWN_BYTES = 256 << 10;
+    /** What writes or commands may queue before their callers wait, in any heap. Releases and stops wait behind that much. */
+    private static final long BACKLOG_BYTES = 1 << 20;
 
     /** The kinds of calls, each with the heap that one call takes besides its content. */
     public enum Kind {
@@ -80,8 +80,6 @@ public final class CallLimiter {
     private final Progress ofLoop = new Progress();
     private final Progress ofConfirmations = new Progress();
     private final AtomicLong unconfirmedBytes = new AtomicLong();
-    private volatile boolean shuttingDown;
-    private volatile boolean draining;
 
     /** @param pause lets the caller sleep for about a millisecond, or returns false if it must not wait */
     public CallLimiter(HeapBudget budget, BooleanSupplier pause) {
@@ -135,11 +133,6 @@ public final class CallLimiter {
         }
     }
 
-    /** Keeps the loop's queue short from here on, because each step of a shutdown waits behind it. Refuses no more than before. */
-    public void onShutdown() {
-        shuttingDown = true;
-    }
-
     /** Returns why a call is refused. */
     public String refusal() {
         return "calls that count as " + total() + " bytes wait for the event loop: wait for their futures";
@@ -168,13 +161,8 @@ public final class CallLimiter {
         if (kind == Kind.CONFIRMED_WRITE && unconfirmedBytes.get() > budget.maxUnconfirmedBytes() / 4 * 3) {
             return true;
         }
-        if (shuttingDown && (kind == Kind.WRITE || kind == Kind.COMMAND)) {
-            // All wait until the queue is empty, because Netty reads its sockets only once a second while it has tasks.
-            long queued = bytes[Kind.WRITE.ordinal()].get() + bytes[Kind.COMMAND.ordinal()].get();
-            draining = queued > (draining ? 0 : Math.min(SHUTDOWN_BYTES, shareBytes));
-            return draining;
-        }
-        return bytes[kind.ordinal()].get() > shareBytes;
+        boolean endsOnLoop = kind == Kind.WRITE || kind == Kind.COMMAND;
+        return bytes[kind.ordinal()].get() > (endsOnLoop ? Math.min(BACKLOG_BYTES, shareBytes) : shareBytes);
     }
 
     private void awaitRoom(Kind kind, long counted) {

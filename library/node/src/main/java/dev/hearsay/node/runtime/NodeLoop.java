@@ -30,16 +30,32 @@ public interface NodeLoop {
         void apply(Node node, long now, Outbox out);
     }
 
-    /** Runs the action on the loop, later if this is the loop; any thread. Nothing happens if the loop has ended. */
+    /**
+     * Runs the action on the loop, later if this is the loop; any thread. It follows all that this thread has given to the loop, but
+     * may overtake the calls of others. Nothing happens if the loop has ended.
+     */
     void execute(Runnable action);
 
-    /** Like {@link #execute}, but skips the action if the node has stopped by then; any thread. */
+    /** Like {@link #execute}, but the action follows the calls of all threads, in the {@link CallQueue}. */
+    void submit(Runnable call);
+
+    /** Returns whether the caller is the node itself, and not the application; any thread. */
+    default boolean isOwnThread() {
+        return onLoop();
+    }
+
+    /** Submits the action, or executes it if this is the loop. Skips it if the node has stopped by then; any thread. */
     default void command(Runnable action) {
-        execute(() -> {
+        Runnable unlessStopped = () -> {
             if (!stopped()) {
                 action.run();
             }
-        });
+        };
+        if (isOwnThread()) {
+            execute(unlessStopped);
+        } else {
+            submit(unlessStopped);
+        }
     }
 
     /**

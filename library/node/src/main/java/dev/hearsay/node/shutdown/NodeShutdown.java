@@ -192,9 +192,8 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
     /** Any thread. */
     private void command(Runnable action) {
         work.markCaller();
-        context.promises().limiter().onShutdown();
-        loop.command(() -> {
-            if (!silent) {
+        loop.submit(() -> {
+            if (!silent && !loop.stopped()) {
                 action.run();
             }
         });

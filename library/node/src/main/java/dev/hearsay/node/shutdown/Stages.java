@@ -163,10 +163,12 @@ final class Stages {
                 context.callbacks().failures().failed("beforeLeave", e);
             }
         }
-        // The writes so far are in the loop's queue, ahead of this command.
-        context.loop().command(() -> {
-            sequence.addToStage(beginFeatures(Stage.LAST_WRITES));
-            context.lifecycle().depart(Phase.HANDING_OFF);
+        // The writes so far are in the queue of calls, ahead of this one.
+        context.loop().submit(() -> {
+            if (!context.loop().stopped()) {
+                sequence.addToStage(beginFeatures(Stage.LAST_WRITES));
+                context.lifecycle().depart(Phase.HANDING_OFF);
+            }
         });
         return List.of(Step.until(() -> context.lifecycle().phase() != Phase.DRAINING));
     }

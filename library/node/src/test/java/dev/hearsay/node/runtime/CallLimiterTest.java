@@ -114,30 +114,14 @@ class CallLimiterTest {
 
     @ParameterizedTest
     @EnumSource(names = {"WRITE", "COMMAND"})
-    void shutdownSlowsCallersEarlyAndRefusesNoMore(Kind kind) {
+    void largeHeapSlowsCallersEarlyAndRefusesLate(Kind kind) {
         limiter = new CallLimiter(new HeapBudget(96_000_000), () -> ++pauses > 0);
-        limiter.onShutdown();
         for (int i = 0; i < 20_000; i++) {
             assertTrue(limiter.enter(kind, 0));
-            if (i == 1_000) {
+            if (i == 3_000) {
                 assertEquals(CallLimiter.MAX_IDLE_PAUSES, pauses);
             }
         }
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"WRITE", "COMMAND"})
-    void shutdownLetsTheQueueRunEmpty(Kind kind) {
-        pauseWith(() -> {
-            takeWrite();
-            return true;
-        });
-        limiter.onShutdown();
-        assertEquals(13, write(13));
-        assertEquals(0, taken);
-
-        assertTrue(limiter.enter(kind, 0));
-        assertEquals(13, taken);
     }
 
     @Test

@@ -171,7 +171,8 @@ final class VirtualConnection implements Connection {
     private void read() {
         Consumer<Listener> news = unread.remove();
         if (listener != null && process.alive()) {
-            news.accept(listener);
+            Listener reader = listener;
+            process.onLoop(() -> news.accept(reader));
         }
     }
 

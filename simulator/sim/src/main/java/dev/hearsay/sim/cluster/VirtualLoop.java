@@ -6,6 +6,7 @@ import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.Call;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.NodeHost;
+import dev.hearsay.node.runtime.CallQueue;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class VirtualLoop implements NodeLoop {
     private final VirtualProcess process;
     private final ConditionList conditions;
+    private final CallQueue calls;
     private final NodeHost host;
     private final WatchedTable table;
     private final PendingJoins joins = new PendingJoins();
@@ -43,6 +45,7 @@ final class VirtualLoop implements NodeLoop {
         SimNode node = process.node();
         this.process = process;
         this.conditions = new ConditionList(process.node().name(), this::nanoTime);
+        this.calls = new Calls();
         this.host = host;
         this.table = table;
         this.publisher =
@@ -58,6 +61,10 @@ final class VirtualLoop implements NodeLoop {
 
     /** Takes an event that the node emits during a turn. */
     void emitted(Event event) {
+        process.onLoop(() -> take(event));
+    }
+
+    private void take(Event event) {
         if (event instanceof Event.SeedFailed failed && failed.detail().equals(Timeline.UNANSWERED)) {
             joins.failsAs(failed.join(), SeedAnswer.STALLED);
         } else if (event instanceof Event.SeedJoined joined) {
@@ -84,8 +91,10 @@ final class VirtualLoop implements NodeLoop {
     /** Ends a turn. */
     void acted() {
         if (!stopped) {
-            host.onTurnEnd();
-            publish();
+            process.onLoop(() -> {
+                host.onTurnEnd();
+                publish();
+            });
         }
     }
 
@@ -101,7 +110,53 @@ final class VirtualLoop implements NodeLoop {
 
     @Override
     public void execute(Runnable action) {
-        process.later(0, action);
+        calls.execute(action);
+    }
+
+    @Override
+    public void submit(Runnable call) {
+        if (calls.isIdle() && !process.node().isSlow()) {
+            execute(call);
+        } else {
+            calls.submit(call);
+        }
+    }
+
+    @Override
+    public boolean isOwnThread() {
+        return process.isOnLoop();
+    }
+
+    /** On a slow machine, each call takes as long as an input. All threads of the application count as one. */
+    private final class Calls extends CallQueue {
+        Calls() {
+            super(0, VirtualLoop.this.nanoTime());
+        }
+
+        @Override
+        protected void post(Runnable task) {
+            process.later(0, () -> process.onLoop(task));
+        }
+
+        @Override
+        protected void afterReading(Runnable task) {
+            process.timeline().charge(process.node(), task);
+        }
+
+        @Override
+        protected void runGuarded(Runnable action) {
+            process.run(action);
+        }
+
+        @Override
+        protected long nanoTime() {
+            return VirtualLoop.this.nanoTime();
+        }
+
+        @Override
+        protected Object thread() {
+            return process.isOnLoop();
+        }
     }
 
     @Override
@@ -109,7 +164,7 @@ final class VirtualLoop implements NodeLoop {
         boolean[] cancelled = new boolean[1];
         process.later(delayNanos, () -> {
             if (!cancelled[0]) {
-                action.run();
+                process.onLoop(action);
             }
         });
         return () -> cancelled[0] = true;

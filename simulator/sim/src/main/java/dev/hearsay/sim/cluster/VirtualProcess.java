@@ -14,6 +14,7 @@ final class VirtualProcess {
     private final int start;
     private final Machine machine;
     private boolean closed;
+    private boolean onLoop;
     private long lastTaskAt;
 
     VirtualProcess(SimulatedClusters clusters, Timeline timeline, SimNode node, Machine machine) {
@@ -76,6 +77,21 @@ final class VirtualProcess {
         });
     }
 
+    /** Runs the node's own code, which a real member runs on its event loop. */
+    void onLoop(Runnable action) {
+        boolean before = onLoop;
+        onLoop = true;
+        try {
+            action.run();
+        } finally {
+            onLoop = before;
+        }
+    }
+
+    boolean isOnLoop() {
+        return onLoop;
+    }
+
     /** Like {@link #later}, for the application's code. */
     void callLater(long delayNanos, Runnable callback) {
         later(delayNanos, () -> call(callback));
@@ -100,7 +116,8 @@ final class VirtualProcess {
         }
     }
 
-    private void run(Runnable action) {
+    /** Runs the action, and reports what it throws. */
+    void run(Runnable action) {
         try {
             action.run();
         } catch (RuntimeException | Error e) {
