@@ -17,8 +17,9 @@ import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.exchange.Exchange;
 import dev.hearsay.core.state.exchange.ExchangeContext;
+import dev.hearsay.core.state.exchange.JoinOffer;
 import dev.hearsay.core.state.exchange.MissingEntries;
-import dev.hearsay.core.state.exchange.Offers;
+import dev.hearsay.core.state.exchange.Push;
 import dev.hearsay.core.state.exchange.Responder;
 import dev.hearsay.core.state.exchange.StateHandoff;
 import dev.hearsay.core.state.merge.DeltaMutator;
@@ -68,7 +69,8 @@ public final class SharedState {
     private final UnreplicatedWrites unreplicated = new UnreplicatedWrites();
     private final Lapses lapses;
     private final TombstoneCollector tombstones;
-    private final Offers offers;
+    private final Push offers;
+    private final JoinOffer joinOffer;
     private final Responder responder;
     private final Exchange exchange;
     private final StateHandoff handoff;
@@ -115,7 +117,7 @@ public final class SharedState {
                 context, merging, time, partners, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
         shares = new OwnShares(context);
-        offers = new Offers(sending, merging, partners, unreplicated);
+        offers = new Push(table, merging, sending);
         ExchangeContext parts = new ExchangeContext(
                 context,
                 merging,
@@ -129,6 +131,7 @@ public final class SharedState {
                 tombstones,
                 offers);
         exchange = new Exchange(parts, node.config().protocolPeriodNanos(), node.random());
+        joinOffer = new JoinOffer(parts);
         handoff = new StateHandoff(parts, exchange);
         responder = new Responder(parts, exchange, handoff);
     }
@@ -446,7 +449,7 @@ public final class SharedState {
         if (member != null) {
             exchange.compareWith(member, now, out);
         }
-        offers.onJoined(member, now, out);
+        joinOffer.onJoined(member, now, out);
     }
 
     /** Compares with that member until this node has all its entries. {@link Event.StateCompared} follows. */
@@ -526,12 +529,12 @@ public final class SharedState {
 
     /** Handles the reply on a stream that this node has opened. */
     public void onReply(long stream, StateFrame frame, long now, Outbox out) {
-        offers.onEnded(stream, frame instanceof StateFrame.Chunk answer && !answer.more(), out);
+        joinOffer.onOffered(offers.onEnded(stream, frame), out);
         spreading.onStreamEnded(stream, frame instanceof StateFrame.Chunk, now, out);
         requested.onEnded(stream);
         if (frame instanceof StateFrame.Chunk chunk) {
             exchange.onChunk(stream, chunk, now, out);
-            handoff.onReply(stream, chunk, now, out);
+            handoff.onEnded(stream, chunk, now, out);
         } else if (frame instanceof StateFrame.Cells cells) {
             exchange.onCells(stream, cells, now, out);
         } else {
@@ -543,10 +546,10 @@ public final class SharedState {
     /** Handles a stream that has ended without a reply. */
     public void onStreamFailed(long stream, StreamFailure failure, long now, Outbox out) {
         spreading.onStreamEnded(stream, false, now, out);
-        offers.onEnded(stream, false, out);
+        joinOffer.onOffered(offers.onEnded(stream, null), out);
         requested.onEnded(stream);
         exchange.onFailed(stream, failure, out);
-        handoff.onFailed(stream);
+        handoff.onEnded(stream, null, now, out);
     }
 
     /** See {@link Timer.StateRound}. */

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs this node's exchanges with other members, one at a time and at the {@link ExchangePace} (anti-entropy: Demers et
- * al. 1987). Equal sums end an exchange at once. Otherwise a {@link Comparison} finds the difference, and a
- * {@link Fetch} transfers it. The other side is the {@link Responder}.
+ * al. 1987). Equal sums end an exchange at once. Otherwise a {@link Comparison} finds the difference, a
+ * {@link Pull} fetches what is missing here, and the {@link Surplus} is pushed. The other side is the {@link Responder}.
  */
 public final class Exchange {
     /** From this many failed streams in a row on, each failure is reported. */
@@ -62,7 +62,11 @@ public final class Exchange {
     /** The comparison of the exchange that is under way, and the fetch that has followed it. */
     private @Nullable Comparison open;
 
-    private @Nullable Fetch fetch;
+    private @Nullable Pull fetch;
+
+    /** Null unless the comparison has listed the difference. */
+    private @Nullable Surplus surplus;
+
     /** Set if the open exchange only lists what the other side lacks, and fetches nothing. */
     private @Nullable Inspection inspection;
     /** The other side's horizon and clock. */
@@ -76,7 +80,7 @@ public final class Exchange {
 
     private int refusalsBefore;
     /** The last full fetch, until this node has caught up. */
-    private @Nullable FullFetch unfinished;
+    private @Nullable Pull unfinished;
     /** Streams that have failed since the last progress. */
     private int failures;
     /** Whether the last fetch in chunks brought entries that were refused, and when it ended. */
@@ -116,8 +120,8 @@ public final class Exchange {
         if (open != null && (stream() != 0 || now - begunAt < config.exchangeNanos() / 2)) {
             return;
         }
-        if (fetch instanceof DifferenceFetch difference) {
-            difference.retry(out);
+        if (fetch != null) {
+            fetch.retry(out);
             return;
         }
         if (open != null
@@ -259,6 +263,7 @@ public final class Exchange {
     private void close() {
         open = null;
         fetch = null;
+        surplus = null;
     }
 
     private void fail() {
@@ -335,9 +340,10 @@ public final class Exchange {
                 close();
                 inspection.onCompared(onlyHere, cells.count(), now, out);
             } else {
-                DifferenceFetch begun = new DifferenceFetch(context, running, onlyHere, difference.there());
-                fetch = begun;
-                begun.fetchNext(out);
+                List<Long> onlyThere = difference.there();
+                surplus = new Surplus(context, running.with, onlyHere);
+                fetch = new Pull(context, running, onlyThere, surplus.needsSample(onlyThere.size()));
+                fetch.requestNext(out);
                 finishIfDone(now, out);
             }
         } else if (none
@@ -359,9 +365,9 @@ public final class Exchange {
         } else if (pauses(now)) {
             close();
         } else {
-            unfinished = new FullFetch(context, running.with, unfinished);
+            unfinished = new Pull(context, running.with, unfinished);
             fetch = unfinished;
-            unfinished.fetchNext(out);
+            unfinished.requestNext(out);
         }
     }
 
@@ -371,29 +377,32 @@ public final class Exchange {
 
     /** Notes that an entry has arrived, through this exchange or otherwise. */
     public void arrived(long hash, long now, Outbox out) {
-        if (fetch instanceof DifferenceFetch difference) {
-            difference.arrived(hash, out);
+        if (fetch != null) {
+            fetch.arrived(hash, out);
             finishIfDone(now, out);
         }
     }
 
     /** Merges a chunk that the open exchange has fetched, or that brings large entries. */
     public void onChunk(long stream, StateFrame.Chunk chunk, long now, Outbox out) {
-        Fetch running = stream() == stream ? fetch : null;
-        int hops = running instanceof FullFetch ? StateFrame.Pushed.OLD : StateFrame.Pushed.OLD - 1;
-        if (running instanceof FullFetch full) {
+        Pull running = stream() == stream ? fetch : null;
+        int hops = running != null && running.full ? StateFrame.Pushed.OLD : StateFrame.Pushed.OLD - 1;
+        if (running != null && running.full) {
             oldFile.onHorizon(chunk.settled().dropped(), now);
-            oldFile.onChunk(chunk.settled().dropped(), chunk.entries(), full.isAtStart());
+            oldFile.onChunk(chunk.settled().dropped(), chunk.entries(), running.isAtStart());
         }
         context.receiver().receive(chunk.entries(), hops, now, out);
-        if (running instanceof DifferenceFetch difference && difference.overflows(chunk) && pauses(now)) {
+        if (running != null && running.overflows(chunk) && pauses(now)) {
             close();
         } else if (running != null) {
             theirs = chunk.settled();
+            if (surplus != null) {
+                surplus.onChunk(running, chunk, out);
+            }
             running.onChunk(chunk, out);
             failures = running.chunked ? 0 : failures;
-        } else if (fetch instanceof DifferenceFetch waiting) {
-            waiting.onAnswered(stream, out);
+        } else if (fetch != null) {
+            fetch.onAnswered(stream, out);
         } else {
             onFailed(stream, StreamFailure.MALFORMED, out);
         }
@@ -402,7 +411,8 @@ public final class Exchange {
 
     private void finishIfDone(long now, Outbox out) {
         Comparison running = open;
-        Fetch finished = fetch;
+        Pull finished = fetch;
+        Surplus toGive = surplus;
         if (running == null || finished == null || !finished.done) {
             return;
         }
@@ -413,14 +423,14 @@ public final class Exchange {
             refused = context.merging().refusals() != refusalsBefore;
             refusedAt = now;
         }
-        if (finished instanceof FullFetch full && full.resumed) {
+        if (finished.resumed) {
             unfinished = null;
             begin(running.with, now, out);
         } else {
             caughtUp(running, now, out);
         }
-        if (finished instanceof DifferenceFetch difference) {
-            difference.give(now, out);
+        if (toGive != null) {
+            toGive.give(now, out);
         }
     }
 
@@ -457,7 +467,7 @@ public final class Exchange {
 
     /** Returns whether the open exchange is fetching that entry over a stream. */
     public boolean isOnItsWay(long hash) {
-        return fetch instanceof DifferenceFetch difference && difference.isOnItsWay(hash);
+        return fetch != null && fetch.isOnItsWay(hash);
     }
 
     /** Returns whether the open exchange is waiting for a stream from a member that has answered before. */

@@ -11,7 +11,11 @@ import dev.hearsay.core.state.spread.Spreading;
 import dev.hearsay.core.state.time.PoolTime;
 import dev.hearsay.core.state.time.TombstoneCollector;
 
-/** The components that anti-entropy works with. */
+/**
+ * The components that anti-entropy works with.
+ *
+ * @param offers the one push that exchanges and joins share
+ */
 public record ExchangeContext(
         StateContext state,
         Merging merging,
@@ -23,7 +27,7 @@ public record ExchangeContext(
         Spreading spreading,
         PoolTime time,
         TombstoneCollector tombstones,
-        Offers offers) {
+        Push offers) {
     /** Returns a summary of this node's state. */
     StateFrame.Summary summary(int number, boolean answer, long now) {
         return new StateFrame.Summary(

@@ -1,5 +1,7 @@
 package dev.hearsay.core.state.exchange;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
@@ -8,7 +10,7 @@ import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
-import dev.hearsay.core.state.merge.Merging;
+import dev.hearsay.core.state.merge.Chunks;
 import dev.hearsay.core.state.merge.RegisterHeads;
 import dev.hearsay.core.state.merge.UnreplicatedWrites;
 import dev.hearsay.core.state.spread.Partners;
@@ -63,10 +65,9 @@ public final class StateHandoff {
     }
 
     private final StateTable table;
-    private final Merging merging;
     private final UnreplicatedWrites unreplicated;
     private final Partners partners;
-    private final Sending sending;
+    private final Push push;
     private final Exchange exchange;
 
     /** Members that will not keep what they are offered. */
@@ -83,15 +84,10 @@ public final class StateHandoff {
 
     private long equalAt;
 
-    /** The entries that the successor lacks, and the chunk that is on its way. */
-    private final Deque<Entry> lacking = new ArrayDeque<>(0);
-
-    private List<Entry> offered = List.of();
     private Step step = Step.STAYING;
     private @Nullable Member successor;
-    private long stream;
 
-    /** Whether the successor has everything once it has {@link #lacking}. */
+    /** Whether the successor has everything at the end of the push. */
     private boolean whole;
 
     /** Whether there was any member to ask. */
@@ -115,10 +111,9 @@ public final class StateHandoff {
 
     public StateHandoff(ExchangeContext context, Exchange exchange) {
         this.table = context.state().table();
-        this.merging = context.merging();
         this.unreplicated = context.unreplicated();
         this.partners = context.partners();
-        this.sending = context.sending();
+        this.push = new Push(table, context.merging(), context.sending());
         this.exchange = exchange;
     }
 
@@ -189,6 +184,7 @@ public final class StateHandoff {
     }
 
     private void compare(long now, Outbox out) {
+        push.cancel();
         Member next = table.size() == 0 ? null : pickSuccessor();
         if (next == null && awaitsFailedMember(now)) {
             step = Step.COMPARING;
@@ -203,7 +199,6 @@ public final class StateHandoff {
         step = Step.COMPARING;
         asked = true;
         successor = overStream || next.claimed() == MemberState.SUSPECT ? partners.latestProcess(next, now) : next;
-        stream = 0;
         comparedAt = now;
         // This node ignores the packets of a process that it does not list.
         exchange.inspect(successor, overStream || !successor.equals(next), this::onCompared, now, out);
@@ -296,60 +291,45 @@ public final class StateHandoff {
     }
 
     private void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out) {
-        if (step != Step.COMPARING) {
+        if (step != Step.COMPARING || successor == null) {
             return;
         }
         whole = missing != null || count > table.size() || now - progressAt >= PATIENCE_NANOS / 2;
-        lacking.clear();
-        lacking.addAll(missing == null ? unreplicated.entries() : missing);
+        List<Entry> lacking = new ArrayList<>(missing == null ? unreplicated.entries() : missing);
         if (missing == null && whole) {
             table.entries().values().stream()
                     .filter(entry -> !unreplicated.entries().contains(entry))
                     .forEach(lacking::add);
         }
         if (whole || !lacking.isEmpty()) {
-            offer(out);
+            step = Step.OFFERING;
+            push.begin(successor.address(), lacking, false);
+            push.sendNext(isTransferring() ? Chunks.BYTES : FIRST_OFFER_BYTES, out);
         } else {
             successor = null;
         }
     }
 
-    /** Offers the next chunk. An empty one asks for the receipt alone. */
-    private void offer(Outbox out) {
-        if (successor == null) {
-            return;
+    /** Takes the end of any stream, with its reply; null if it has failed. */
+    public void onEnded(long stream, @Nullable StateFrame reply, long now, Outbox out) {
+        List<Entry> offered = push.chunk();
+        Push.Outcome outcome = push.onEnded(stream, reply);
+        if (outcome == Push.Outcome.FAILED) {
+            // The next tick tries again.
+            step = Step.COMPARING;
+        } else if (outcome == Push.Outcome.DECLINED) {
+            unfit.add(requireNonNull(successor).name());
+            compare(now, out);
+        } else if (outcome == Push.Outcome.TAKEN) {
+            offered.forEach(unreplicated::remove);
+            onTaken(now, out);
         }
-        List<Entry> chunk = isTransferring()
-                ? merging.firstChunk(lacking)
-                : new RegisterHeads(table).firstChunk(lacking, FIRST_OFFER_BYTES);
-        chunk.forEach(entry -> lacking.remove());
-        // A version that was replaced meanwhile is handed off as its replacement.
-        List<Entry> latest = new ArrayList<>();
-        for (Entry entry : chunk) {
-            Entry kept = table.find(entry.id());
-            if (kept != null && merging.sound(kept, out)) {
-                latest.add(kept);
-            }
-        }
-        offered = latest;
-        step = Step.OFFERING;
-        stream = sending.request(successor.address(), new StateFrame.Offer(latest), out);
     }
 
-    /** Takes the reply to an offer, if it is this handoff's. */
-    public void onReply(long answered, StateFrame.Chunk reply, long now, Outbox out) {
-        if (step != Step.OFFERING || answered != stream || successor == null) {
-            return;
-        }
-        if (reply.more()) {
-            unfit.add(successor.name());
-            compare(now, out);
-            return;
-        }
+    private void onTaken(long now, Outbox out) {
         progressAt = now;
-        offered.forEach(unreplicated::remove);
-        if (!lacking.isEmpty()) {
-            offer(out);
+        if (push.hasMore()) {
+            push.sendNext(Chunks.BYTES, out);
         } else if (whole) {
             receipt = true;
             end(true, out);
@@ -368,17 +348,9 @@ public final class StateHandoff {
         progressAt = now;
     }
 
-    /** Lets the next tick try again if the offer's stream has failed. */
-    public void onFailed(long failed) {
-        if (step == Step.OFFERING && failed == stream) {
-            step = Step.COMPARING;
-        }
-    }
-
     private void end(boolean complete, Outbox out) {
         step = Step.OVER;
-        lacking.clear();
-        offered = List.of();
+        push.cancel();
         int writes = 0;
         for (Entry entry : complete ? List.<Entry>of() : unreplicated.entries()) {
             // The facts of a node that is alone concern nobody.
