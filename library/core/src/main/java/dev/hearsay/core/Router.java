@@ -26,6 +26,7 @@ final class Router implements Message.Receiver, Timer.Handler {
     public void onPing(Address from, Message.Ping ping, long now, Outbox out) {
         node.responder.onPing(from, ping, node.reconnects.verdictOnPinger(from, ping), out);
         node.pingers.onPing(from, ping, now, out);
+        node.state.sources().onPing(from, ping);
     }
 
     @Override
@@ -35,7 +36,7 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onAck(Address from, Message.Ack ack, long now, Outbox out) {
-        if (node.reconnects.onAck(ack, out)) {
+        if (node.reconnects.onAck(ack, out) || node.state.sources().onAck(from, ack)) {
             return;
         }
         if (ack.compact() && node.detector.awaits(ack.sequence())) {

@@ -88,7 +88,8 @@ final class Carrier {
         }
         long latency = path.packetLatency(fate);
         engine.carried(from, to, message, uplink + latency);
-        Packet packet = new Packet(from.address(), carried, bytes, kind, hash, from.process(), leaves);
+        Address source = from.packetSource == null ? from.address() : from.packetSource;
+        Packet packet = new Packet(source, carried, bytes, kind, hash, from.process(), leaves);
         put(leaves + latency, to, from, packet);
         if (path.twice(fate)) {
             traffic.packetsDuplicated++;

@@ -58,6 +58,9 @@ public final class SimNode {
     long lastIncarnation;
     int starts;
 
+    /** Where its UDP packets come from; null for its address. */
+    @Nullable Address packetSource;
+
     SimNode(int index, Address address, long clockOrigin, boolean durable) {
         this.disk = durable ? Optional.of(new Disk()) : Optional.empty();
         this.index = index;

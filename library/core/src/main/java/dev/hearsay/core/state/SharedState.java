@@ -32,6 +32,7 @@ import dev.hearsay.core.state.merge.Shares;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.merge.UnreplicatedWrites;
 import dev.hearsay.core.state.spread.Carrier;
+import dev.hearsay.core.state.spread.PacketSources;
 import dev.hearsay.core.state.spread.Partners;
 import dev.hearsay.core.state.spread.RequestedEntries;
 import dev.hearsay.core.state.spread.Sending;
@@ -70,7 +71,7 @@ public final class SharedState {
     private final Lapses lapses;
     private final TombstoneCollector tombstones;
     private final Push offers;
-    private final JoinOffer joinOffer;
+    private final ExchangeContext parts;
     private final Responder responder;
     private final Exchange exchange;
     private final StateHandoff handoff;
@@ -79,6 +80,7 @@ public final class SharedState {
     private final NodeContext node;
     private final @Nullable Membership membership;
     private @Nullable OwnLineage lineage;
+    private @Nullable JoinOffer joinOffer;
 
     /**
      * Creates the components. Nothing happens before {@link #start}.
@@ -118,7 +120,7 @@ public final class SharedState {
         ownFacts = new OwnFacts(self, context);
         shares = new OwnShares(context);
         offers = new Push(table, merging, sending);
-        ExchangeContext parts = new ExchangeContext(
+        parts = new ExchangeContext(
                 context,
                 merging,
                 unreplicated,
@@ -131,7 +133,6 @@ public final class SharedState {
                 tombstones,
                 offers);
         exchange = new Exchange(parts, node.config().protocolPeriodNanos(), node.random());
-        joinOffer = new JoinOffer(parts);
         handoff = new StateHandoff(parts, exchange);
         responder = new Responder(parts, exchange, handoff);
     }
@@ -396,11 +397,11 @@ public final class SharedState {
 
     /** Handles a packet about shared state. */
     public void onPacket(Address from, StateFrame frame, long now, Outbox out) {
-        Member member = config.enabled() ? partners.at(from) : null;
+        Member member = config.enabled() ? partners.at(sources().sender(from)) : null;
         if (member == null) {
             counters.count(Counter.STATE_STRANGERS);
         } else if (frame instanceof StateFrame.News news) {
-            onNews(from, news, now, out);
+            onNews(member.address(), news, now, out);
         } else if (frame instanceof StateFrame.Want want) {
             List<Entry> found = table.findAll(want.hashes());
             found.removeIf(entry -> !merging.sound(entry, out));
@@ -423,6 +424,11 @@ public final class SharedState {
         }
     }
 
+    /** Returns what learns from pings and acks whose packets come from where. */
+    public PacketSources sources() {
+        return partners.sources();
+    }
+
     /** Handles a member that has answered a probe over a stream, and not in a packet. */
     public void onStreamAck(String name, long now, Outbox out) {
         Member member = config.enabled() ? partners.live(name) : null;
@@ -433,7 +439,7 @@ public final class SharedState {
 
     /** Handles the {@link #sum} that came with the answer to a probe. */
     public void onHint(Address from, long sum, long now, Outbox out) {
-        Member member = config.enabled() ? partners.at(from) : null;
+        Member member = config.enabled() ? partners.at(sources().sender(from)) : null;
         if (member != null) {
             handoff.onSum(member, sum);
             exchange.onHint(member, sum, now, out);
@@ -449,7 +455,14 @@ public final class SharedState {
         if (member != null) {
             exchange.compareWith(member, now, out);
         }
-        joinOffer.onJoined(member, now, out);
+        joinOffer().onJoined(member, now, out);
+    }
+
+    private JoinOffer joinOffer() {
+        if (joinOffer == null) {
+            joinOffer = new JoinOffer(parts);
+        }
+        return joinOffer;
     }
 
     /** Compares with that member until this node has all its entries. {@link Event.StateCompared} follows. */
@@ -529,7 +542,7 @@ public final class SharedState {
 
     /** Handles the reply on a stream that this node has opened. */
     public void onReply(long stream, StateFrame frame, long now, Outbox out) {
-        joinOffer.onOffered(offers.onEnded(stream, frame), out);
+        joinOffer().onOffered(offers.onEnded(stream, frame), out);
         spreading.onStreamEnded(stream, frame instanceof StateFrame.Chunk, now, out);
         requested.onEnded(stream);
         if (frame instanceof StateFrame.Chunk chunk) {
@@ -546,7 +559,7 @@ public final class SharedState {
     /** Handles a stream that has ended without a reply. */
     public void onStreamFailed(long stream, StreamFailure failure, long now, Outbox out) {
         spreading.onStreamEnded(stream, false, now, out);
-        joinOffer.onOffered(offers.onEnded(stream, null), out);
+        joinOffer().onOffered(offers.onEnded(stream, null), out);
         requested.onEnded(stream);
         exchange.onFailed(stream, failure, out);
         handoff.onEnded(stream, null, now, out);

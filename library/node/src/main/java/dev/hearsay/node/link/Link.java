@@ -77,6 +77,7 @@ public final class Link {
     private long chunksOut;
     private long chunksIn;
     private long lastUse;
+    private long signsOfProgress;
 
     /** Orders this node's connections by the end of their handshakes. A member changes links in that order. */
     private long number;
@@ -214,9 +215,12 @@ public final class Link {
         return timedOut;
     }
 
-    /** Returns whether anything has arrived after that time of the loop. */
-    public boolean hasHeardSince(long time) {
-        return liveness.hasHeardSince(time);
+    /**
+     * Counts the signs that a transfer can go on: answers, and arriving state. The member's own calls and pings are none,
+     * because they also cross a one-way cut.
+     */
+    public long signsOfProgress() {
+        return signsOfProgress;
     }
 
     /** Asks for a sign of life, if the link is open and awaits none. */
@@ -571,6 +575,7 @@ public final class Link {
                 || liveness.windowFull()
                 || liveness.holdsBack(Frame.Kind.TOPIC)
                 || queuedBytes(Frame.Kind.STATE) > 0;
+        signsOfProgress += type == ChunkTypes.STAY || type == ChunkTypes.WELCOME ? 1 : 0;
         if (type == ChunkTypes.STAY) {
             endCheck();
             bypass = null;
@@ -645,7 +650,11 @@ public final class Link {
         lastUse = links.nextUse();
         links.counters.add(LinkCount.LINK_BYTES_IN, chunk.remaining() + 1L);
         int kind = chunk.u8();
-        lasting |= kind != Frame.Kind.STATE.ordinal();
+        if (kind == Frame.Kind.STATE.ordinal()) {
+            signsOfProgress++;
+        } else {
+            lasting = true;
+        }
         if (kind == Frame.Kind.MESSAGE.ordinal() && !admitInOrder(Frame.Kind.MESSAGE)) {
             return;
         }
@@ -703,6 +712,7 @@ public final class Link {
 
         @Override
         public void onBytes() {
+            signsOfProgress++;
             liveness.onHeard(false);
         }
 

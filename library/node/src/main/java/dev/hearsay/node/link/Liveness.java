@@ -46,7 +46,6 @@ final class Liveness {
     Liveness(Links links, Link link) {
         this.links = links;
         this.link = link;
-        this.heardAt = links.loop.nanoTime();
         this.tickNanos = Math.max(MIN_TIMEOUT_NANOS, links.handshakeNanos) * 3 / 20;
     }
 
@@ -96,10 +95,6 @@ final class Liveness {
     /** Returns whether nothing has arrived for so long that the peer may have failed the link. Its first tick can be short. */
     boolean isQuiet() {
         return links.loop.nanoTime() - heardAt > (SILENT_TICKS - 1) * tickNanos;
-    }
-
-    boolean hasHeardSince(long time) {
-        return heardAt - time > 0;
     }
 
     boolean pinging() {

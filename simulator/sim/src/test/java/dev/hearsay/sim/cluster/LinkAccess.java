@@ -34,6 +34,12 @@ public final class LinkAccess {
         return builder;
     }
 
+    /** Makes some members ask for streams for shared state, as the last release does. */
+    public static SimulatedClustersBuilder withoutStateLinks(SimulatedClustersBuilder builder, IntPredicate members) {
+        builder.withheld = node -> members.test(node) ? Set.of(Capability.STATE_LINKS) : Set.of();
+        return builder;
+    }
+
     /** Makes some members announce nothing that concerns the member list, like Serf's agents. */
     public static SimulatedClustersBuilder playSerf(SimulatedClustersBuilder builder, IntPredicate members) {
         Set<Capability> unknown =

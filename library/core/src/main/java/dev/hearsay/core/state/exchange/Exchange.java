@@ -124,12 +124,12 @@ public final class Exchange {
             fetch.retry(out);
             return;
         }
-        if (open != null
-                && isUnanswered(open)
-                && awaited.containsKey(open.with.name())
-                && now - streamAckAt < STREAM_ACK_NANOS) {
-            open.switchToStreams(out);
-            return;
+        if (open != null && isUnanswered(open) && awaited.containsKey(open.with.name())) {
+            if (now - streamAckAt < STREAM_ACK_NANOS) {
+                open.switchToStreams(out);
+                return;
+            }
+            partners.sources().introduce(open.with, out);
         }
         if (open != null) {
             fail();

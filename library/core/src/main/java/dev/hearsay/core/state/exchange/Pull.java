@@ -192,7 +192,8 @@ final class Pull {
     private void endPage(StateFrame.Chunk chunk, Outbox out) {
         if (overflows(chunk)) {
             page.forEach(later::push);
-            pageHashes = Math.max(1, Math.min(MAX_PAGE_HASHES, 2 * chunk.entries().size()));
+            pageHashes =
+                    Math.max(1, Math.min(MAX_PAGE_HASHES, 2 * chunk.entries().size()));
             overStreams = true;
         }
         // An entry that did not come was replaced at the other side. The next exchange finds its successor.

@@ -31,6 +31,8 @@ public final class Partners {
     private final @Nullable Membership membership;
     private final Prng random;
     private final long bytesPerSecond;
+    private final NodeContext node;
+    private @Nullable PacketSources sources;
 
     /** By name, for members that were recently sent something. */
     private final Map<String, TokenBucket> budgets = new LinkedHashMap<>();
@@ -47,6 +49,14 @@ public final class Partners {
         this.peers = node.peers();
         this.random = node.random();
         this.bytesPerSecond = bytesPerSecond;
+        this.node = node;
+    }
+
+    public PacketSources sources() {
+        if (sources == null) {
+            sources = new PacketSources(node);
+        }
+        return sources;
     }
 
     /** Returns up to {@code count} random live partners, without those that have announced a restart. */

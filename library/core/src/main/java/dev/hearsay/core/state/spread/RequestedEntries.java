@@ -79,6 +79,11 @@ public final class RequestedEntries {
             this.since = askedAt;
             this.askedAt = askedAt;
         }
+
+        /** A packet may be lost, but a stream that gets no answer is no reason to open another to the same member. */
+        boolean hasAnnouncer(Address member) {
+            return asked.equals(member) || others.contains(member);
+        }
     }
 
     /** The shortest wait before asking again, in nanoseconds. */
@@ -123,7 +128,7 @@ public final class RequestedEntries {
             }
             return true;
         }
-        if (known != null && known.others.size() < MAX_OTHERS) {
+        if (known != null && known.others.size() < MAX_OTHERS && !(large && known.hasAnnouncer(from))) {
             known.others.add(from);
         }
         return false;

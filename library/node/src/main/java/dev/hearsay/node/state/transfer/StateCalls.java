@@ -71,10 +71,10 @@ final class StateCalls implements Links.Receiver {
 
     /** A link takes nine seconds to fail, and another member may have the entries. */
     private void watch(Call call, boolean wasQuiet) {
-        long since = loop.nanoTime();
+        long signs = call.link.signsOfProgress();
         call.cancelTimer = loop.schedule(
                 () -> {
-                    boolean quiet = !call.link.hasHeardSince(since);
+                    boolean quiet = call.link.signsOfProgress() == signs;
                     if (quiet && wasQuiet) {
                         loop.turn((node, now, out) -> node.state().onSilent(call.stream));
                         return;
