@@ -96,7 +96,8 @@ class AlertsFireTest {
             case "NotEncrypted" ->
                 simulate(pool -> pool.clusters().forEach(node -> node.wire(wire -> WireConfig.PLAIN)));
             case "Condition" ->
-                simulate(pool -> pool.await(pool.cluster(0).keys().use(GossipKey.parse(KEY)), MINUTE));
+                simulate(pool -> pool.await(
+                        pool.cluster(0).keys().use(GossipKey.parse(KEY)).exceptionally(refused -> null), MINUTE));
             case "NoMajority", "LeaseLost" ->
                 simulate(pool -> {
                     pool.await(pool.cluster(0).leases().hold("job"), MINUTE);

@@ -35,8 +35,11 @@ class KeysDuringRolloutTest {
     void aMemberThatAllowsPlainTextAsksNobody(int asking, int asked) throws Exception {
         List<Cluster> pair = pair(asking, asked);
         var keys = pair.get(0).keys();
-        for (var call : List.of(keys.list(), keys.install(OTHER), keys.use(OTHER), keys.remove(OTHER))) {
-            KeyResult result = call.get(20, TimeUnit.SECONDS);
+        for (KeyResult result : List.of(
+                keys.list().get(20, TimeUnit.SECONDS),
+                KeyChanges.failed(keys.install(OTHER)),
+                KeyChanges.failed(keys.use(OTHER)),
+                KeyChanges.failed(keys.remove(OTHER)))) {
             assertEquals(Set.of("asking"), result.messages().keySet());
             assertEquals("1/1 nodes reported failure", result.error());
             assertEquals(Map.of(), result.keys());
@@ -49,7 +52,7 @@ class KeysDuringRolloutTest {
         List<Cluster> pair = pair(3, 2);
         KeyResult listed = pair.get(0).keys().list().get(20, TimeUnit.SECONDS);
         assertEquals(Map.of(KEY.toBase64(), 1), listed.keys());
-        KeyResult installed = pair.get(0).keys().install(OTHER).get(20, TimeUnit.SECONDS);
+        KeyResult installed = KeyChanges.failed(pair.get(0).keys().install(OTHER));
         assertTrue(installed.messages().get("asked").contains("plain text"), installed::toString);
         assertEquals(Keyring.of(KEY), pair.get(1).wire().keyring());
     }

@@ -104,7 +104,7 @@ class RubbishFromCallbacksTest {
                     throw new IllegalStateException("thrown on purpose by a test");
                 }));
 
-        KeyResult result = node.keys().install(next).get(SECONDS, TimeUnit.SECONDS);
+        KeyResult result = KeyChanges.failed(node.keys().install(next));
 
         assertEquals(1, result.errors());
         assertEquals(Map.of("keeps-nothing", "thrown on purpose by a test"), result.messages());

@@ -233,10 +233,10 @@ class SerfLayerTest {
         Nodes.join(cluster.get(1), cluster.get(0));
         Nodes.join(cluster.get(2), cluster.get(0));
         Nodes.awaitAlive(cluster, 3);
-        assertFalse(done(cluster.get(0).keys().use(NEW)).successful());
+        assertFalse(KeyChanges.failed(cluster.get(0).keys().use(NEW)).successful());
         assertEquals("", done(cluster.get(0).keys().install(NEW)).error());
         assertEquals("", done(cluster.get(1).keys().use(NEW)).error());
-        KeyResult refused = done(cluster.get(1).keys().remove(NEW));
+        KeyResult refused = KeyChanges.failed(cluster.get(1).keys().remove(NEW));
         assertEquals(3, refused.errors());
         assertEquals(
                 "Removing the primary key is not allowed", refused.messages().get("k0"));
@@ -264,7 +264,7 @@ class SerfLayerTest {
                 .keyringStore(ring -> {
                     throw new IOException("disk full");
                 }));
-        KeyResult result = done(full.keys().install(NEW));
+        KeyResult result = KeyChanges.failed(full.keys().install(NEW));
         assertEquals(Map.of("full", "disk full"), result.messages());
     }
 

@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.api.KeyChangeException;
 import dev.hearsay.api.KeyResult;
 import dev.hearsay.api.Keys;
 import dev.hearsay.wire.GossipKey;
@@ -9,6 +10,7 @@ import dev.hearsay.wire.KeyFingerprint;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the commands that change the keys of the cluster. Any thread; a call blocks until all have answered. */
@@ -38,13 +40,16 @@ final class RpcKeys {
             return new RpcActions.Result(result.error(), shown);
         }
         GossipKey key = decode(body.text("Key"));
-        KeyResult result = RpcActions.await(
-                switch (command) {
-                    case INSTALL_KEY -> keys.install(key);
-                    case USE_KEY -> keys.use(key);
-                    case REMOVE_KEY -> keys.remove(key);
-                    default -> throw new IllegalArgumentException("not a command about keys: " + command);
-                });
+        CompletableFuture<KeyResult> change = switch (command) {
+            case INSTALL_KEY -> keys.install(key);
+            case USE_KEY -> keys.use(key);
+            case REMOVE_KEY -> keys.remove(key);
+            default -> throw new IllegalArgumentException("not a command about keys: " + command);
+        };
+        KeyResult result =
+                RpcActions.await(change.exceptionallyCompose(failure -> failure instanceof KeyChangeException partial
+                        ? CompletableFuture.completedFuture(partial.result())
+                        : CompletableFuture.failedFuture(failure)));
         return new RpcActions.Result(result.error(), counts(result));
     }
 

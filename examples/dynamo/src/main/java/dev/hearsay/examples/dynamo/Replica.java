@@ -49,11 +49,11 @@ final class Replica {
     }
 
     synchronized Versions read(String key) {
-        return keysIn(ring.map().partition(key)).getOrDefault(key, Versions.NONE);
+        return keysIn(ring.partition(key)).getOrDefault(key, Versions.NONE);
     }
 
     private synchronized Versions merge(Copy copy) {
-        return keysIn(ring.map().partition(copy.key())).merge(copy.key(), copy.versions(), Versions::merge);
+        return keysIn(ring.partition(copy.key())).merge(copy.key(), copy.versions(), Versions::merge);
     }
 
     private synchronized Versions write(Write write, Random random) {
@@ -95,7 +95,7 @@ final class Replica {
     private synchronized void handOff(Copy copy, List<String> owners) {
         if (!owners.isEmpty()) {
             cluster.request(owners.get(0), MERGE, copy).thenRun(() -> handOff(copy, owners.subList(1, owners.size())));
-        } else if (keysIn(ring.map().partition(copy.key())).remove(copy.key(), copy.versions())) {
+        } else if (keysIn(ring.partition(copy.key())).remove(copy.key(), copy.versions())) {
             writers.remove(copy.key());
         }
     }

@@ -69,7 +69,7 @@ public interface Entities<E> extends AutoCloseable {
     /**
      * Returns the name of a key's owner, as this member sees it. The key may still be on its way there.
      *
-     * @throws IllegalStateException if no known member has built this type
+     * @throws IllegalStateException if no known member has built this type, or this member has not joined yet
      */
     String owner(String key);
 

@@ -38,6 +38,9 @@ import java.util.function.IntFunction;
  * <p>The {@link PartitionMap} follows the cluster's members. Each member computes it from its own member list, so
  * <b>a partition has an owner on each side of a split</b>.
  *
+ * <p>Until the member has {@linkplain Cluster#ready joined}, the map and the look-ups of owners throw a retryable
+ * {@link IllegalStateException}.
+ *
  * <p>Any thread may call any method, and none blocks. Nothing may be null. Use {@link #map()} for several answers from
  * the same map.
  */
@@ -171,7 +174,7 @@ public interface Partitions extends AutoCloseable {
      * {@link IllegalArgumentException} at once. Not thread-safe.
      */
     interface Builder {
-        /** Selects the members in whose tag the regular expression is found. Filters for several tags must all match. */
+        /** Selects the members in whose tag the regular expression is found. Filters for several tags must all match, and a tag has one filter. */
         Builder among(String tag, String expression);
 
         /**

@@ -61,6 +61,7 @@ final class LivePartitions implements Partitions {
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final @Nullable HandoffDriver handoff;
     private final KeyRequests requests;
+    private final Runnable onJoined = this::onMembersChanged;
     private final Participation participation;
 
     /** Completes on the loop when a closed map has handed over. */
@@ -69,6 +70,10 @@ final class LivePartitions implements Partitions {
     private final List<CompletableFuture<Void>> awaitingLoads = new ArrayList<>();
     private final CompletableFuture<Void> closedFuture;
     private volatile PartitionMap map;
+
+    /** Whether {@link #map} dates from after the join. Before that, a member would take all keys for its own. */
+    private volatile boolean joined;
+
     private volatile boolean closed;
     private volatile Cluster.Subscription following = () -> {};
     private final Set<String> warned = new TreeSet<>();
@@ -95,13 +100,14 @@ final class LivePartitions implements Partitions {
         this.node = node;
         this.name = name;
         this.service = service;
+        this.joined = host.context().lifecycle().reads().isOpen();
         this.map = PartitionMap.of(
                 host.members().all(),
                 settings,
                 amongServing ? all -> ServingMembers.of(select(all), all, settings) : this::select);
         this.nextRefresh = host.loop().nanoTime();
         this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node.counters);
-        this.requests = new KeyRequests(host, name, this::map);
+        this.requests = new KeyRequests(host, name, this::current);
         this.participation = new Participation(host, name);
         this.closedFuture = host.loop().promise();
     }
@@ -213,6 +219,7 @@ final class LivePartitions implements Partitions {
         PartitionMap before = map;
         PartitionMap after = before.withMembers(host.members().all());
         map = after;
+        joined = joined || !host.context().lifecycle().reads().postpones(onJoined);
         long pause = Math.max(
                 MIN_PAUSE_NANOS, PAUSE_NANOS_PER_MEMBER * after.members().size());
         if (!after.equals(before)) {
@@ -300,18 +307,36 @@ final class LivePartitions implements Partitions {
 
     @Override
     public PartitionMap map() {
+        if (joined) {
+            return map;
+        }
+        host.context().lifecycle().reads().check();
+        return map.withMembers(host.members().all());
+    }
+
+    /** Returns the map that the handoff follows, even before the join. */
+    PartitionMap current() {
         return map;
+    }
+
+    List<Integer> owned() {
+        return map.ownedBy(host.name());
+    }
+
+    @Override
+    public int partition(String key) {
+        return map.partition(key);
     }
 
     @Override
     public boolean isMine(String key) {
-        PartitionMap current = map;
+        PartitionMap current = map();
         return current.owns(host.name(), current.partition(key));
     }
 
     @Override
     public List<Integer> mine() {
-        return map.ownedBy(host.name());
+        return map().ownedBy(host.name());
     }
 
     @Override
@@ -331,7 +356,7 @@ final class LivePartitions implements Partitions {
         onNeeded();
         if (closed || leaving) {
             failLoads(Verdict.REFUSED, "are closed, or their member is shutting down");
-        } else if (handoff != null && mine().stream().anyMatch(handoff::hasFailedToLoad)) {
+        } else if (handoff != null && owned().stream().anyMatch(handoff::hasFailedToLoad)) {
             failLoads(Verdict.NOT_NOW, "have not all loaded, because onAcquire has thrown an exception: see the log");
         } else if (!isLoaded()) {
             host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
@@ -350,7 +375,7 @@ final class LivePartitions implements Partitions {
     private boolean isLoaded() {
         return node.arrival() == Arrival.Stage.ARRIVED
                 && !scheduled
-                && (handoff == null || mine().stream().allMatch(handoff::isLoaded));
+                && (handoff == null || owned().stream().allMatch(handoff::isLoaded));
     }
 
     @Override
@@ -399,7 +424,7 @@ final class LivePartitions implements Partitions {
             return CompletableFuture.failedFuture(
                     new HearsayStateException(Verdict.NOT_NOW, "this member has not joined its cluster yet"));
         }
-        PartitionMap current = map;
+        PartitionMap current = map();
         return host.context()
                 .feature(Requests.class)
                 .request(current.ownersOf(current.partition(key)), needed, type, payload);

@@ -87,7 +87,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     /** Returns whether this member leaves the keys of one of its maps to members that are better able to serve. Any thread. */
     public static boolean standsBack(Partitions partitions) {
-        return partitions instanceof LivePartitions live && live.participation().willStandBack(live.map());
+        return partitions instanceof LivePartitions live && live.participation().willStandBack(live.current());
     }
 
     /** Returns the tag that takes a member out of the maps with this name. */
@@ -265,7 +265,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         for (LivePartitions partitions : open) {
             HandoffDriver handoff = partitions.handoff();
             if (handoff != null) {
-                handoff.addGauges(gauges, partitions.mine());
+                handoff.addGauges(gauges, partitions.owned());
             }
         }
         gauges.addTo(figures);

@@ -17,14 +17,14 @@ final class PartitionChecks {
         Map<String, Set<String>> settings = new TreeMap<>();
         for (LivePartitions each : maps) {
             settings.computeIfAbsent(key(each), absent -> new TreeSet<>())
-                    .add(describe(each.map().settings()));
+                    .add(describe(each.current().settings()));
             findProblems(each, checkup);
         }
         settings.forEach((key, values) -> checkup.setting(key, String.join(" and ", values)));
     }
 
     private static void findProblems(LivePartitions partitions, Checkup checkup) {
-        if (partitions.map().members().isEmpty()) {
+        if (partitions.current().members().isEmpty()) {
             checkup.problem("partitions_unserved", key(partitions) + " have no owner", "check among and amongService");
         }
         HandoffDriver handoff = partitions.handoff();
@@ -44,7 +44,7 @@ final class PartitionChecks {
 
     /** Maps among different members are different maps, even with one name. */
     private static String key(LivePartitions partitions) {
-        Map<String, String> among = partitions.map().settings().among();
+        Map<String, String> among = partitions.current().settings().among();
         return "partitions '" + partitions.name() + "'" + (among.isEmpty() ? "" : " among " + among)
                 + (partitions.service() == null ? "" : " of the service " + partitions.service());
     }

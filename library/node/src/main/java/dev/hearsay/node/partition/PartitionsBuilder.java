@@ -62,6 +62,11 @@ final class PartitionsBuilder implements Partitions.Builder {
 
     @Override
     public Partitions.Builder among(String tag, String expression) {
+        String earlier = settings.among().get(requireNonNull(tag, "tag is null"));
+        if (earlier != null && !earlier.equals(expression)) {
+            throw new IllegalArgumentException(
+                    "among already has a filter for '" + tag + "': write alternatives in one expression, as a|b");
+        }
         settings = settings.withAmong(tag, expression);
         return this;
     }

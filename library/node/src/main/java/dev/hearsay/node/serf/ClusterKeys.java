@@ -10,6 +10,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.IncomingQuery;
+import dev.hearsay.api.KeyChangeException;
 import dev.hearsay.api.KeyResult;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.Keys;
@@ -116,7 +117,7 @@ final class ClusterKeys implements Keys {
         String refusal = refusal(name, driver.wire());
         if (refusal != null) {
             KeyResult refused = new KeyResult(1, 1, 1, singletonMap(context.name(), refusal), emptyMap(), emptyMap());
-            context.promises().post(result, 0, () -> context.promises().complete(result, refused));
+            context.promises().post(result, 0, () -> end(name, result, refused));
             return result;
         }
         int members = driver.snapshot().live();
@@ -128,8 +129,16 @@ final class ClusterKeys implements Keys {
                 new Question(name, payload, List.of(), false, 0, 0),
                 QueryListener.SILENT,
                 result,
-                all -> context.promises().complete(result, sumUp(members, asked, all)));
+                all -> end(name, result, sumUp(members, asked, all)));
         return result;
+    }
+
+    private void end(String query, CompletableFuture<KeyResult> future, KeyResult result) {
+        if (result.successful() || query.equals(LIST)) {
+            context.promises().complete(future, result);
+        } else {
+            context.promises().fail(future, new KeyChangeException(result));
+        }
     }
 
     /** Returns why a member with these settings neither asks nor answers that query; null if it does. */

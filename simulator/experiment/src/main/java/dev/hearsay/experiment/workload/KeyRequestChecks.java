@@ -90,6 +90,8 @@ final class KeyRequestChecks {
 
     private boolean ownerRunsHandoff(PartitionWorker sender, String key) {
         int partition = sender.partitions.partition(key);
-        return pool.up().stream().anyMatch(each -> sender.partitions.map().owns(each.instance.name(), partition));
+        return sender.map()
+                .map(map -> pool.up().stream().anyMatch(each -> map.owns(each.instance.name(), partition)))
+                .orElse(true);
     }
 }

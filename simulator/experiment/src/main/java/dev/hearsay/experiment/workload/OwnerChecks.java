@@ -56,7 +56,11 @@ final class OwnerChecks {
 
     private void checkMap(PartitionWorker worker) {
         Instance instance = worker.instance;
-        PartitionMap map = worker.partitions.map();
+        PartitionMap map = worker.map().orElse(null);
+        if (map == null) {
+            worker.mapAgreedAt = stage.now();
+            return;
+        }
         List<ClusterMember> members = new ArrayList<>(instance.cluster().members());
         members.removeIf(member -> member.tags().containsKey("hearsay-closed/default"));
         if (settings.service()) {
@@ -66,7 +70,7 @@ final class OwnerChecks {
             // The catalog does not show what a damped member offers.
             members.removeIf(member -> !(member.damped() ? map.members() : providers).contains(member.name()));
         }
-        PartitionMap right = map.withMembers(members);
+        PartitionMap right = PartitionMap.of(members, map.settings());
         if (!stage.owesAtTick(
                         Promise.MAP_FOLLOWS,
                         Conditions.ended(instance, instance).or(Excuse.RECENT_FAULT.when(instance.isPaused())))
@@ -85,7 +89,7 @@ final class OwnerChecks {
                 .sorted()
                 .toList();
         for (PartitionWorker worker : pool.running()) {
-            PartitionMap map = worker.partitions.map();
+            PartitionMap map = worker.map().orElseThrow(() -> stage.violation(worker.instance, "it has not joined"));
             if (!map.members().equals(owners)) {
                 throw stage.violation(
                         worker.instance, "its map has the wrong members\n" + map.members() + ", not " + owners);

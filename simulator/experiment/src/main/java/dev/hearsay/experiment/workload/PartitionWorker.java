@@ -1,11 +1,14 @@
 package dev.hearsay.experiment.workload;
 
+import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.experiment.workload.PartitionStates.Beginning;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -29,6 +32,18 @@ final class PartitionWorker {
         this.instance = instance;
         this.mapAgreedAt = now;
         this.partitions = build.apply(this);
+    }
+
+    /** Returns the map, which a member has only once it has joined. */
+    Optional<PartitionMap> map() {
+        try {
+            return Optional.of(partitions.map());
+        } catch (IllegalStateException notJoined) {
+            if (instance.cluster().lifecycle().phase() == Lifecycle.Phase.READY) {
+                throw notJoined;
+            }
+            return Optional.empty();
+        }
     }
 
     static List<String> names(List<PartitionWorker> some) {

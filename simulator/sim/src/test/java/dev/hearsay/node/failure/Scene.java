@@ -78,7 +78,7 @@ final class Scene {
             throw new Refusal("no", "the handler declines");
         }
         CompletableFuture<String> reply = new CompletableFuture<>();
-        clusters.after(replyDelay, () -> reply.complete(""));
+        clusters.after(replyDelay, () -> reply.complete("done"));
         return reply;
     }
 

@@ -121,6 +121,26 @@ class PartitionDefaultsTest {
     }
 
     @Test
+    void aMemberThatHasNotJoinedTakesNoKeyForItsOwn() {
+        Cluster member = clusters.crash(2).isolate(2).restart(2);
+        Partitions ring = member.partitions().build();
+        clusters.run(ofSeconds(5));
+        assertThrows(IllegalStateException.class, () -> ring.isMine("key"));
+        assertThrows(IllegalStateException.class, () -> ring.owner("key"));
+        assertThrows(IllegalStateException.class, ring::mine);
+
+        CompletableFuture<List<String>> atOnce =
+                member.ready().thenApply(ready -> ring.map().members());
+        assertEquals(List.of("n0", "n1", "n2"), clusters.heal().await(atOnce, ofMinutes(1)));
+    }
+
+    @Test
+    void aSecondFilterForATagIsRefused() {
+        Partitions.Builder builder = clusters.cluster(0).partitions().among("role", "a");
+        assertThrows(IllegalArgumentException.class, () -> builder.among("role", "b"));
+    }
+
+    @Test
     void withMembersKeepsTheSelectionByService() {
         clusters.cluster(1).services().register(Service.of("ingest", 0)).join();
         Partitions ring =

@@ -74,7 +74,12 @@ class PartitionsTest {
         exclusive = false;
         // Another filter gives n2 a lastingly different map, as flap damping can.
         maps.get(2).close();
-        orders(2).among("role", "^none$").onAcquire((partition, state) -> {}).build();
+        clusters.cluster(2)
+                .partitions()
+                .among("role", "^none$")
+                .count(count)
+                .onAcquire((partition, state) -> {})
+                .build();
         List<Integer> before = maps.get(0).mine();
         clusters.crash(3).run(Duration.ofMinutes(1));
         assertNotEquals(before, maps.get(0).mine());
@@ -138,6 +143,7 @@ class PartitionsTest {
         clusters.run(Duration.ofSeconds(10));
         Map<Integer, String> states = new TreeMap<>();
         Partitions late = orders(1)
+                .onConflictKeepOlder()
                 .onAcquire((partition, state) -> states.put(partition, new String(state, UTF_8)))
                 .onRelease(partition -> states.remove(partition).getBytes(UTF_8))
                 .build();
@@ -218,7 +224,7 @@ class PartitionsTest {
                     return tokens.get(partition).getBytes(UTF_8);
                 })
                 .build();
-        AtomicReference<PartitionMap> last = new AtomicReference<>(partitions.map());
+        AtomicReference<PartitionMap> last = new AtomicReference<>(((LivePartitions) partitions).current());
         partitions.listen(change -> {
             assertEquals(last.getAndSet(change.after()), change.before());
             assertLeastMovement(change);
@@ -252,6 +258,10 @@ class PartitionsTest {
     }
 
     private boolean settled(int members) {
+        if (maps.keySet().stream()
+                .anyMatch(node -> clusters.cluster(node).lifecycle().phase().arriving())) {
+            return false;
+        }
         PartitionMap map = maps.values().iterator().next().map();
         return map.members().size() == members
                 && maps.values().stream().allMatch(other -> other.map().version() == map.version())
