@@ -44,7 +44,7 @@ record HttpHost(
     }
 
     @Override
-    public String notReady() {
+    public String notReady(boolean withHosts) {
         if (lifecycle.ending()) {
             // Scripts tell a drain from a start by this text.
             return "the agent is ending";
@@ -52,7 +52,7 @@ record HttpHost(
         if (cluster.feature(NodeLifecycle.class).phase().departing()) {
             return "this member leaves the cluster";
         }
-        return gate.notReady();
+        return gate.notReady(withHosts);
     }
 
     @Override

@@ -4,8 +4,10 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.Obstacle;
+import dev.hearsay.node.feature.ReadGate;
 import dev.hearsay.node.state.NodeSharedState;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +16,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Tells every interface whether the agent can answer for the cluster, because clients keep their data after an error but
- * replace it after an empty answer. An open gate closes again only for a first fetch or an expired certificate. Thread-safe.
+ * replace it after an empty answer. The member's {@link ReadGate} decides when that begins. Afterwards, the agent stops
+ * answering only for a first fetch or an expired certificate. Thread-safe.
  */
 final class JoinGate {
     /** How long {@link #await} holds a request. Most joins end sooner, so their clients see no error. A guess. */
@@ -26,17 +29,18 @@ final class JoinGate {
     private static final String JOINING = "the agent is still joining its cluster";
 
     private final NodeLifecycle node;
+    private final NodeArrival arrival;
     private final NodeSharedState state;
     private final Duration wait;
     private final BooleanSupplier certificateExpired;
     private final Cluster.Subscription untilSeeded;
     private final boolean waits;
-    private volatile boolean opened;
 
     /** Makes a gate, which is open at once if the agent may bootstrap, and expects nobody or is told to start without a wait. */
     JoinGate(
             Cluster cluster, Bootstrap mode, boolean expectsOthers, Duration wait, BooleanSupplier certificateExpired) {
         this.node = cluster.feature(NodeLifecycle.class);
+        this.arrival = cluster.feature(NodeArrival.class);
         this.state = cluster.feature(NodeSharedState.class);
         this.wait = wait;
         this.certificateExpired = certificateExpired;
@@ -58,15 +62,14 @@ final class JoinGate {
     }
 
     private void onPhase(Phase phase) {
-        if (phase == Phase.READY && !opened) {
+        if (phase == Phase.READY) {
             open();
         }
     }
 
-    /** From then on this gate alone decides, so that a join to a mistyped address cannot stop the answers. */
+    /** Keeps reads open, so that a join to a mistyped address cannot stop the answers. */
     private void open() {
         node.allowEarlyReads();
-        opened = true;
         node.ignoreRefusals();
     }
 
@@ -78,7 +81,7 @@ final class JoinGate {
             return "this agent's certificate has expired";
         } else if (isFetching()) {
             return "the agent is still fetching the shared state";
-        } else if (opened || node.phase() == Phase.READY) {
+        } else if (node.reads().isOpen()) {
             return "";
         }
         Obstacle obstacle = node.obstacle();
@@ -88,9 +91,17 @@ final class JoinGate {
                         + obstacle.summary().replace("this member", "this agent");
     }
 
-    /** Returns why a rolling update must not go on; empty if it may. A voter answers requests before it votes. */
-    String notReady() {
-        return node.awaitsVote() ? "this voter does not vote for 5 s after its start" : reason();
+    /**
+     * Returns why a rolling update must not go on, and what ends that; empty if it may. A voter answers requests before it votes.
+     *
+     * @param withHosts whether the reader may learn whom the agent waits for
+     */
+    String notReady(boolean withHosts) {
+        String reason = reason();
+        if (reason.isEmpty()) {
+            return node.awaitsVote() ? "this voter does not vote for 5 s after its start" : "";
+        }
+        return reason + (certificateExpired.getAsBoolean() ? "" : arrival.explainWait(withHosts));
     }
 
     /**
@@ -100,7 +111,7 @@ final class JoinGate {
      */
     boolean completesStart(boolean hasWaited) {
         boolean needsOnlyTime = isFetching() || (node.awaitsVote() && isOpen());
-        boolean completes = notReady().isEmpty() || (hasWaited && !needsOnlyTime && !isShutOut());
+        boolean completes = notReady(false).isEmpty() || (hasWaited && !needsOnlyTime && !isShutOut());
         // Read last, because a stop clears the obstacle.
         return completes && !isStopping();
     }
@@ -118,7 +129,7 @@ final class JoinGate {
 
     private boolean isFetching() {
         // A fetch whose source has failed leaves the agent searching.
-        boolean fetches = opened ? node.phase().arriving() : node.phase() == Phase.FETCHING;
+        boolean fetches = node.reads().isOpen() ? node.phase().arriving() : node.phase() == Phase.FETCHING;
         return fetches && node.obstacle() == null && state.isInFirstFetch();
     }
 

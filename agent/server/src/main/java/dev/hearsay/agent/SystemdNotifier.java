@@ -46,11 +46,11 @@ final class SystemdNotifier implements AutoCloseable {
             if (!awaitStart()) {
                 return;
             }
-            String told = gate.notReady();
+            String told = gate.notReady(true);
             send("READY=1", status(told));
             while (!told.isEmpty()) {
                 Thread.sleep(10 * POLL_MILLIS);
-                String reason = gate.notReady();
+                String reason = gate.notReady(true);
                 if (!reason.equals(told)) {
                     told = reason;
                     send(status(told));
@@ -69,7 +69,7 @@ final class SystemdNotifier implements AutoCloseable {
         long extendAt = began;
         String told = "";
         for (long now = began; !gate.completesStart(now - began >= wait.toNanos()); now = System.nanoTime()) {
-            String reason = gate.notReady();
+            String reason = gate.notReady(true);
             if (gate.isStopping()) {
                 return false;
             }

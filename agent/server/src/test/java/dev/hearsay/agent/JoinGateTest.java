@@ -234,6 +234,25 @@ class JoinGateTest {
         nodes.await(gate::isOpen, WAIT);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | more than half of its seeds answer: 1 of 3 have | remove it from the seeds
+            true  | the cluster refuses this agent's                | give it the cluster's
+            """)
+    void waitingAgentSaysWhatEndsTheWaitAndNamesHostsOnlyIfAsked(boolean refused, String reason, String remedy) {
+        nodes.crash(0);
+        var unused = refused ? nodes.wrongKey(2, true) : nodes.crash(2);
+        JoinGate gate = gate(1, true, WAIT);
+        seeds(1, 0, 1, 2);
+        nodes.run(WAIT.multipliedBy(2));
+
+        for (boolean withHosts : List.of(false, true)) {
+            String text = gate.notReady(withHosts);
+            assertTrue(text.contains(reason) && text.contains(remedy), text);
+            assertEquals(withHosts, text.contains(nodes.address(2)), text);
+        }
+    }
+
     /** Returns whether the gate is open, and fails if it is with fewer keys. */
     private boolean opensWith(int keys, int node, JoinGate gate) {
         if (gate.isOpen()) {

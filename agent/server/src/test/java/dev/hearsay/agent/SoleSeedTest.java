@@ -110,7 +110,7 @@ class SoleSeedTest {
         Cluster restarted = start(after);
         JoinGate gate = gate(restarted);
         Await.until("it has decided", MINUTE, () -> gate.isOpen() || gate.isShutOut());
-        assertEquals(mistake == Mistake.NONE, gate.completesStart(true), gate::notReady);
+        assertEquals(mistake == Mistake.NONE, gate.completesStart(true), gate::reason);
         assertEquals(mistake == Mistake.NONE ? 2 : 1, restarted.liveMembers().size());
     }
 
@@ -150,7 +150,7 @@ class SoleSeedTest {
             JoinGate gate = gate(seed);
             start(member("stray").encrypt(OTHER_KEY)).join("127.0.0.1:" + port).join();
             Await.until("it has decided", MINUTE, () -> gate.isOpen() || gate.isShutOut());
-            assertTrue(gate.completesStart(false), gate::notReady);
+            assertTrue(gate.completesStart(false), gate::reason);
             stop(seed, stop);
         }
     }
@@ -172,7 +172,7 @@ class SoleSeedTest {
         start(member("stray").encrypt(OTHER_KEY)).join("127.0.0.1:" + port).join();
         Await.until("it waits", MINUTE, gate::isShutOut);
         assertFalse(gate.completesStart(true));
-        assertEquals("this agent and a caller differ in key or settings", gate.notReady());
+        assertEquals("this agent and a caller differ in key or settings", gate.reason());
         assertTrue(seed.lifecycle().reason().contains("from 127.0.0.1:"), seed.lifecycle()::reason);
         Await.until("it is ready", MINUTE, () -> gate.completesStart(false));
     }

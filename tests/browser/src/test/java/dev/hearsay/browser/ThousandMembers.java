@@ -134,7 +134,7 @@ final class ThousandMembers implements AutoCloseable {
             }
 
             @Override
-            public String notReady() {
+            public String notReady(boolean withHosts) {
                 return "";
             }
 

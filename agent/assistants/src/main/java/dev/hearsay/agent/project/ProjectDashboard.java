@@ -76,7 +76,7 @@ public final class ProjectDashboard implements RunningAgent, AutoCloseable {
     }
 
     @Override
-    public String notReady() {
+    public String notReady(boolean withHosts) {
         return "";
     }
 

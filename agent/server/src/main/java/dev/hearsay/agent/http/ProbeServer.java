@@ -35,7 +35,7 @@ public final class ProbeServer {
     public static Dispatcher start(InetSocketAddress at, Cluster cluster, RunningAgent agent, @Nullable HttpServer http)
             throws IOException {
         PrometheusMetrics metrics = http == null ? new PrometheusMetrics(cluster, agent::figures) : http.metrics();
-        List<Route> routes = new ArrayList<>(new ProbeRoutes(cluster, agent).routes());
+        List<Route> routes = new ArrayList<>(new ProbeRoutes(cluster, agent, false).routes());
         routes.add(metrics.route());
         metrics.load();
         RouteTable table = new RouteTable(routes, null, "/livez, /readyz and /metrics");

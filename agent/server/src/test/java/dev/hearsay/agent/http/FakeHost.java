@@ -32,6 +32,9 @@ public final class FakeHost implements RunningAgent {
     /** Why it is not ready; empty if it is. */
     public volatile String notReady = "";
 
+    /** Continues that reason for a reader who may learn names and addresses. */
+    public volatile String awaitedHosts = "";
+
     /** Figures that it has besides the cluster's. */
     public final Map<String, Object> figures = new ConcurrentHashMap<>();
 
@@ -66,8 +69,8 @@ public final class FakeHost implements RunningAgent {
     }
 
     @Override
-    public String notReady() {
-        return notReady;
+    public String notReady(boolean withHosts) {
+        return notReady + (withHosts ? awaitedHosts : "");
     }
 
     @Override

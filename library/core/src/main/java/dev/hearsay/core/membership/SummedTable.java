@@ -5,7 +5,7 @@ import dev.hearsay.core.Prng;
 
 /**
  * A member table that keeps the sum of a hash of each member, so that two nodes can compare their lists in eight bytes.
- * The sum is computed when it is first needed, and then updated with each change.
+ * The sum and those of its parts are computed when they are first needed, and then updated with each change.
  */
 public final class SummedTable extends ForwardingMemberTable {
     private static final int LEAVING = 4;
@@ -13,6 +13,9 @@ public final class SummedTable extends ForwardingMemberTable {
     private long sum;
     private boolean summed;
     private long gone;
+
+    /** The sums of the most parts that have been asked for. */
+    private int[] finest = new int[0];
 
     /** Wraps a table, which from then on may be changed only through this one. */
     public SummedTable(MemberTable table) {
@@ -41,9 +44,16 @@ public final class SummedTable extends ForwardingMemberTable {
      * @param parts how many: a power of two
      */
     public int[] sums(int parts) {
+        if (finest.length < parts) {
+            sum();
+            finest = new int[parts];
+            for (int i = 0; i < size(); i++) {
+                finest[part(at(i).name(), parts)] += (int) hashAt(i);
+            }
+        }
         int[] sums = new int[parts];
-        for (int i = 0; i < size(); i++) {
-            sums[part(at(i).name(), parts)] += (int) hashAt(i);
+        for (int i = 0; i < finest.length; i++) {
+            sums[i & (parts - 1)] += finest[i];
         }
         return sums;
     }
@@ -64,7 +74,7 @@ public final class SummedTable extends ForwardingMemberTable {
     @Override
     public void put(Member member) {
         if (summed) {
-            sum += hash(member) - hashOf(member.name());
+            add(member.name(), hash(member) - hashOf(member.name()));
         }
         gone += member.state().live() ? 0 : 1;
         super.put(member);
@@ -73,10 +83,17 @@ public final class SummedTable extends ForwardingMemberTable {
     @Override
     public void remove(String name) {
         if (summed) {
-            sum -= hashOf(name);
+            add(name, -hashOf(name));
         }
         gone++;
         super.remove(name);
+    }
+
+    private void add(String name, long change) {
+        sum += change;
+        if (finest.length > 0) {
+            finest[part(name, finest.length)] += (int) change;
+        }
     }
 
     private long hashOf(String name) {

@@ -28,6 +28,8 @@ class SummedTableTest {
         for (int i = 0; i < changes.length; i++) {
             if (i == askedAfter) {
                 kept.sum();
+            } else if (i > askedAfter && i % 10 == 0) {
+                kept.sums(8 << (i / 20));
             }
             Member member = member("n" + Math.floorMod(changes[i], 7), changes[i] >>> 20, changes[i] >>> 8 & 3);
             if ((changes[i] >>> 12 & 3) == 0) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules of {@code /livez} and {@code /readyz}, for the agent and the library. Liveness decides whether a process is
  * restarted, and readiness whether it gets work. A member that is alone is live, because a restart would not bring the
- * others back. The answers name no member, so they need no token. Any thread but the loop.
+ * others back. Its own answers name no member, so they need no token. Any thread but the loop.
  */
 public final class Probes {
     /** How long the member's loop may take to answer: less than the second after which Kubernetes stops listening by default. */

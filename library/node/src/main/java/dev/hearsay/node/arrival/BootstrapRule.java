@@ -62,9 +62,23 @@ record BootstrapRule(
     /**
      * @param nanos until the member may bootstrap if nothing changes; 0 or less if it may
      * @param text continues the sentence that says that the member looks for its cluster
+     * @param hosts continues the text with those that the member waits for; empty if the row names none
      * @param remedy what ends a wait for a majority; empty for other waits
      */
-    record Row(long nanos, String text, String remedy) {}
+    record Row(long nanos, String text, String hosts, String remedy) {
+        Row(long nanos, String text) {
+            this(nanos, text, "", "");
+        }
+
+        /** Returns whether time alone does not end the wait. */
+        boolean isEndless() {
+            return nanos == FOREVER;
+        }
+
+        String textWithHosts() {
+            return text + hosts;
+        }
+    }
 
     /** Returns the time until the member may bootstrap if nothing changes; 0 or less if the member may. */
     long remainingNanos() {
@@ -79,7 +93,7 @@ record BootstrapRule(
 
     Row decide() {
         if (mode == Bootstrap.NEVER) {
-            return new Row(FOREVER, ", and may not start a new one because bootstrap is never", "");
+            return new Row(FOREVER, ", and may not start a new one because bootstrap is never");
         }
         if (mode == Bootstrap.ALWAYS || (mode == Bootstrap.AUTO && cannotBeCutOff())) {
             boolean missesSeed = origin == Origin.SEEDS && alone && seeds.answered() < seeds.hosts();
@@ -96,17 +110,16 @@ record BootstrapRule(
         if (!seeds.silent().isEmpty()) {
             return new Row(
                     FOREVER,
-                    ", and may not start a new one because a silent pod may have the data: " + some(seeds.silent()),
+                    ", and may not start a new one because a silent pod may have the data",
+                    ": " + some(seeds.silent()),
                     "First " + SilentMembers.ifStopped("delete that pod"));
         }
         String counted = origin == Origin.SNAPSHOT ? "the members that it remembers" : "its seeds";
         return new Row(
                 FOREVER,
                 ", and may not start a new one until more than half of " + counted + " answer"
-                        + (seeds.hosts() == 0
-                                ? ""
-                                : ": " + seeds.answered() + " of " + seeds.hosts() + " have. It waits for "
-                                        + some(seeds.missing())),
+                        + (seeds.hosts() == 0 ? "" : ": " + seeds.answered() + " of " + seeds.hosts() + " have"),
+                seeds.hosts() == 0 ? "" : ". It waits for " + some(seeds.missing()),
                 remedy());
     }
 
@@ -122,8 +135,7 @@ record BootstrapRule(
         boolean bySetting = !waits.setting().isEmpty() && (minimum > 0 || (nanos > 0 && !seeds.isMajority()));
         return new Row(
                 Math.max(nanos, minimum),
-                text.isEmpty() && bySetting ? ", and starts a new one when " + waits.setting() + " has passed" : text,
-                "");
+                text.isEmpty() && bySetting ? ", and starts a new one when " + waits.setting() + " has passed" : text);
     }
 
     private String remedy() {
@@ -146,7 +158,7 @@ record BootstrapRule(
                 : "First " + SilentMembers.ifStopped("start it, or remove it from the seeds if it is gone for good");
     }
 
-    private static String some(List<String> names) {
+    static String some(List<String> names) {
         return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
                 + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param asking whether the answer of a seed or of a flapping member is due, or the application holds the member
  * @param fromReady how far the fetch from a ready member has come
  * @param merge how far the fetches from all other starting members have come
+ * @param unmerged the members whose state the merge still lacks
  * @param sinceAskingNanos the time since the member last waited for its own seeds
  */
 record Evidence(
@@ -19,6 +20,7 @@ record Evidence(
         List<Answer> members,
         Fetch fromReady,
         Fetch merge,
+        List<String> unmerged,
         long sinceAskingNanos) {
 
     /**
@@ -26,8 +28,9 @@ record Evidence(
      *
      * @param status null before the first answer
      * @param timedOut whether the last request has timed out, so that the member may be ready
+     * @param leads whether it is an elder that only needs time, while this member is a latecomer
      */
-    record Answer(String name, Status.@Nullable Kind status, boolean timedOut) {
+    record Answer(String name, Status.@Nullable Kind status, boolean timedOut, boolean leads) {
         boolean isStarting() {
             return status != null && status != Status.Kind.READY && status != Status.Kind.UNKNOWN;
         }
@@ -44,6 +47,8 @@ record Evidence(
     enum Fetch {
         NONE,
         RUNNING,
+        /** A merge has made no progress for a long time. */
+        STALLED,
         /** This member has refused entries, and has lower limits than the other. */
         NO_ROOM,
         DONE
@@ -62,6 +67,6 @@ record Evidence(
     }
 
     boolean has(Status.@Nullable Kind status) {
-        return !names(status).isEmpty();
+        return members.stream().anyMatch(member -> member.status() == status);
     }
 }

@@ -72,6 +72,13 @@ final class FirstFetches {
         return fetches.values().stream().max(Comparator.naturalOrder()).orElse(Fetch.NONE);
     }
 
+    /** Returns those of the members whose fetch is under way. */
+    List<String> running(List<String> members) {
+        return members.stream()
+                .filter(member -> fetches.get(member) == Fetch.RUNNING)
+                .toList();
+    }
+
     Fetch slowest(List<String> members) {
         return members.stream()
                 .map(member -> fetches.getOrDefault(member, Fetch.NONE))

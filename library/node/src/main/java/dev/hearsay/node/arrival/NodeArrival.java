@@ -2,16 +2,16 @@ package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.arrival.Status.Kind;
+import dev.hearsay.node.arrival.Status.Outlook;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.partition.NodePartitions;
-import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Requests;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link Search} while the member is arriving, and answers other newcomers. On the loop, unless stated otherwise. */
@@ -19,10 +19,14 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     private final FeatureContext context;
     private final Joins joins;
     private @Nullable Search search;
+    private @Nullable HeldQuestions questions;
+    private volatile @Nullable Decision decision;
     private volatile BootstrapWaits waits = BootstrapWaits.DEFAULT;
 
     /** A member that searches again does not repeat its waits. */
     private @Nullable Long firstSearchAt;
+
+    private record Decision(Evidence known, Readiness readiness) {}
 
     /** Starts nothing. Any thread. */
     public NodeArrival(FeatureContext context, Joins joins) {
@@ -32,17 +36,28 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
 
     /** Registers the handlers that tell newcomers this member's status. Any thread. */
     public static void answer(FeatureContext context, Requests requests) {
-        Supplier<Status> own = () -> new Status(
-                context.feature(NodeArrival.class).status(),
-                context.loop().snapshot().live(),
-                context.setup().state().maxEntries(),
-                context.setup().state().maxBytes());
-        // A newcomer becomes ready only after this answer, and then knows who is absent.
         requests.register(
                 Status.REQUEST,
-                request -> context.feature(NodePresence.class)
-                        .brief(request.from())
-                        .thenApply(told -> own.get().encode()));
+                request -> context.feature(NodeArrival.class).questions().onQuestion(request));
+    }
+
+    private HeldQuestions questions() {
+        if (questions == null) {
+            questions = new HeldQuestions(context, this::ownStatus);
+        }
+        return questions;
+    }
+
+    private Status ownStatus() {
+        return new Status(
+                status(),
+                context.loop().snapshot().live(),
+                context.setup().state().maxEntries(),
+                context.setup().state().maxBytes(),
+                search != null && context.lifecycle().isSearching() && search.isBlocked()
+                        ? Outlook.BLOCKED
+                        : Outlook.ADVANCING,
+                Bytes.EMPTY);
     }
 
     private Kind status() {
@@ -78,7 +93,25 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
         if (firstSearchAt == null) {
             firstSearchAt = context.loop().nanoTime();
         }
-        return new Search(context, joins, () -> waits, firstSearchAt);
+        return new Search(context, joins, () -> waits, firstSearchAt, this::onStep);
+    }
+
+    private void onStep(Evidence known, Readiness readiness) {
+        decision = context.lifecycle().isSearching() ? new Decision(known, readiness) : null;
+        if (questions != null) {
+            questions.onStep();
+        }
+    }
+
+    /**
+     * Returns what the member waits for, and what ends that wait; empty if it only needs time. The text continues the
+     * summary of the life cycle's obstacle, or else a sentence which says that the member looks for its cluster. Any thread.
+     *
+     * @param withHosts whether the reader may learn names and addresses
+     */
+    public String explainWait(boolean withHosts) {
+        Decision last = decision;
+        return last == null ? "" : last.readiness.explain(last.known, withHosts);
     }
 
     @Override

@@ -61,7 +61,12 @@ record Readiness(
         }
         Kind status = ownStatus(known);
         if (status != Kind.FOUNDING || known.rule().remainingNanos() > 0 || awaitsOthers(known)) {
-            return new Readiness(Step.WAIT, status, describeSearch(known), null);
+            return new Readiness(Step.WAIT, status, NodeLifecycle.SEARCHES + describeSearch(known, true), null);
+        }
+        if (known.merge() == Fetch.STALLED) {
+            return careful
+                    ? blocked(Step.MERGE, status, stalled(known))
+                    : new Readiness(Step.BOOTSTRAP, status, "", null);
         }
         // A member that delivers its state, but whose status came too late, may be ready. It is asked again.
         boolean statusDue = known.sinceAskingNanos() < PATIENCE_NANOS
@@ -76,6 +81,14 @@ record Readiness(
         return fetch == Fetch.DONE || fetch == Fetch.NO_ROOM
                 ? new Readiness(afterwards, status, "", null)
                 : new Readiness(meanwhile, status, FETCHES, null);
+    }
+
+    private static Obstacle stalled(Evidence known) {
+        return new Obstacle(
+                "another starting member does not deliver its shared state",
+                BootstrapRule.some(known.unmerged()),
+                "read that member's log, and check that TCP and UDP reach its advertised address",
+                Cause.NO_ANSWER);
     }
 
     private static Kind ownStatus(Evidence known) {
@@ -123,10 +136,30 @@ record Readiness(
     }
 
     private static boolean awaitsOthers(Evidence known) {
-        return known.sinceAskingNanos() < PATIENCE_NANOS && (known.has(null) || known.has(Kind.JOINING));
+        boolean isLed = known.rule().mode() != Bootstrap.ALWAYS
+                && known.members().stream().anyMatch(answer -> answer.leads() && answer.isStarting());
+        return isLed || (known.sinceAskingNanos() < PATIENCE_NANOS && (known.has(null) || known.has(Kind.JOINING)));
     }
 
-    private static String describeSearch(Evidence known) {
+    /** Returns whether the member waits for something that may never happen. */
+    boolean isBlocked(Evidence known) {
+        if (step != Step.WAIT) {
+            return obstacle != null;
+        }
+        // A seed's answer may still change everything.
+        return status != Kind.JOINING
+                && (obstacle != null || known.rule().decide().isEndless());
+    }
+
+    /** See {@link NodeArrival#explainWait}. */
+    String explain(Evidence known, boolean withHosts) {
+        if (obstacle != null) {
+            return (withHosts ? " (" + obstacle.detail() + ")" : "") + ". To end the wait, " + obstacle.remedy();
+        }
+        return step == Step.WAIT && !known.has(Kind.READY) ? describeSearch(known, withHosts) : "";
+    }
+
+    private static String describeSearch(Evidence known, boolean withHosts) {
         long starting =
                 known.members().stream().filter(Evidence.Answer::isStarting).count();
         String failures = SeedOutcome.toResult(known.seeds().stream()
@@ -134,10 +167,9 @@ record Readiness(
                         .toList())
                 .failures();
         BootstrapRule.Row row = known.rule().decide();
-        return NodeLifecycle.SEARCHES
-                + row.text()
+        return (withHosts ? row.textWithHosts() : row.text())
                 + (row.remedy().isEmpty() ? "" : ". " + row.remedy())
                 + (starting == 0 ? "" : "; other members: " + starting + " starting")
-                + (failures.isEmpty() ? "" : "; unreachable seeds: " + failures);
+                + (failures.isEmpty() || !withHosts ? "" : "; unreachable seeds: " + failures);
     }
 }

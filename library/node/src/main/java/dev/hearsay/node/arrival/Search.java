@@ -18,6 +18,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,22 +29,20 @@ final class Search {
     /** After so long without progress, further members are asked for the state. A guess. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** After so long without progress, a merge is given up. A guess that leaves room to resume it several times. */
+    /** While a fetch is slow, a latecomer asks one more member so often. A guess. */
+    private static final long WIDEN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** After so long without progress, a merge counts as stalled. A guess that leaves room to resume it several times. */
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /** After so long, a wait for a majority raises a condition. Members that start together need less. A guess. */
     private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /** The pause between surveys is a share of the search so far, within these bounds. */
-    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** The pause between two looks at the clock grows with the search: quickly to the usual one, and slowly to the longest. */
+    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private static final long USUAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    /** The least pause for each question. The questions of members that start together grow with the square of their number. */
-    private static final long QUESTION_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
-
-    /** Members that all just wait for the rule ask each other less often, until the wait is nearly over. */
-    private static final long AGREED_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final Logger log = LoggerFactory.getLogger(Search.class);
 
@@ -60,62 +59,95 @@ final class Search {
     private final long began;
     private final long firstBegan;
     private final Supplier<BootstrapWaits> waits;
+    private final BiConsumer<Evidence, Readiness> onStep;
     private @Nullable Long majorityAt;
     private @Nullable Long withBrokenAt;
 
     /** What the rule had left to wait at the last step. */
     private long remainingNanos;
 
-    private long tickedAt;
     private long askingAt;
-    private long waitingAt;
+
+    /** When the member last waited, or ended a fetch of the merge. */
+    private long idleSince;
+
+    private long widenedAt;
     private long logAfterNanos = SLOW_NANOS;
     private Readiness readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
+    private boolean blocked;
+    private boolean stepDue;
     private boolean over;
 
-    /** Whether a cluster may exist, or this member knows starting members and no ready one. */
-    private boolean apart;
-
-    Search(FeatureContext context, Joins joins, Supplier<BootstrapWaits> waits, long firstBegan) {
+    /** @param onStep gets the evidence and the decision of each step */
+    Search(
+            FeatureContext context,
+            Joins joins,
+            Supplier<BootstrapWaits> waits,
+            long firstBegan,
+            BiConsumer<Evidence, Readiness> onStep) {
+        this.onStep = onStep;
         this.waits = waits;
         this.firstBegan = firstBegan;
         this.context = context;
         this.loop = context.loop();
         this.lifecycle = context.lifecycle();
         this.joins = joins;
-        this.survey = new Survey(context, this::step);
+        this.survey = new Survey(context, this::stepSoon);
         this.refusedCalls = new RefusedCalls(loop, lifecycle);
         this.fromReady = new FirstFetches(context, survey, this::step);
-        this.merge = new FirstFetches(context, survey, this::step);
-        this.nameCheck = new NameCheck(loop, joins, survey, () -> loop.command(this::step));
+        this.merge = new FirstFetches(context, survey, this::onMerged);
+        this.nameCheck = new NameCheck(loop, joins, survey, this::stepSoon);
         this.began = loop.nanoTime();
-        this.tickedAt = began;
+        this.widenedAt = began;
         this.askingAt = began;
-        this.waitingAt = began;
-        loop.schedule(this::tick, MIN_PAUSE_NANOS);
+        this.idleSince = began;
+        loop.schedule(this::tick, FIRST_PAUSE_NANOS);
     }
 
     Kind status() {
         return readiness.status();
     }
 
+    boolean isBlocked() {
+        return blocked;
+    }
+
     boolean isOver() {
         return over;
     }
 
+    /** A mass start brings a latecomer a thousand members, none of which it waits for. Its next tick follows the list. */
     void onEvents(List<Event> events) {
         refusedCalls.onEvents(events);
-        loop.command(this::step);
+        if (!survey.waitsAsLatecomer() || !events.stream().allMatch(Event.MemberJoined.class::isInstance)) {
+            stepSoon();
+        }
     }
 
-    /** Other members do not announce their status, so they are asked again. */
+    /** Takes one step for all that happens in a turn. */
+    private void stepSoon() {
+        if (!stepDue) {
+            stepDue = true;
+            loop.command(() -> {
+                stepDue = false;
+                step();
+            });
+        }
+    }
+
+    private void onMerged() {
+        idleSince = loop.nanoTime();
+        step();
+    }
+
     private void tick() {
-        allowForOverload();
         step();
         if (over) {
             return;
         }
-        int asked = fromReady.furthest() != Fetch.RUNNING || isIdleFor(SLOW_NANOS) ? survey.askAgain() : 0;
+        if (fromReady.furthest() != Fetch.RUNNING) {
+            survey.ask(joins.underWay());
+        }
         long age = loop.nanoTime() - began;
         if (age >= logAfterNanos) {
             logAfterNanos = 2 * age;
@@ -125,31 +157,12 @@ final class Search {
                     TimeUnit.NANOSECONDS.toSeconds(age),
                     readiness.reason().replaceAll("\\p{Cc}+", " "));
         }
-        // Latecomers are many, and no bootstrap waits for them.
-        long share = age / (survey.isLatecomer() ? 32 : 64);
-        long pause = Math.max(Math.max(MIN_PAUSE_NANOS, asked * QUESTION_NANOS), Math.min(share, MAX_PAUSE_NANOS));
+        long pause = Math.max(Math.min(age, USUAL_PAUSE_NANOS), Math.min(age / 64, MAX_PAUSE_NANOS));
         if (remainingNanos > 0) {
             joins.askBetweenRounds();
-            if (survey.answers().stream().allMatch(answer -> answer.status() == Kind.FOUNDING) && apart) {
-                pause = Math.max(pause, Math.min(AGREED_PAUSE_NANOS, remainingNanos / 2));
-            }
             pause = Math.min(pause, remainingNanos);
         }
         loop.schedule(this::tick, pause);
-    }
-
-    /**
-     * An overloaded member gets late answers from everybody. If it asked more members for that, or merged with them all, it
-     * would overload them too. So its patience runs out at a quarter of the speed.
-     */
-    private void allowForOverload() {
-        long now = loop.nanoTime();
-        if (loop.isOverloaded()) {
-            long lost = (now - tickedAt) / 4 * 3;
-            askingAt = Math.min(askingAt + lost, now);
-            survey.postpone(lost);
-        }
-        tickedAt = now;
     }
 
     /** Decides anew from all that is known. */
@@ -166,13 +179,14 @@ final class Search {
                 readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
             }
             remainingNanos = known.rule().remainingNanos();
-            apart = readiness.step() == Step.WAIT
-                    && (readiness.obstacle() != null || known.members().stream().anyMatch(Evidence.Answer::isStarting));
+            blocked = readiness.isBlocked(known);
             report(readiness.obstacle(), known.rule().decide());
             act(known);
+            onStep.accept(known, readiness);
         }
         if (!lifecycle.isSearching()) {
             over = true;
+            survey.close();
             loop.conditions().clear(ConditionKind.JOIN_REFUSED);
         }
     }
@@ -190,7 +204,8 @@ final class Search {
                 asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),
                 fromReady.furthest(),
-                merged == Fetch.RUNNING && isIdleFor(STALLED_NANOS) ? Fetch.DONE : merged,
+                merged == Fetch.RUNNING && isIdleFor(STALLED_NANOS) ? Fetch.STALLED : merged,
+                merge.running(survey.members()),
                 loop.nanoTime() - askingAt);
     }
 
@@ -221,13 +236,15 @@ final class Search {
     private void act(Evidence known) {
         switch (readiness.step()) {
             case WAIT -> {
-                waitingAt = loop.nanoTime();
-                if (readiness.obstacle() != null || (known.asking() && known.ownWait() == Wait.NONE)) {
-                    askingAt = waitingAt;
+                idleSince = loop.nanoTime();
+                // Otherwise all latecomers would begin to merge in the moment in which a long wait ends.
+                boolean leftToElders = survey.waitsAsLatecomer() && blocked;
+                if (readiness.obstacle() != null || leftToElders || (known.asking() && known.ownWait() == Wait.NONE)) {
+                    askingAt = idleSince;
                 }
                 // With a ready member found, only the name check is left.
                 if (!known.has(Kind.READY)) {
-                    survey.askNew(joins.underWay());
+                    survey.ask(joins.underWay());
                 }
                 lifecycle.arrive(Phase.SEARCHING, readiness.reason(), readiness.obstacle());
             }
@@ -242,7 +259,7 @@ final class Search {
             }
             case JOIN -> lifecycle.onJoined();
             case BOOTSTRAP -> {
-                if (merge.slowest(survey.members()) == Fetch.RUNNING) {
+                if (known.merge() == Fetch.STALLED) {
                     log.warn(
                             "member '{}' goes on with the state that it has: its fetch has made no progress for a minute",
                             context.name());
@@ -255,7 +272,11 @@ final class Search {
     private void fetchFrom(List<String> ready) {
         boolean slow = fromReady.furthest() == Fetch.RUNNING && isIdleFor(SLOW_NANOS);
         if (slow) {
-            survey.askNew(joins.underWay());
+            if (isIdleFor(WIDEN_NANOS) && loop.nanoTime() - widenedAt >= WIDEN_NANOS) {
+                widenedAt = loop.nanoTime();
+                survey.widen();
+            }
+            survey.ask(joins.underWay());
         }
         for (String member : ready) {
             if (slow || fromReady.furthest() == Fetch.NONE) {
@@ -268,7 +289,7 @@ final class Search {
         if (obstacle != null) {
             raise(obstacle.reason(), obstacle.remedy());
         } else if (readiness.step() == Step.WAIT && !rule.remedy().isEmpty() && loop.nanoTime() - began >= WARN_NANOS) {
-            raise(NodeLifecycle.SEARCHES + rule.text(), rule.remedy());
+            raise(NodeLifecycle.SEARCHES + rule.textWithHosts(), rule.remedy());
         } else {
             loop.conditions().clear(ConditionKind.JOIN_REFUSED);
         }
@@ -283,7 +304,7 @@ final class Search {
     }
 
     private boolean isIdleFor(long nanos) {
-        return loop.nanoTime() - waitingAt >= nanos
+        return loop.nanoTime() - idleSince >= nanos
                 && context.feature(NodeSharedState.class).isFetchIdleFor(nanos);
     }
 }

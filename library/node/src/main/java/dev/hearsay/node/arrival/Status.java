@@ -1,10 +1,13 @@
 package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import dev.hearsay.wire.binary.MalformedException;
+import dev.hearsay.wire.binary.Width;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's answer to a newcomer.
@@ -12,12 +15,17 @@ import java.time.Duration;
  * @param live how many live members it knows
  * @param maxEntries its limit on entries of shared state
  * @param maxBytes its limit on their size
+ * @param absentees presence's briefing; empty if the answer has none
  */
-record Status(Kind kind, int live, int maxEntries, long maxBytes) {
-    static final Duration TIMEOUT = Duration.ofSeconds(2);
+record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outlook, Bytes absentees) {
+    /** The longest time for which a member holds a question. The link notices a silent member long before that. */
+    static final Duration HOLD = Duration.ofMinutes(1);
 
+    /** A question that is answered at once. A shorter timeout would have members that start together repeat theirs. */
     static final RequestType<byte[], byte[]> REQUEST =
-            RequestType.of("hearsay.lifecycle").withTimeout(TIMEOUT);
+            RequestType.of("hearsay.lifecycle").withTimeout(Duration.ofSeconds(5));
+
+    static final RequestType<byte[], byte[]> HELD_REQUEST = REQUEST.withTimeout(HOLD.plusSeconds(15));
 
     /** The order is that of the wire. */
     enum Kind {
@@ -33,12 +41,48 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes) {
         /** One of its seeds hangs, or cannot be looked up. */
         STALLED,
         /** It has not answered, or is leaving. */
-        UNKNOWN
+        UNKNOWN;
+
+        /** Returns whether a member with that status has a sign that a cluster exists. */
+        static boolean isSign(@Nullable Kind kind) {
+            return kind == REFUSED || kind == STALLED;
+        }
+    }
+
+    /** The order is that of the wire. */
+    enum Outlook {
+        /** It is a member of 0.9.0, which holds no question. */
+        UNSTATED,
+        /** As far as it knows, it only needs time. */
+        ADVANCING,
+        /** It waits for something that may never happen. */
+        BLOCKED
     }
 
     /** Makes the status of a member whose limits are unknown. */
     Status(Kind kind, int live) {
-        this(kind, live, Integer.MAX_VALUE, Long.MAX_VALUE);
+        this(kind, live, Integer.MAX_VALUE, Long.MAX_VALUE, Outlook.UNSTATED, Bytes.EMPTY);
+    }
+
+    Status with(Bytes briefing) {
+        return new Status(kind, live, maxEntries, maxBytes, outlook, briefing);
+    }
+
+    /** Returns whether a question that names the other status is due for an answer. */
+    boolean differsFrom(Status other) {
+        return kind != other.kind || outlook != other.outlook;
+    }
+
+    /** Returns the question of a member that has had this answer, or none. */
+    static byte[] question(@Nullable Status last) {
+        BinaryWriter out = new BinaryWriter();
+        return out.optional(last, known -> out.ordinal(known.kind).ordinal(known.outlook))
+                .toArray();
+    }
+
+    /** Returns whether the question is from a member of 0.9.0, which needs the absentees in a request before the answer. */
+    static boolean isPoll(byte[] question) {
+        return question.length == 0;
     }
 
     byte[] encode() {
@@ -47,12 +91,26 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes) {
                 .i32(live)
                 .i32(maxEntries)
                 .i64(maxBytes)
+                .ordinal(outlook)
+                .bytes(Width.I32, absentees.toArray())
                 .toArray();
     }
 
     /** Throws {@link MalformedException}, which fails the request. */
     static Status decode(byte[] bytes) {
         BinaryReader in = new BinaryReader("the status", bytes);
-        return new Status(in.ordinal(Kind.values(), Kind.UNKNOWN), in.i32(), in.i32(), in.i64());
+        Kind kind = in.ordinal(Kind.values(), Kind.UNKNOWN);
+        int live = in.i32();
+        int maxEntries = in.i32();
+        long maxBytes = in.i64();
+        return in.hasMore()
+                ? new Status(
+                        kind,
+                        live,
+                        maxEntries,
+                        maxBytes,
+                        in.ordinal(Outlook.values(), Outlook.UNSTATED),
+                        Bytes.adopt(in.bytes(Width.I32)))
+                : new Status(kind, live, maxEntries, maxBytes, Outlook.UNSTATED, Bytes.EMPTY);
     }
 }

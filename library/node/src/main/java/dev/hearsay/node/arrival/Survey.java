@@ -5,181 +5,144 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.UnsupportedMemberException;
-import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.arrival.Status.Kind;
+import dev.hearsay.node.arrival.Status.Outlook;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.SeedAnswer;
-import dev.hearsay.wire.Capability;
-import dev.hearsay.wire.Trailer;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the members that a newcomer has met for their {@link Status}. It begins with one seed, which is enough in a running
- * cluster, and widens with each answer and with time. On the loop.
+ * Asks the members of the {@link Sample} for their {@link Status}. It begins with one seed, which is enough in a running
+ * cluster. Each later question to a member names its last answer, and is {@linkplain HeldQuestions held} there until that
+ * answer changes.
  *
- * <p>In a large pool, the sample is the seeds and the oldest processes. Those are the most likely to be ready, and later
- * arrivals do not change them. If many members start together, the oldest ask each other and bootstrap, while the
- * latecomers ask few and wait. A young member may be the only one that is ready, so a long wait adds members at random.
+ * <p>A member that may bootstrap needs the answers of its whole sample. A latecomer leaves the bootstrap to the elders, and
+ * holds its question only at one of them and at its neighbor. It asks another elder if the first fails, restarts, is
+ * silent or is stuck. On the loop.
  */
 final class Survey {
-    /** The size of the sample. A newcomer that has found a ready member says so, which makes a miss unlikely. */
-    private static final int MAX_MEMBERS = 32;
-
-    /** The most seeds, and the most members at random, that displace older ones. A guess. */
-    private static final int MAX_SEEDS = 16;
-
-    private static final int MAX_RANDOM = 8;
-
     /** How often one more question may be open. Each costs a link, so haste would overload members that start together. */
     private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** A latecomer first waits for so many starting members. A guess. */
-    private static final int AWAITED = 2;
+    /** The pause after a failure or an unchanged answer is a share of the search so far, within these bounds. */
+    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** It waits for twice as many after each such time. A guess. */
-    private static final long DOUBLING_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The least pause for each member that is asked. Members of 0.9.0 hold no question, so the pause paces their polling. */
+    private static final long QUESTION_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
+
+    /** A process that has been asked. */
+    private static final class Contact {
+        final Member process;
+
+        /** What counts as its status; null before the first answer or failure. */
+        @Nullable Status status;
+
+        /** Its answer to the last question; null if that has failed. */
+        @Nullable Status answer;
+
+        boolean timedOut;
+
+        /** Set from a question until the next one may follow. */
+        @Nullable CompletableFuture<?> question;
+
+        Contact(Member process) {
+            this.process = process;
+        }
+
+        @Nullable Kind kind() {
+            return status == null ? null : status.kind();
+        }
+
+        /** Returns whether waiting for it is useless: it is silent or leaves, or has found a cluster that it cannot join. */
+        boolean isLost() {
+            return status != null
+                    && (status.kind() == Kind.UNKNOWN
+                            || (status.kind() == Kind.JOINING && status.outlook() == Outlook.BLOCKED));
+        }
+    }
 
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Runnable onAnswer;
-    private final Map<String, Status> answers = new TreeMap<>();
-    private final Set<String> pending = new TreeSet<>();
-    private final Set<String> timedOut = new TreeSet<>();
-    private List<Member> sample = List.of();
-    private long version = -1;
-    private Set<String> joined = Collections.emptySet();
-
-    /** The addresses of the seeds that count as answered. Those that were members already have had no join. */
-    private Set<String> answering = Collections.emptySet();
-
-    private long randomMembers;
+    private final Sample sample;
+    private final Map<String, Contact> contacts = new TreeMap<>();
 
     /** Since when the sample has had members. */
     private long metAt;
 
-    /** Whom a latecomer asks again next. */
-    private int turn;
+    /** How many elders a latecomer waits for. */
+    private int awaited = 1;
 
-    /** Whether the sample is full of processes that are older than this one. */
-    private boolean latecomer;
+    /** Whether this member has begun a merge, and so needs all answers even as a latecomer. */
+    private boolean merging;
 
     Survey(FeatureContext context, Runnable onAnswer) {
         this.context = context;
         this.loop = context.loop();
         this.onAnswer = onAnswer;
+        this.sample = new Sample(context);
     }
 
-    /** Follows the member list. If any member has state for this one, only those count. */
+    /** Follows the member list. */
     void update(List<SeedOutcome> seeds) {
-        Set<String> admitting = joinedAddresses(seeds.stream().filter(SeedOutcome::tried));
-        Set<String> known = joinedAddresses(seeds.stream());
-        metAt = sample.isEmpty() ? loop.nanoTime() : metAt;
-        long random = Math.min(doublings(), MAX_RANDOM);
-        if (version == loop.snapshot().version()
-                && admitting.equals(joined)
-                && known.equals(answering)
-                && random == randomMembers) {
-            return;
+        metAt = sample.members().isEmpty() ? loop.nanoTime() : metAt;
+        if (sample.update(seeds)) {
+            Set<String> kept = withNeighbor(sample.members()).map(Member::name).collect(Collectors.toSet());
+            List.copyOf(contacts.values()).stream()
+                    .filter(contact -> !kept.contains(contact.process.name()) || hasRestarted(contact.process))
+                    .forEach(this::drop);
         }
-        version = loop.snapshot().version();
-        joined = admitting;
-        answering = known;
-        randomMembers = random;
-        sample.stream().filter(this::hasRestarted).forEach(former -> answers.remove(former.name()));
-        List<Member> others = loop.snapshot().members().stream()
-                .filter(member -> member.state().live() && !member.name().equals(context.name()))
-                .toList();
-        List<Member> sharing = others.stream().filter(this::sharesState).toList();
-        List<Member> candidates = sharing.isEmpty() ? others : sharing;
-        Member self = requireNonNull(loop.member(context.name()));
-        Comparator<Member> oldestFirst = oldestFirst(self);
-        List<Member> oldest =
-                candidates.stream().sorted(oldestFirst).limit(MAX_MEMBERS).toList();
-        latecomer = oldest.size() == MAX_MEMBERS && oldestFirst.compare(oldest.get(MAX_MEMBERS - 1), self) < 0;
-        Set<String> taken = new HashSet<>();
-        sample = Stream.of(
-                        candidates.stream().filter(this::hasJoined),
-                        shuffled(candidates.stream().filter(this::isSeed)).limit(MAX_SEEDS),
-                        shuffled(candidates.stream()).limit(randomMembers),
-                        shuffled(oldest.stream()))
-                .flatMap(part -> part)
-                .filter(member -> taken.add(member.name()))
-                .limit(MAX_MEMBERS)
-                .toList();
-        answers.keySet().retainAll(members());
-        timedOut.retainAll(members());
     }
 
-    private static Set<String> joinedAddresses(Stream<SeedOutcome> seeds) {
-        return seeds.filter(seed -> seed.kind() == SeedAnswer.JOINED)
-                .map(seed -> seed.result().address())
-                .collect(Collectors.toCollection(TreeSet::new));
+    /** Withdraws all questions. */
+    void close() {
+        List.copyOf(contacts.values()).forEach(this::drop);
     }
 
-    boolean isLatecomer() {
-        return latecomer;
+    private void drop(Contact contact) {
+        contacts.remove(contact.process.name());
+        if (contact.question != null) {
+            contact.question.cancel(false);
+        }
     }
 
-    /** Puts off the widening by that time. */
-    void postpone(long nanos) {
-        metAt = Math.min(metAt + nanos, loop.nanoTime());
+    private Stream<Member> withNeighbor(List<Member> members) {
+        return Stream.concat(members.stream(), Stream.ofNullable(sample.neighbor()));
     }
 
-    private long doublings() {
-        return Math.min((loop.nanoTime() - metAt) / DOUBLING_NANOS, MAX_MEMBERS);
+    /** Returns whether this member leaves the bootstrap to the elders, and has asked somebody. */
+    boolean waitsAsLatecomer() {
+        return sample.isLatecomer() && !merging && !contacts.isEmpty();
     }
 
-    /** Incarnations begin at a process's start time, and are compared around a circle. */
-    private static Comparator<Member> oldestFirst(Member self) {
-        return Comparator.comparingInt((Member member) -> (int) (member.incarnation() - self.incarnation()))
-                .thenComparing(Member::name);
-    }
-
-    /** Each newcomer has its own order, so that many do not ask the same members. */
-    private Stream<Member> shuffled(Stream<Member> members) {
-        long salt = (long) context.name().hashCode() << 32;
-        return members.sorted(
-                Comparator.comparingLong(member -> Prng.mix(salt + member.name().hashCode())));
-    }
-
-    private boolean isSeed(Member member) {
-        return answering.contains(member.address().toString());
-    }
-
-    private boolean sharesState(Member member) {
-        return context.setup().state().enabled()
-                && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE);
-    }
-
-    /** Returns whether this member's own join through that member has succeeded. */
+    /** See {@link Sample#hasJoined}. */
     boolean hasJoined(Member member) {
-        return joined.contains(member.address().toString());
+        return sample.hasJoined(member);
     }
 
+    /** Returns the names of those whose state a bootstrap needs. */
     List<String> members() {
-        return sample.stream().map(Member::name).toList();
+        return sample.members().stream().map(Member::name).toList();
     }
 
-    /** Returns the process that has one of the names of {@link #members}. */
+    /** Returns the process that has the name of one of the {@link #answers}. */
     Member member(String name) {
-        return sample.stream()
+        return withNeighbor(sample.members())
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -190,115 +153,149 @@ final class Survey {
         return context.feature(NodePresence.class).hasRestarted(former);
     }
 
+    /** Returns the answers of the sample. A neighbor beyond it counts only if it is ready, because neighbors change often. */
     List<Evidence.Answer> answers() {
-        return members().stream()
-                .map(name -> new Evidence.Answer(name, lastAnswer(name), timedOut.contains(name)))
-                .toList();
+        List<Evidence.Answer> answers = new ArrayList<>();
+        sample.members().forEach(member -> answers.add(answerOf(member)));
+        Member neighbor = sample.neighbor();
+        if (neighbor != null
+                && answerOf(neighbor).status() == Kind.READY
+                && !sample.members().contains(neighbor)) {
+            answers.add(answerOf(neighbor));
+        }
+        return answers;
     }
 
-    private @Nullable Kind lastAnswer(String member) {
-        Status status = answers.get(member);
-        return status == null ? null : status.kind();
+    private Evidence.Answer answerOf(Member member) {
+        Contact contact = contacts.get(member.name());
+        if (contact == null) {
+            return new Evidence.Answer(member.name(), null, false, false);
+        }
+        boolean leads = sample.isLatecomer()
+                && contact.answer != null
+                && contact.answer.outlook() == Outlook.ADVANCING
+                && sample.elders().contains(member);
+        return new Evidence.Answer(member.name(), contact.kind(), contact.timedOut, leads);
     }
 
     /** Returns whether the member may hold more shared state than this one. */
     boolean hasMoreRoom(String member) {
-        Status status = answers.get(member);
+        Contact contact = contacts.get(member);
+        Status status = contact == null ? null : contact.status;
         return status == null
                 || status.maxEntries() > context.setup().state().maxEntries()
                 || status.maxBytes() > context.setup().state().maxBytes();
     }
 
     /**
-     * Asks members that have not answered.
+     * Keeps a question open at the members that this one waits for. Each answer and each half second allow one more member.
      *
      * @param joining whether a seed's reply is due. News of other newcomers can overtake it, but the seed is the one to ask
      */
-    void askNew(boolean joining) {
-        long width = (joining && joined.isEmpty() ? 0 : 1) + (loop.nanoTime() - metAt) / WIDEN_NANOS;
-        for (Member member : sample) {
-            if (pending.size() < width + answers.size() && !answers.containsKey(member.name()) && !awaitsEnough()) {
+    void ask(boolean joining) {
+        long width = (joining && !sample.hasJoinedAny() ? 0 : 1) + (loop.nanoTime() - metAt) / WIDEN_NANOS;
+        long due =
+                contacts.values().stream().filter(each -> each.status == null).count();
+        long room = width + (contacts.size() - due) - due;
+        for (Member member : wanted()) {
+            if (contacts.containsKey(member.name()) || room-- > 0) {
                 ask(member);
             }
         }
     }
 
-    /** Returns whether this is a latecomer that has found the cluster starting or slow, and has enough members to wait for. */
-    private boolean awaitsEnough() {
-        if (!latecomer) {
-            return false;
-        }
-        List<Evidence.Answer> known = answers();
-        long awaited = known.stream()
-                .filter(answer -> answer.isStarting() || answer.timedOut() || pending.contains(answer.name()))
-                .count();
-        return awaited >= (long) AWAITED << doublings()
-                && known.stream().anyMatch(answer -> answer.isStarting() || answer.timedOut());
-    }
-
-    /** Asks all members that have not answered. */
+    /** Keeps a question open at the whole sample, from now on. */
     void askAll() {
-        sample.stream().filter(member -> !answers.containsKey(member.name())).forEach(this::ask);
+        merging = true;
+        wanted().forEach(this::ask);
     }
 
-    /**
-     * After a pause: asks again those that have answered, and returns how many. A waiting latecomer asks a few in turn,
-     * because the oldest become ready together.
-     */
-    int askAgain() {
-        List<Member> due = new ArrayList<>(sample);
-        due.removeIf(member -> !answers.containsKey(member.name()));
-        if (due.size() > AWAITED && awaitsEnough()) {
-            turn += AWAITED;
-            Collections.rotate(due, turn);
-            due = due.subList(0, AWAITED);
+    /** Has a latecomer wait for one more elder. */
+    void widen() {
+        awaited++;
+    }
+
+    private List<Member> wanted() {
+        if (!sample.isLatecomer() || merging) {
+            return withNeighbor(sample.members()).toList();
         }
-        due.forEach(this::ask);
-        return due.size();
+        List<Member> wanted = new ArrayList<>();
+        if (contacts.isEmpty()) {
+            wanted.add(sample.members().get(0));
+        }
+        // Only an answer takes back a sign of a cluster, or ends a silence.
+        sample.members().stream()
+                .filter(member -> {
+                    Contact contact = contacts.get(member.name());
+                    return contact != null && (contact.isLost() || Kind.isSign(contact.kind()));
+                })
+                .forEach(wanted::add);
+        sample.elders().stream()
+                .filter(elder -> !contacts.containsKey(elder.name())
+                        || !requireNonNull(contacts.get(elder.name())).isLost())
+                .limit(awaited)
+                .forEach(wanted::add);
+        return withNeighbor(wanted).toList();
     }
 
     private void ask(Member member) {
-        if (pending.add(member.name())) {
-            var answer = Promises.outcome(context.request(member.name(), Status.REQUEST, new byte[0]))
-                    .thenApply(Status::decode);
-            context.whenDone(answer, (status, failure) -> {
-                Throwable cause = failure == null ? null : Promises.cause(failure);
-                if (cause == null) {
-                    onStatus(member, status);
-                } else if (cause instanceof UnsupportedMemberException || cause instanceof NoHandlerException) {
-                    // A member without a life cycle, such as Serf, is ready.
-                    onStatus(member, new Status(Kind.READY, 0));
-                } else {
-                    record(member, new Status(Kind.UNKNOWN, 0), cause instanceof RequestTimeoutException);
-                }
-            });
+        Contact contact = contacts.computeIfAbsent(member.name(), name -> new Contact(member));
+        if (contact.question != null) {
+            return;
         }
+        Status last = contact.answer;
+        var type = last == null || last.outlook() == Outlook.UNSTATED ? Status.REQUEST : Status.HELD_REQUEST;
+        CompletableFuture<byte[]> question = context.request(member.name(), type, Status.question(last));
+        contact.question = question;
+        context.whenDone(Promises.outcome(question).thenApply(Status::decode), (status, failure) -> {
+            if (contacts.get(member.name()) != contact) {
+                return;
+            }
+            Throwable cause = failure == null ? null : Promises.cause(failure);
+            if (cause == null) {
+                onStatus(contact, status);
+            } else if (cause instanceof UnsupportedMemberException || cause instanceof NoHandlerException) {
+                // A member without a life cycle, such as Serf, is ready.
+                onStatus(contact, new Status(Kind.READY, 0));
+            } else {
+                record(contact, null, cause instanceof RequestTimeoutException);
+            }
+        });
     }
 
-    /** A member that knows more members may have met the cluster since this one joined it. */
-    private void onStatus(Member member, Status status) {
+    private void onStatus(Contact contact, Status status) {
+        if (status.absentees().length() > 0) {
+            var unused =
+                    context.feature(NodePresence.class).learn(status.absentees().toArray());
+        }
+        // A member that knows more members may have met the cluster since this one joined it.
         int live = loop.snapshot().live();
-        if (status.live() > live && live <= MAX_MEMBERS && lastAnswer(member.name()) != status.kind()) {
-            loop.rejoin(member.address(), true, outcome -> record(member, status, false));
+        if (status.live() > live && live <= Sample.MAX_MEMBERS && contact.kind() != status.kind()) {
+            loop.rejoin(contact.process.address(), true, outcome -> record(contact, status, false));
         } else {
-            record(member, status, false);
+            record(contact, status, false);
         }
     }
 
-    private void record(Member asked, Status status, boolean isTimeout) {
-        String member = asked.name();
-        if (isTimeout) {
-            timedOut.add(member);
-        } else {
-            timedOut.remove(member);
-        }
-        pending.remove(member);
-        Kind last = lastAnswer(member);
+    private void record(Contact contact, @Nullable Status answer, boolean timedOut) {
+        boolean isNews = answer != null && (contact.answer == null || answer.differsFrom(contact.answer));
+        contact.answer = answer;
+        contact.timedOut = timedOut;
+        Status status = answer == null ? new Status(Kind.UNKNOWN, 0) : answer;
         // Silence does not take back a sign that a cluster exists.
-        boolean stands = status.kind() == Kind.UNKNOWN && (last == Kind.REFUSED || last == Kind.STALLED);
-        if (members().contains(member) && !stands && !hasRestarted(asked)) {
-            answers.put(member, status);
+        if (status.kind() != Kind.UNKNOWN || !Kind.isSign(contact.kind())) {
+            contact.status = status;
         }
-        loop.command(onAnswer);
+        if (isNews) {
+            contact.question = null;
+        } else {
+            long share = Math.min((loop.nanoTime() - metAt) / 64, MAX_PAUSE_NANOS);
+            Runnable resume = () -> {
+                contact.question = null;
+                onAnswer.run();
+            };
+            loop.schedule(resume, Math.max(Math.max(MIN_PAUSE_NANOS, contacts.size() * QUESTION_NANOS), share));
+        }
+        onAnswer.run();
     }
 }

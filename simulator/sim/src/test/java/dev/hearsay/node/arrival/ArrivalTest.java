@@ -248,6 +248,32 @@ class ArrivalTest {
         assertEquals(2000, pool.await(keysWhenReady(1), BOUND));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStalledMergeEndsOnlyWithTheDataOrWithBootstrapAlways(boolean overridden) {
+        Config slowVerdicts = Config.lan().toBuilder().suspicionMult(1000).build();
+        pool = SimulatedClusters.of(2)
+                .seed(1)
+                .config(slowVerdicts)
+                .network(Network.lan().withBandwidth(5_000))
+                .start();
+        IntStream.range(0, 2000).forEach(key -> write(0, "k" + key));
+        life(0).bootstrap(Bootstrap.NEVER);
+        seeds(1, "n0");
+        pool.await(() -> life(1).phase() == Phase.FETCHING, BOUND);
+        pool.isolate(0).run(ofSeconds(90));
+        assertEquals("another starting member does not deliver its shared state (n0)", life(1).reason());
+        assertEquals("1", pool.cluster(1).stats().get("hearsay.condition_join_refused"));
+
+        if (overridden) {
+            life(1).bootstrap(Bootstrap.ALWAYS);
+            awaitReady(1, AT_ONCE);
+        } else {
+            pool.heal();
+            assertEquals(2000, pool.await(keysWhenReady(1), BOUND));
+        }
+    }
+
     @Test
     void aSoleSeedWithAWrongKeyWaitsWhileItsClusterCalls() {
         seeds(1, "n0");

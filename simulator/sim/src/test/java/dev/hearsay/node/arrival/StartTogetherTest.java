@@ -4,17 +4,20 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.node.arrival.Deployment.Outcome;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,7 +53,7 @@ class StartTogetherTest {
     }
 
     @SimulatedTest(nodes = 48, seeds = 1)
-    void waitingMembersAskFewQuestionsAndLatecomersTheFewest(SimulatedClustersBuilder builder) {
+    void waitingMembersHoldTheirQuestionsAndLatecomersOnlyAtTwo(SimulatedClustersBuilder builder) {
         Deployment pool = new Deployment(builder, Bootstrap.AUTO);
         for (int node = 0; node < 48; node++) {
             pool.start(node, "n0,n1,n2").clusters.run(ofMillis(node == 39 ? 1000 : 0));
@@ -58,8 +61,63 @@ class StartTogetherTest {
         }
         Cluster oldest = pool.after(11).clusters.cluster(0);
         Cluster latecomer = pool.clusters.cluster(47);
-        assertTrue(questions(oldest) <= 1000, "the oldest has asked " + questions(oldest));
-        assertTrue(questions(latecomer) <= 200, "the latecomer has asked " + questions(latecomer));
+        assertTrue(questions(oldest) <= 100, "the oldest has asked " + questions(oldest));
+        assertTrue(questions(latecomer) <= 10, "the latecomer has asked " + questions(latecomer));
+
+        int before = questions(latecomer);
+        pool.after(45);
+        assertEquals(before, questions(latecomer));
+        pool.after(60);
+        assertEquals(before + 2, questions(latecomer));
+    }
+
+    @SimulatedTest(nodes = 48, seeds = 1)
+    void latecomerAsksAnotherElderWhenItsOwnFails(SimulatedClustersBuilder builder) {
+        Deployment pool = new Deployment(builder, Bootstrap.NEVER);
+        IntStream.range(0, 48).forEach(node -> pool.start(node, "n0").clusters.run(ofMillis(node == 39 ? 1000 : 0)));
+        pool.after(5);
+        IntStream.range(1, 40).forEach(node -> {
+            if (node % 2 == 0) {
+                pool.powerOff(node);
+            } else {
+                pool.kill(node).start(node, "n0");
+            }
+        });
+        pool.clusters.cluster(0).lifecycle().bootstrap(Bootstrap.ALWAYS);
+        assertEquals(Outcome.READY, pool.outcome());
+    }
+
+    @SimulatedTest(nodes = 40, seeds = 1)
+    void latecomerBootstrapsIfTheEldersNeverWill(SimulatedClustersBuilder builder) {
+        Deployment pool = new Deployment(builder, Bootstrap.NEVER);
+        IntStream.range(0, 39).forEach(node -> pool.start(node, "n0"));
+        pool.after(2).start(39, "n0").clusters.cluster(39).lifecycle().bootstrap(Bootstrap.AUTO);
+        assertEquals(Outcome.READY, pool.outcome());
+    }
+
+    @SimulatedTest(nodes = 40, seeds = 1)
+    void latecomerLeavesTheBootstrapToEldersThatOnlyNeedTime(SimulatedClustersBuilder builder) {
+        Deployment pool = new Deployment(builder, Bootstrap.AUTO);
+        BootstrapWaits patient = new BootstrapWaits(ofSeconds(40), Duration.ZERO, "", false);
+        IntStream.range(0, 39)
+                .forEach(node -> patient.applyTo(pool.start(node, "n0").clusters.cluster(node)));
+        Cluster latecomer = pool.after(2).start(39, "n0").clusters.cluster(39);
+        assertEquals(Outcome.READY, pool.outcome());
+        assertFalse(latecomer.lifecycle().founded());
+        assertTrue(questions(latecomer) < Sample.MAX_MEMBERS, "the latecomer has asked " + questions(latecomer));
+    }
+
+    /** 0.9.0 sends no payload, and reads the first 17 bytes of the answer. */
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void questionOfTheLastReleaseIsNeverHeld(SimulatedClustersBuilder builder) {
+        Deployment pool = new Deployment(builder, Bootstrap.NEVER)
+                .start(0, "n0")
+                .start(1, "n0")
+                .after(5);
+        for (int poll = 0; poll < 2; poll++) {
+            var answer = pool.clusters.cluster(1).request("n0", Status.REQUEST, new byte[0]);
+            assertEquals(Status.Kind.FOUNDING.ordinal(), pool.clusters.await(answer, ofMillis(100))[0]);
+        }
     }
 
     @SimulatedTest(nodes = 41, seeds = 1)

@@ -50,7 +50,7 @@ final class AgentRoutes {
     AgentRoutes(HttpContext context) {
         this.context = context;
         this.cluster = context.cluster();
-        this.probes = new Probes(cluster, context.agent()::notReady);
+        this.probes = new Probes(cluster, () -> context.agent().notReady(false));
     }
 
     /** The agent. */

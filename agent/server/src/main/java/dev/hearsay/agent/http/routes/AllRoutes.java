@@ -35,7 +35,7 @@ public final class AllRoutes {
         routes.addAll(new ModelRoutes(context.cluster(), context.agent().settings()).routes());
         routes.addAll(new StreamRoutes(context).routes());
         routes.add(OpenApi.route(routes));
-        routes.addAll(new ProbeRoutes(context.cluster(), context.agent()).routes());
+        routes.addAll(new ProbeRoutes(context.cluster(), context.agent(), true).routes());
         routes.add(context.metrics().route());
         return routes;
     }

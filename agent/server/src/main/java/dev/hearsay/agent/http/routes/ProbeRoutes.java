@@ -15,8 +15,10 @@ import java.util.List;
 public final class ProbeRoutes {
     private final Probes probes;
 
-    public ProbeRoutes(Cluster cluster, RunningAgent agent) {
-        this.probes = new Probes(cluster, agent::notReady);
+    /** @param besideMembers whether the same address lists the members. If that needs no token, a probe may name them too */
+    public ProbeRoutes(Cluster cluster, RunningAgent agent, boolean besideMembers) {
+        this.probes = new Probes(
+                cluster, () -> agent.notReady(besideMembers && agent.tokens().isEmpty()));
     }
 
     /** The answer to a probe. */

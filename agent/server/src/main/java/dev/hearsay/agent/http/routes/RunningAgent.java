@@ -17,8 +17,12 @@ public interface RunningAgent {
     /** Ends the process: the server cannot be started. */
     void failed(String line);
 
-    /** Returns why this agent should get no work yet, or any more; empty if it is ready. */
-    String notReady();
+    /**
+     * Returns why this agent should get no work yet, or any more; empty if it is ready.
+     *
+     * @param withHosts whether the text may have names and addresses
+     */
+    String notReady(boolean withHosts);
 
     /**
      * Returns whether the cluster's members, services and state have arrived, or are not to be expected. May wait some

@@ -95,6 +95,19 @@ class ProbesTest {
     }
 
     @Test
+    void awaitedHostsAreNamedOnlyWhereAnybodyMayListTheMembers() throws Exception {
+        site.host.notReady = "it waits";
+        site.host.awaitedHosts = " for n1";
+        InetSocketAddress main = site.server.address();
+        assertEquals("it waits\n", ask(main, "/readyz", "GET", "*/*").body());
+
+        site.host.token = "";
+        assertEquals("it waits for n1\n", ask(main, "/readyz", "GET", "*/*").body());
+        assertEquals(
+                "it waits\n", ask(probes.address(), "/readyz", "GET", "*/*").body());
+    }
+
+    @Test
     void aNodeThatHasStoppedIsNotLive() throws Exception {
         site.cluster.close();
         assertEquals("the member has stopped\n", ask("/livez", "GET").body());

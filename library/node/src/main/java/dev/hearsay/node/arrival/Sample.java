@@ -1,0 +1,194 @@
+package dev.hearsay.node.arrival;
+
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.join.SeedOutcome;
+import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.SeedAnswer;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Trailer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members whose status and state a bootstrap needs. In a large pool, those are the seeds and the <em>elders</em>: the
+ * oldest processes, which are the most likely to be ready, and which later arrivals do not change. A member that is younger
+ * than all elders is a <em>latecomer</em>.
+ *
+ * <p>A young member may be the only one that is ready. So each member also has a <em>neighbor</em>, the next member on a
+ * ring of hashes, and readiness travels around that ring until it reaches an elder. On the loop.
+ */
+final class Sample {
+    /** The size of the sample. A newcomer that has found a ready member says so, which makes a miss unlikely. */
+    static final int MAX_MEMBERS = 32;
+
+    /** The most seeds that displace elders. A guess. */
+    private static final int MAX_SEEDS = 16;
+
+    /**
+     * A listed member, decoded once, because a mass start changes the list a thousand times.
+     *
+     * @param place on the ring, which is the same for all members
+     * @param rank in this member's own order, so that many newcomers do not ask the same members
+     */
+    private record Candidate(Member member, String address, boolean sharesState, long place, long rank) {}
+
+    private final FeatureContext context;
+    private Map<String, Candidate> decoded = new HashMap<>();
+    private long version = -1;
+    private Set<String> joined = Collections.emptySet();
+
+    /** The addresses of the seeds that count as answered. Those that were members already have had no join. */
+    private Set<String> answering = Collections.emptySet();
+
+    private List<Member> members = List.of();
+    private List<Member> elders = List.of();
+    private @Nullable Member neighbor;
+    private boolean latecomer;
+
+    Sample(FeatureContext context) {
+        this.context = context;
+    }
+
+    /** Follows the member list, and returns whether that list or the seeds have changed. */
+    boolean update(List<SeedOutcome> seeds) {
+        Set<String> admitting = joinedAddresses(seeds.stream().filter(SeedOutcome::tried));
+        Set<String> known = joinedAddresses(seeds.stream());
+        PublishedView view = context.loop().snapshot();
+        if (version == view.version() && admitting.equals(joined) && known.equals(answering)) {
+            return false;
+        }
+        version = view.version();
+        joined = admitting;
+        answering = known;
+        draw(candidates(view), decode(view.self()));
+        return true;
+    }
+
+    private static Set<String> joinedAddresses(Stream<SeedOutcome> seeds) {
+        return seeds.filter(seed -> seed.kind() == SeedAnswer.JOINED)
+                .map(seed -> seed.result().address())
+                .collect(Collectors.toSet());
+    }
+
+    /** If any member has state for this one, only those count. */
+    private List<Candidate> candidates(PublishedView view) {
+        if (decoded.size() > 2 * view.live()) {
+            decoded = new HashMap<>();
+        }
+        List<Candidate> others = new ArrayList<>(view.live());
+        for (Member member : view.members()) {
+            if (member.state().live() && !member.name().equals(context.name())) {
+                others.add(decode(member));
+            }
+        }
+        if (others.stream().anyMatch(Candidate::sharesState)) {
+            others.removeIf(each -> !each.sharesState);
+        }
+        return others;
+    }
+
+    private Candidate decode(Member member) {
+        Candidate known = decoded.get(member.name());
+        if (known == null || !known.member.equals(member)) {
+            int hash = member.name().hashCode();
+            known = new Candidate(
+                    member,
+                    member.address().toString(),
+                    context.setup().state().enabled()
+                            && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE),
+                    Prng.mix(hash),
+                    Prng.mix(((long) context.name().hashCode() << 32) + hash));
+            decoded.put(member.name(), known);
+        }
+        return known;
+    }
+
+    private void draw(List<Candidate> candidates, Candidate self) {
+        // Incarnations begin at a process's start time, and are compared around a circle.
+        Comparator<Candidate> byAge = thenByName(
+                Comparator.comparingInt(each -> (int) (each.member.incarnation() - self.member.incarnation())));
+        Comparator<Candidate> byRank = thenByName(Comparator.comparingLong(Candidate::rank));
+        Comparator<Candidate> byPlace = thenByName(Comparator.comparingLong(Candidate::place));
+
+        List<Candidate> oldest = least(MAX_MEMBERS, candidates, byAge);
+        latecomer = oldest.size() == MAX_MEMBERS && byAge.compare(oldest.get(MAX_MEMBERS - 1), self) < 0;
+        oldest.sort(byRank);
+        List<Candidate> seeds = candidates.stream()
+                .filter(each -> answering.contains(each.address))
+                .toList();
+        Set<String> taken = new HashSet<>();
+        members = Stream.of(
+                        seeds.stream().filter(each -> joined.contains(each.address)),
+                        least(MAX_SEEDS, seeds, byRank).stream(),
+                        oldest.stream())
+                .flatMap(part -> part)
+                .map(Candidate::member)
+                .filter(member -> taken.add(member.name()))
+                .limit(MAX_MEMBERS)
+                .toList();
+        elders =
+                oldest.stream().map(Candidate::member).filter(members::contains).toList();
+        neighbor = candidates.stream()
+                .filter(each -> byPlace.compare(each, self) > 0)
+                .min(byPlace)
+                .or(() -> candidates.stream().min(byPlace))
+                .map(Candidate::member)
+                .orElse(null);
+    }
+
+    private static Comparator<Candidate> thenByName(Comparator<Candidate> order) {
+        return order.thenComparing(each -> each.member.name());
+    }
+
+    /** Returns the first so many in that order, without sorting the rest. */
+    private static List<Candidate> least(int count, List<Candidate> all, Comparator<Candidate> order) {
+        TreeSet<Candidate> kept = new TreeSet<>(order);
+        for (Candidate each : all) {
+            if ((kept.size() < count || order.compare(each, kept.last()) < 0)
+                    && kept.add(each)
+                    && kept.size() > count) {
+                kept.pollLast();
+            }
+        }
+        return new ArrayList<>(kept);
+    }
+
+    /** Returns them in the order in which to ask: first the seeds that this member has joined. */
+    List<Member> members() {
+        return members;
+    }
+
+    /** Returns those of the {@link #members} that are elders. */
+    List<Member> elders() {
+        return elders;
+    }
+
+    @Nullable Member neighbor() {
+        return neighbor;
+    }
+
+    boolean isLatecomer() {
+        return latecomer;
+    }
+
+    boolean hasJoinedAny() {
+        return !joined.isEmpty();
+    }
+
+    /** Returns whether this member's own join through that member has succeeded. */
+    boolean hasJoined(Member member) {
+        return joined.contains(member.address().toString());
+    }
+}
