@@ -20,8 +20,19 @@ final class Experiment {
     private static final int KILLS = 3;
     static final int VICTIMS = KILLS + 1;
 
+    /** How much of the experiment runs. */
+    enum Part {
+        ALL,
+        /** Only the cold start, which keeps its 10 s at any size. */
+        START,
+        /** The cold start and the rolling update. */
+        UPDATE
+    }
+
     /** The time between the starts of two original members. */
     private static final Duration START_INTERVAL = Duration.ofMillis(50);
+
+    private static final Duration MASS_START = START_INTERVAL.multipliedBy(Figure.BOUNDED_MEMBERS);
 
     /** The time between two replacements. It gives 200 members about the pace of {@code bench/run deploy}. */
     private static final Duration REPLACEMENT_INTERVAL = Duration.ofMillis(100);
@@ -50,15 +61,30 @@ final class Experiment {
     }
 
     /** Returns the samples of each figure that the testbed has. */
-    static Map<Figure, List<Double>> run(Testbed testbed, int size) throws Exception {
+    static Map<Figure, List<Double>> run(Testbed testbed, int size, Part part) throws Exception {
         Experiment experiment = new Experiment(testbed, size);
-        experiment.run();
+        experiment.run(part);
         return experiment.figures;
     }
 
-    private void run() throws Exception {
-        coldStart();
+    private void run(Part part) throws Exception {
+        coldStart(part == Part.START ? MASS_START.toNanos() / size : scaled(START_INTERVAL));
+        // A verdict can come long after the overload that has caused it.
         testbed.pass(SETTLING);
+        if (part == Part.ALL) {
+            restNewsAndFaults();
+        }
+        if (testbed.isHearsay()) {
+            add(Figure.FALSE_SUSPICIONS, testbed.seen(Sightings.FALSE_SUSPICION).members());
+            if (part != Part.START) {
+                rollingUpdate();
+            }
+        }
+        add(Figure.FALSE_FAILURES, testbed.seen(Sightings.FALSE_FAILURE).members());
+        add(Figure.PAUSES, perMember(Total.PAUSES));
+    }
+
+    private void restNewsAndFaults() throws Exception {
         double restingDatagrams = rest();
         news(News.EVENT, Figure.EVENT_MILLIS, Figure.EVENT_DATAGRAMS, restingDatagrams);
         if (testbed.isHearsay()) {
@@ -68,18 +94,12 @@ final class Experiment {
             fault(size + kill, Fault.KILL, Figure.KILL_SECONDS);
         }
         fault(size + KILLS, Fault.STOP, Figure.HANG_SECONDS);
-        if (testbed.isHearsay()) {
-            add(Figure.FALSE_SUSPICIONS, testbed.seen(Sightings.FALSE_SUSPICION).members());
-            rollingUpdate();
-        }
-        add(Figure.FALSE_FAILURES, testbed.seen(Sightings.FALSE_FAILURE).members());
-        add(Figure.PAUSES, perMember(Total.PAUSES));
     }
 
-    private void coldStart() throws Exception {
+    private void coldStart(long intervalNanos) throws Exception {
         long began = testbed.now();
         for (int member = 0; member < size; member++) {
-            passUntil(began + member * scaled(START_INTERVAL));
+            passUntil(began + member * intervalNanos);
             testbed.start(member);
         }
         awaitComplete();

@@ -3,6 +3,7 @@ package dev.hearsay.bench.scale;
 import dev.hearsay.bench.LoopbackAgent;
 import dev.hearsay.bench.NetworkNamespace;
 import dev.hearsay.bench.detection.Spread;
+import dev.hearsay.bench.scale.Experiment.Part;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ public final class RealScale {
 
     private RealScale() {}
 
-    /** Takes the number of members and the testbeds, or {@code check}, which exits with 1 if a figure exceeds its bound. */
+    /** Takes the number of members, the part of the experiment and the testbeds, or {@code check}, which exits with 1 if a figure exceeds its bound. */
     public static void main(String[] args) throws Exception {
         List<String> words = new ArrayList<>(List.of(args));
         if (!words.remove(ISOLATED)) {
@@ -39,23 +40,25 @@ public final class RealScale {
         Files.createDirectories(ProcessTestbed.LOG.getParent());
         Files.deleteIfExists(ProcessTestbed.LOG);
         if (words.equals(List.of("check"))) {
-            System.exit(isWithinBounds(measure("real", Figure.BOUNDED_MEMBERS)) ? 0 : 1);
+            System.exit(isWithinBounds(measure("real", Figure.BOUNDED_MEMBERS, Part.ALL)) ? 0 : 1);
         }
+        Part part = words.remove("start") ? Part.START : words.remove("update") ? Part.UPDATE : Part.ALL;
         int size = !words.isEmpty() && words.get(0).matches("[1-9][0-9]{1,3}")
                 ? Integer.parseInt(words.remove(0))
                 : Figure.BOUNDED_MEMBERS;
         if (!TESTBEDS.containsAll(words)) {
-            System.err.println("usage: bench/run real-scale [MEMBERS, 10 to 9999] [real|simulated|serf]... | check");
+            System.err.println(
+                    "usage: bench/run real-scale [MEMBERS, 10 to 9999] [start|update] [real|simulated|serf]... | check");
             System.exit(2);
         }
         Map<String, Map<Figure, List<Double>>> columns = new LinkedHashMap<>();
         for (String name : words.isEmpty() ? List.of("real", "simulated") : words) {
-            columns.put(name, measure(name, size));
+            columns.put(name, measure(name, size, part));
         }
         print(size, columns);
     }
 
-    private static Map<Figure, List<Double>> measure(String name, int size) throws Exception {
+    private static Map<Figure, List<Double>> measure(String name, int size, Part part) throws Exception {
         System.out.println(name + ", " + size + " members");
         RunningMembers.clear();
         try (Testbed testbed = switch (name) {
@@ -63,7 +66,7 @@ public final class RealScale {
             case "simulated" -> new SimulatedMembers(size);
             default -> new SerfAgents(size);
         }) {
-            return Experiment.run(testbed, size);
+            return Experiment.run(testbed, size, part);
         }
     }
 
