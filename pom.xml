@@ -125,6 +125,7 @@
     <micrometer.version>1.15.12</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>
     <netty.version>4.2.22.Final</netty.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <re2j.version>1.9</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -371,6 +372,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pcollections</groupId>
+        <artifactId>pcollections</artifactId>
+        <version>${pcollections.version}</version>
       </dependency>
       <dependency>
         <groupId>org.msgpack</groupId>

@@ -33,7 +33,6 @@
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
-      <version>5.0.0</version>
     </dependency>
     <!-- For UnicodeText. Optional, because the simulator's users read no file. -->
     <dependency>

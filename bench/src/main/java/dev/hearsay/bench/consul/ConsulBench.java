@@ -54,6 +54,7 @@ public final class ConsulBench {
                 }
                 System.out.println("Hearsay");
                 Load.measure(agent, held);
+                KeyLoad.measure();
             } finally {
                 agent.destroyForcibly().waitFor();
             }
@@ -77,12 +78,13 @@ public final class ConsulBench {
                 "-client=" + Client.HOST,
                 "-data-dir=" + data,
                 "-hcl=disable_update_check=true",
-                "-hcl=limits{http_max_conns_per_client=" + (held + 100) + "}"));
+                "-hcl=limits{http_max_conns_per_client=" + (held + 2000) + "}"));
         try {
             awaitEntry("catalog/nodes");
             fillConsul();
             System.out.println("Consul");
             Load.measure(server, held);
+            KeyLoad.measure();
         } finally {
             server.destroyForcibly().waitFor();
         }

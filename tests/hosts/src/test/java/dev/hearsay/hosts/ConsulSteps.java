@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,8 @@ import java.util.stream.Collectors;
 final class ConsulSteps {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern STATUS = Pattern.compile("status: (\\w+)");
+
+    private static final int MAX_FAILURES = 20;
 
     private final Side consul = new Side("consul", 8500, 8600);
     private final Side hearsay = new Side("hearsay", 18500, 18600);
@@ -83,6 +86,16 @@ final class ConsulSteps {
         }
         if (words[0].equals("IGNORE")) {
             ignored.addAll(List.of(step.substring("IGNORE ".length()).split(" ")));
+        } else if (words[0].equals("RANDOM")) {
+            RandomConsulCalls calls = new RandomConsulCalls(Long.parseLong(words[1]));
+            for (int i = Integer.parseInt(words[2].strip()); i > 0 && failures.size() < MAX_FAILURES; i--) {
+                RandomConsulCalls.Call call = calls.next();
+                expect(
+                        step + ": " + call,
+                        "[]",
+                        call.method().equals("GET"),
+                        () -> differences(call).toString());
+            }
         } else if (words[0].equals("SAME")) {
             expect(step, "[]", true, () -> differences(words[1]).toString());
         } else {
@@ -114,9 +127,43 @@ final class ConsulSteps {
     private List<String> differences(String path) throws IOException {
         Map<String, String> theirs = leaves(consul.call("GET", path, "").json(), "", new TreeMap<>());
         Map<String, String> ours = leaves(hearsay.call("GET", path, "").json(), "", new TreeMap<>());
-        if (theirs.isEmpty()) {
-            return List.of("Consul's answer is empty");
+        return theirs.isEmpty() ? List.of("Consul's answer is empty") : differences(theirs, ours);
+    }
+
+    private List<String> differences(RandomConsulCalls.Call call) throws IOException {
+        return differences(outcome(consul, call), outcome(hearsay, call));
+    }
+
+    /** Returns the status, the fields or the text of a success, and the order of the keys' indexes. */
+    private Map<String, String> outcome(Side side, RandomConsulCalls.Call call) throws IOException {
+        Answer answer = side.call(call.method(), call.path(), call.body());
+        Map<String, String> fields = new TreeMap<>(Map.of("the status", String.valueOf(answer.status)));
+        if (answer.status == 200 && !answer.body.startsWith("[")) {
+            fields.put("the body", answer.body);
+        } else if (answer.status == 200) {
+            // Consul's filter for passing instances shuffles them.
+            List<JsonNode> sortedById = answer.json()
+                    .valueStream()
+                    .sorted(Comparator.comparing(each -> each.at("/Service/ID").asText()))
+                    .toList();
+            leaves(JSON.valueToTree(sortedById), "", fields);
+            if (call.path().startsWith("kv/")) {
+                List<String> indexes = new ArrayList<>(answer.json().findValuesAsText("CreateIndex"));
+                indexes.addAll(answer.json().findValuesAsText("ModifyIndex"));
+                List<Long> sorted = indexes.stream().map(Long::valueOf).sorted().toList();
+                fields.put(
+                        "the order of indexes",
+                        indexes.stream()
+                                .map(Long::valueOf)
+                                .map(sorted::indexOf)
+                                .toList()
+                                .toString());
+            }
         }
+        return fields;
+    }
+
+    private static List<String> differences(Map<String, String> theirs, Map<String, String> ours) {
         Set<String> fields = new TreeSet<>(theirs.keySet());
         fields.addAll(ours.keySet());
         return fields.stream()
@@ -208,6 +255,7 @@ final class ConsulSteps {
                     .toURL()
                     .openConnection(Proxy.NO_PROXY);
             request.setRequestMethod(method);
+            request.setInstanceFollowRedirects(method.equals("GET"));
             request.setRequestProperty("Accept", accept);
             if (method.equals("PUT")) {
                 request.setDoOutput(true);

@@ -11,6 +11,7 @@ import dev.hearsay.agent.consul.routes.ControlRoutes;
 import dev.hearsay.agent.consul.routes.CoordinateRoutes;
 import dev.hearsay.agent.consul.routes.EventRoutes;
 import dev.hearsay.agent.consul.routes.HealthRoutes;
+import dev.hearsay.agent.consul.routes.KvIndex;
 import dev.hearsay.agent.consul.routes.KvRoutes;
 import dev.hearsay.agent.consul.routes.KvStore;
 import dev.hearsay.agent.consul.routes.RegistrationRoutes;
@@ -18,6 +19,9 @@ import dev.hearsay.agent.consul.routes.Unsupported;
 import dev.hearsay.agent.http.server.AccessRules;
 import dev.hearsay.agent.http.server.HttpListener;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -48,11 +52,16 @@ public final class ConsulServer implements AutoCloseable {
         String datacenter = host.datacenter();
         HttpListener listener = new HttpListener(HttpListener.bind(at, Connections.MAX_CONNECTIONS), "consul-http");
         EventLoop loop = listener.loop();
-        IndexClock clock = new IndexClock();
+        IndexClock clock = new IndexClock(cluster.self().name());
         BlockingQueries queries = new BlockingQueries(loop, clock);
-        KvStore kv = new KvStore(cluster.state(), host.confirm(), clock);
-        Routes routes =
-                new Routes(loop, queries, new Unsupported(datacenter, host.allowConsistent())::refuse, host.ready());
+        KvIndex keys = new KvIndex(loop, clock, key -> queries.changed(Topic.KV, key));
+        ConditionList conditions = cluster.feature(NodeConditions.class).list();
+        Routes routes = new Routes(
+                loop,
+                queries,
+                new Unsupported(datacenter, host.allowConsistent())::refuse,
+                host.ready(),
+                () -> conditions.age(ConditionKind.CUT_OFF));
         new AgentReadRoutes(cluster, datacenter).addTo(routes);
         new RegistrationRoutes(host.services()).addTo(routes);
         new ControlRoutes(cluster, host.reload()).addTo(routes);
@@ -61,13 +70,17 @@ public final class ConsulServer implements AutoCloseable {
         events.addTo(routes);
         new CatalogRoutes(cluster, datacenter, clock).addTo(routes);
         new HealthRoutes(cluster, datacenter).addTo(routes);
-        new KvRoutes(kv).addTo(routes);
+        new KvRoutes(new KvStore(cluster.state(), host.confirm()), keys).addTo(routes);
         // Before the first request can be held.
         List<Cluster.Subscription> subscriptions = List.of(
                 cluster.listen(event -> queries.changed(Topic.CATALOG)),
-                cluster.services().watchAll(names -> queries.changed(Topic.CATALOG)),
+                cluster.services().watchAll(names -> {
+                    // The empty name concerns only what reads the whole catalog, such as the checks of members.
+                    queries.changed(Topic.CATALOG, "");
+                    names.forEach(name -> queries.changed(Topic.CATALOG, name));
+                }),
                 events.watch(() -> queries.changed(Topic.EVENTS)),
-                kv.watch(() -> queries.changed(Topic.KV)));
+                keys.follow(cluster));
         listener.accept(new Connections(new AccessRules(at, host.tokens()), routes));
         return new ConsulServer(listener, routes, subscriptions);
     }

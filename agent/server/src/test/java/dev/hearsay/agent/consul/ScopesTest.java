@@ -14,6 +14,7 @@ import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.Site;
 import dev.hearsay.agent.http.routes.ExtraRoutes;
 import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
 import dev.hearsay.net.Await;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -213,7 +214,7 @@ public class ScopesTest {
             consul(site, "admin", "PUT", "kv/web/x", "plain");
             assertEquals("plain", site.get("kv//web/x?raw&token=a" + SUFFIX).body());
             assertEquals(404, consul(site, "b", "GET", "kv//web/x?raw", ""));
-            consul(site, "admin", "PUT", "kv//web/x", "slash");
+            site.cluster.state().map("kv", Codec.TEXT).put("/web/x", "slash").join();
             for (int i = 0; i < 3; i++) {
                 assertEquals("slash", site.get("kv//web/x?raw&token=b" + SUFFIX).body());
                 assertEquals("plain", site.get("kv//web/x?raw&token=a" + SUFFIX).body());

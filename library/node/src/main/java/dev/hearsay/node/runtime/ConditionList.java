@@ -1,6 +1,7 @@
 package dev.hearsay.node.runtime;
 
 import dev.hearsay.api.Condition;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ public final class ConditionList {
         @Nullable Condition condition;
 
         @Nullable Long expires;
+
+        long since;
 
         boolean logged;
 
@@ -131,6 +134,12 @@ public final class ConditionList {
                 : slot.condition;
     }
 
+    /** Returns for how long the node has been in that state, or null if it is not. */
+    public synchronized @Nullable Duration age(ConditionKind kind) {
+        Slot slot = slots.get(kind);
+        return slot == null || !has(kind) ? null : Duration.ofNanos(clock.getAsLong() - slot.since);
+    }
+
     public boolean has(ConditionKind kind) {
         return find(kind) != null;
     }
@@ -149,6 +158,9 @@ public final class ConditionList {
     private Slot put(ConditionKind kind, String detail, String remedy) {
         Slot slot = slots.computeIfAbsent(kind, absent -> new Slot());
         String shown = detail.length() > MAX_DETAIL_CHARS ? detail.substring(0, MAX_DETAIL_CHARS) + "..." : detail;
+        if (slot.condition == null) {
+            slot.since = clock.getAsLong();
+        }
         slot.condition = new Condition(kind.text(), shown, remedy);
         slot.expires = null;
         return slot;

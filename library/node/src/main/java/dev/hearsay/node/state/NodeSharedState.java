@@ -2,10 +2,12 @@ package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.Propagation;
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.core.Bytes;
@@ -42,6 +44,7 @@ import dev.hearsay.node.state.transfer.SyncProgress;
 import dev.hearsay.node.state.transfer.Tickets;
 import dev.hearsay.node.state.view.EntriesView;
 import dev.hearsay.node.state.view.PublishedEntries;
+import dev.hearsay.node.state.watch.MapFeed;
 import dev.hearsay.node.state.watch.StateWatchers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  * A node's shared state, behind the {@link NodeState} that its application sees. Reads use the entries that the last turn has published. A write
  * goes to the core on the loop, and completes when the store has it.
  */
-public final class NodeSharedState implements Feature, LocalReplica, LocalState {
+public final class NodeSharedState implements Feature, LocalReplica, LocalState, MapFeed {
     private final FeatureContext context;
     private final HeapBudget budget;
     private final StateConfig config;
@@ -380,6 +383,11 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState 
     @Override
     public Subscription watch(StateListener listener) {
         return watchers.addEarly(listener);
+    }
+
+    @Override
+    public CompletableFuture<Cluster.Subscription> feed(String map, Consumer<StateChange> listener) {
+        return watchers.feed(map, listener);
     }
 
     @Override

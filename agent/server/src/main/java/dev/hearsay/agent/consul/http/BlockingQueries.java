@@ -2,6 +2,8 @@ package dev.hearsay.agent.consul.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
 
 import dev.hearsay.agent.consul.http.Lookup.Topic;
 import dev.hearsay.wire.Sha256;
@@ -13,14 +15,16 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +58,7 @@ public final class BlockingQueries {
     private final Map<ByteBuffer, View> watched = new HashMap<>();
     private final Map<ByteBuffer, View> idle = new LinkedHashMap<>();
     private final Map<View, Reply> cached = new LinkedHashMap<>(16, 0.75f, true);
-    private final Set<Topic> due = ConcurrentHashMap.newKeySet();
+    private final Map<Topic, Changes> due = new ConcurrentHashMap<>();
     private final MessageDigest sha256;
     private long cachedBytes;
 
@@ -64,9 +68,25 @@ public final class BlockingQueries {
         this.sha256 = Sha256.newDigest();
     }
 
-    /** Says that a source may have changed, after the change has become visible. Calls in quick succession count as one. */
+    /** Says that any source of the topic may have changed, after the change has become visible. */
     public void changed(Topic topic) {
-        if (due.add(topic)) {
+        note(topic, changes -> changes.all = true);
+    }
+
+    /** Says the same of the sources that this key or service name concerns. */
+    public void changed(Topic topic, String subject) {
+        note(topic, changes -> changes.add(subject));
+    }
+
+    /** Changes in quick succession share a sweep. */
+    private void note(Topic topic, Consumer<Changes> change) {
+        Changes first = new Changes();
+        Changes noted = due.compute(topic, (same, known) -> {
+            Changes changes = requireNonNullElse(known, first);
+            change.accept(changes);
+            return changes;
+        });
+        if (noted == first) {
             loop.execute(() -> sweep(topic));
         }
     }
@@ -98,7 +118,7 @@ public final class BlockingQueries {
         ByteBuffer key = ByteBuffer.wrap(sha256.digest(request.question().getBytes(UTF_8)));
         View view = watched.get(key);
         if (view == null) {
-            view = Objects.requireNonNullElseGet(idle.remove(key), () -> new View(key));
+            view = requireNonNullElseGet(idle.remove(key), () -> new View(key));
             keepIdle(view);
         }
         return view;
@@ -136,11 +156,11 @@ public final class BlockingQueries {
     }
 
     private void sweep(Topic topic) {
-        due.remove(topic);
+        Changes changes = requireNonNull(due.remove(topic));
         for (View view : List.copyOf(watched.values())) {
             Lookup<?> lookup = view.lookup;
             try {
-                if (lookup != null && lookup.topic() == topic && !isCurrent(view, lookup)) {
+                if (lookup != null && lookup.topic() == topic && changes.concern(lookup) && !isCurrent(view, lookup)) {
                     render(view, lookup);
                 }
             } catch (RuntimeException e) {
@@ -212,6 +232,27 @@ public final class BlockingQueries {
         }
         if (view.held.isEmpty()) {
             view.source = null;
+        }
+    }
+
+    /** What has changed since a topic's last sweep. */
+    private static final class Changes {
+        /** More are taken for a change of everything, which bounds the memory. */
+        private static final int MAX_SUBJECTS = 4096;
+
+        private final NavigableSet<String> subjects = new TreeSet<>();
+        boolean all;
+
+        void add(String subject) {
+            if (subjects.size() < MAX_SUBJECTS) {
+                subjects.add(subject);
+            } else {
+                all = true;
+            }
+        }
+
+        boolean concern(Lookup<?> lookup) {
+            return all || lookup.isConcernedBy(subjects);
         }
     }
 

@@ -147,7 +147,7 @@ final class IncomingRequest implements HttpConnection.Incoming {
 
     private void send(Reply wanted) {
         Reply reply = server.unsent.add(wanted);
-        write(reply).addListener(written -> server.unsent.remove(reply));
+        write(server.routes.withContact(reply)).addListener(written -> server.unsent.remove(reply));
     }
 
     private ChannelFuture write(Reply reply) {

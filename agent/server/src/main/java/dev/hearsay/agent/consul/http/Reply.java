@@ -95,9 +95,7 @@ public record Reply(
         headers.forEach(sent::add);
         sent.add("X-Content-Type-Options", "nosniff");
         if (index != 0) {
-            sent.add("X-Consul-Index", index)
-                    .add("X-Consul-KnownLeader", "true")
-                    .add("X-Consul-LastContact", "0");
+            sent.add("X-Consul-Index", index);
         }
         return response;
     }

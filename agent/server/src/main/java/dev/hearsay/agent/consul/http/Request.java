@@ -6,9 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.access.Token;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.node.state.view.KeyText;
 import dev.hearsay.node.text.Durations;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request that has arrived in full. Its methods throw {@link Refusal} for malformed input.
  *
- * @param path decoded
+ * @param path decoded as by {@link KeyText}, so that different bytes give different texts
+ * @param query as it was sent
  * @param name the part of the path after its route: a service, a node or a key
  * @param acceptsText whether its {@code Accept} header begins with {@code text/plain}
  */
@@ -32,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record Request(
         String method,
         String path,
+        String query,
         String name,
         Map<String, List<String>> parameters,
         boolean acceptsText,
@@ -65,7 +70,9 @@ public record Request(
             QueryStringDecoder decoder = new QueryStringDecoder(text, UTF_8, true, Integer.MAX_VALUE, true);
             return new Request(
                     method,
-                    decoder.path(),
+                    KeyText.text(Bytes.adopt(
+                            new QueryStringDecoder(uri, ISO_8859_1).path().getBytes(ISO_8859_1))),
+                    decoder.rawQuery(),
                     "",
                     decoder.parameters(),
                     accept.startsWith("text/plain"),
@@ -78,19 +85,19 @@ public record Request(
     }
 
     Request withBody(byte[] other) {
-        return new Request(method, path, name, parameters, acceptsText, other, token);
+        return new Request(method, path, query, name, parameters, acceptsText, other, token);
     }
 
     Request withToken(Token other) {
-        return new Request(method, path, name, parameters, acceptsText, body, other);
+        return new Request(method, path, query, name, parameters, acceptsText, body, other);
     }
 
     Request withName(String other) {
-        return new Request(method, path, other, parameters, acceptsText, body, token);
+        return new Request(method, path, query, other, parameters, acceptsText, body, token);
     }
 
     Request withPath(String other) {
-        return new Request(method, other, name, parameters, acceptsText, body, token);
+        return new Request(method, other, query, name, parameters, acceptsText, body, token);
     }
 
     /** Returns the name, which must not be empty; {@code what} describes it in the refusal. */
@@ -149,6 +156,16 @@ public record Request(
         }
     }
 
+    /** Sends the client to the same route with another name. */
+    public Reply redirect(String other) {
+        String bytes = new String(
+                KeyText.bytes(path.substring(0, path.length() - name.length()) + other)
+                        .toArray(),
+                ISO_8859_1);
+        String target = URLEncoder.encode(bytes, ISO_8859_1).replace("+", "%20").replace("%2F", "/");
+        return Reply.empty(301).withHeader("Location", query.isEmpty() ? target : target + "?" + query);
+    }
+
     /** Renders a value as JSON, indented if this request asks for that. */
     public Reply reply(@Nullable Object value) {
         return Reply.json(value, has("pretty"));
@@ -184,7 +201,8 @@ public record Request(
 
     /** Returns a text that is equal for requests that ask the same, and may see the same. */
     String question() {
-        StringBuilder question = new StringBuilder().append(path.length()).append(path);
+        StringBuilder question =
+                new StringBuilder().append(KeyText.bytes(path).hex()).append(' ');
         for (String parameter : SELECTING) {
             for (String value : all(parameter)) {
                 question.append(parameter).append(value.length()).append('=').append(value);

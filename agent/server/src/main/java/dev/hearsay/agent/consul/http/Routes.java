@@ -1,6 +1,7 @@
 package dev.hearsay.agent.consul.http;
 
 import dev.hearsay.agent.access.RouteScopes;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,8 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the handler of a request. Paths are given without {@code /v1/}. One that ends with a slash takes the rest of the
@@ -26,14 +29,22 @@ public final class Routes {
     private final BlockingQueries queries;
     private final Consumer<Request> precondition;
     private final BooleanSupplier ready;
+    private final Supplier<@Nullable Duration> cutOffFor;
 
     /**
      * Makes an empty table.
      *
      * @param precondition sees every request first, and may throw {@link Refusal}
      * @param ready whether the node knows enough for the reads that can block
+     * @param cutOffFor for how long the node has been cut off; null if it is not
      */
-    public Routes(Executor loop, BlockingQueries queries, Consumer<Request> precondition, BooleanSupplier ready) {
+    public Routes(
+            Executor loop,
+            BlockingQueries queries,
+            Consumer<Request> precondition,
+            BooleanSupplier ready,
+            Supplier<@Nullable Duration> cutOffFor) {
+        this.cutOffFor = cutOffFor;
         this.loop = loop;
         this.queries = queries;
         this.precondition = precondition;
@@ -88,7 +99,22 @@ public final class Routes {
         return ready.getAsBoolean();
     }
 
-    /** Throws a {@link Refusal} until then. A client keeps its instances after an error, and drops them after an empty list. */
+    /** Returns whether the node has that data, and hears of its changes. Consul's clients ask for a leader to learn that. */
+    public boolean knowsLeader() {
+        return ready() && cutOffFor.get() == null;
+    }
+
+    /** Adds to an answer with an index how stale it may be at this moment. */
+    Reply withContact(Reply reply) {
+        if (reply.index() == 0) {
+            return reply;
+        }
+        Duration cutOff = cutOffFor.get();
+        return reply.withHeader("X-Consul-KnownLeader", String.valueOf(cutOff == null))
+                .withHeader("X-Consul-LastContact", String.valueOf(cutOff == null ? 0 : cutOff.toMillis()));
+    }
+
+    /** Throws a {@link Refusal} until the node is {@link #ready}. A client keeps its instances after an error, and drops them after an empty list. */
     public void requireReady() {
         if (!ready()) {
             throw new Refusal(503, "The agent is still joining: try again");
@@ -120,8 +146,8 @@ public final class Routes {
             }
         }
         if (request.path().contains("//")) {
-            // Consul redirects to the clean path. An address with a final slash leads here.
-            dispatch(request.withPath(request.path().replaceAll("/+", "/")), answer);
+            // Consul redirects to the clean path. An address with a final slash leads here. A key keeps its slashes.
+            dispatch(request.withPath(request.path().replaceFirst("//+", "/")), answer);
             return;
         }
         throw new Refusal(

@@ -74,8 +74,9 @@ public final class AgentReadRoutes {
     record ServiceHealth(String aggregatedStatus, AgentService service, List<HealthCheck> checks) {}
 
     public void addTo(Routes routes) {
-        // Clients take an empty leader for an outage. Every member answers for itself once it has the cluster's data.
-        routes.get("status/leader", request -> request.reply(routes.ready() ? ownAddress() : ""));
+        // Clients take an empty leader for an outage. Every member answers for itself once it has the cluster's data,
+        // unless it is cut off.
+        routes.get("status/leader", request -> request.reply(routes.knowsLeader() ? ownAddress() : ""));
         routes.get("status/peers", request -> request.reply(routes.ready() ? List.of(ownAddress()) : List.of()));
         routes.get("agent/self", this::self);
         routes.get("agent/members", this::members);

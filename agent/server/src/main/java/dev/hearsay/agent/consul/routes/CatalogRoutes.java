@@ -114,8 +114,8 @@ public final class CatalogRoutes {
         String name = request.requiredName("service name");
         Predicate<CatalogService> filter = Selection.filter(request, CatalogService.class);
         Predicate<ServiceInstance> wanted = Selection.instances(request).and(instance -> filter.test(entry(instance)));
-        return new Lookup<>(
-                CATALOG,
+        return Lookup.ofService(
+                name,
                 () -> near.sort(Selection.allInstances(cluster, name, wanted), ServiceInstance::member),
                 instances -> request.replyEach(() -> instances.stream()
                         .filter(Selection.instances(request))

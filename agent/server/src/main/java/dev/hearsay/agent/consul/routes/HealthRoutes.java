@@ -49,8 +49,8 @@ public final class HealthRoutes {
         Predicate<ServiceInstance> selected =
                 Selection.instances(request).and(instance -> !passing || instance.status() == HealthStatus.PASSING);
         Predicate<ServiceInstance> wanted = selected.and(instance -> filter.test(entry(instance)));
-        return new Lookup<>(
-                CATALOG,
+        return Lookup.ofService(
+                name,
                 () -> near.sort(cluster.feature(NodeServices.class).discover(name, wanted), ServiceInstance::member),
                 instances -> request.replyEach(() ->
                         instances.stream().filter(selected).map(this::entry).filter(filter)));
@@ -66,8 +66,8 @@ public final class HealthRoutes {
     private Lookup<?> checks(Request request, Nearness near) {
         Predicate<HealthCheck> filter = Selection.filter(request, HealthCheck.class);
         String name = request.requiredName("service name");
-        return new Lookup<>(
-                CATALOG,
+        return Lookup.ofService(
+                name,
                 () -> near.sort(
                         Selection.allInstances(cluster, name, Selection.instances(request)), ServiceInstance::member),
                 instances -> request.replyEach(() -> instances.stream()

@@ -1,28 +1,41 @@
 package dev.hearsay.agent.consul.routes;
 
 import static dev.hearsay.agent.consul.http.Lookup.Topic.KV;
+import static dev.hearsay.agent.consul.routes.KvIndex.bytesOf;
+import static dev.hearsay.agent.consul.routes.KvIndex.keyOf;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.hearsay.agent.consul.http.Lookup;
+import dev.hearsay.agent.consul.http.Refusal;
 import dev.hearsay.agent.consul.http.Reply;
 import dev.hearsay.agent.consul.http.Request;
 import dev.hearsay.agent.consul.http.Routes;
-import dev.hearsay.api.StateView.Item;
+import dev.hearsay.agent.consul.routes.KvIndex.Revision;
+import dev.hearsay.agent.consul.routes.KvTree.Listing;
 import dev.hearsay.core.Bytes;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/kv}, without locks. */
 public final class KvRoutes {
-    private final KvStore store;
+    private static final Pattern NEEDLESS_SEGMENTS = Pattern.compile("/(?:\\.?/)++");
+    private static final Pattern NEEDLESS_END = Pattern.compile("/\\.?/\\z");
 
-    public KvRoutes(KvStore store) {
+    /** What Consul refuses since 1.22. */
+    private static final Pattern INVALID_KEY = Pattern.compile("\\A\\s|\\s\\z|(\\A|/)\\.\\.(/|\\z)");
+
+    private final KvStore store;
+    private final KvIndex index;
+
+    public KvRoutes(KvStore store, KvIndex index) {
         this.store = store;
+        this.index = index;
     }
 
     /** The value is in Base64, and null if it is empty. */
@@ -46,105 +59,118 @@ public final class KvRoutes {
         }
     }
 
+    /** As in Consul, a flag counts whatever its value is. A listing is filtered by the token, and a single key is refused. */
     private Lookup<?> read(Request request) {
-        // As in Consul, a listing is filtered by the token, and a single key is refused.
-        Function<String, KvTree> readable =
-                prefix -> store.below(request.token().readableBelow(prefix));
-        if (request.flag("keys")) {
-            return new Lookup<>(KV, () -> find(request.name(), readable), tree -> keys(request, tree));
+        List<String> subjects = List.of(keyOf(request.name()), keyOf(clean(request.name())));
+        Function<String, KvTree> readable = prefix -> index.below(request.token().readableBelow(prefix).stream()
+                .map(KvIndex::keyOf)
+                .toList());
+        if (request.has("keys")) {
+            // Consul still honours its old misspelling.
+            String separator = keyOf(request.first(request.has("separator") ? "separator" : "seperator"));
+            Supplier<Listing> listing = () -> {
+                String prefix = resolve(request.name(), readable);
+                return new Listing(readable.apply(prefix), keyOf(prefix).length(), separator);
+            };
+            return new Lookup<>(KV, subjects, listing, found -> keys(request, found));
         }
-        if (request.flag("recurse")) {
-            return new Lookup<>(KV, () -> find(request.name(), readable), tree -> pairs(request, tree));
+        if (request.has("recurse")) {
+            return new Lookup<>(
+                    KV,
+                    subjects,
+                    () -> readable.apply(resolve(request.name(), readable)),
+                    tree -> pairs(request, tree));
         }
         String key = request.requiredName("key name");
         if (!request.token().mayRead(clean(key))) {
             request.token().requireKey(key);
         }
-        Function<String, KvTree> exact =
-                name -> new KvTree.Copied(request.token().mayRead(name) ? store.exactly(Bytes.of(name)) : List.of());
-        return new Lookup<>(KV, () -> find(key, exact), tree -> single(request, tree));
+        Function<String, KvTree> exact = name -> request.token().mayRead(name) ? exactly(name) : new KvTree(List.of());
+        return new Lookup<>(KV, subjects, () -> exact.apply(resolve(key, exact)), tree -> single(request, tree));
     }
 
-    /** Consul redirects {@code /a//b} to {@code a/b}. Here a key can have such slashes, so the name as given comes first. */
-    private static KvTree find(String name, Function<String, KvTree> search) {
-        KvTree tree = search.apply(name);
-        return tree.isEmpty() && !clean(name).equals(name) ? search.apply(clean(name)) : tree;
+    private KvTree exactly(String name) {
+        return index.exactly(keyOf(name));
     }
 
+    /** Consul redirects {@code /a//b} to {@code a/b}. Other writers can give a key such slashes, so an existing one comes first. */
+    private static String resolve(String name, Function<String, KvTree> search) {
+        String clean = clean(name);
+        return clean.equals(name) || search.apply(name).isEmpty() ? clean : name;
+    }
+
+    /** Drops the segments that are empty or a dot. */
     private static String clean(String name) {
-        return name.startsWith("/") || name.contains("//")
-                ? ("/" + name).replaceAll("/+", "/").substring(1)
-                : name;
+        return NEEDLESS_SEGMENTS.matcher("/" + name).replaceAll("/").substring(1);
     }
 
-    private Reply single(Request request, KvTree tree) {
+    private static Reply single(Request request, KvTree tree) {
+        if (tree.isEmpty() || !request.has("raw")) {
+            return pairs(request, tree);
+        }
+        Revision revision = tree.items().findFirst().orElseThrow().getValue();
+        return Reply.raw(KvValue.decode(revision.stored()).content().toArray()).withIndex(revision.modified());
+    }
+
+    private static Reply pairs(Request request, KvTree tree) {
         if (tree.isEmpty()) {
             return Reply.empty(404);
         }
-        Item item = tree.items().findFirst().orElseThrow();
-        Reply reply = request.flag("raw")
-                ? Reply.raw(KvValue.decode(item.value()).content().toArray())
-                : pairs(request, tree);
-        // Some clients wait with the key's ModifyIndex in place of the header.
-        return reply.withIndex(store.revision(item).modified());
+        // Some clients wait with a key's ModifyIndex in place of the header. Spring Cloud does so even with ?recurse.
+        long only = tree.size() == 1
+                ? tree.items().findFirst().orElseThrow().getValue().modified()
+                : 0;
+        return request.replyEach(tree::items, item -> pair(item.getKey(), item.getValue()))
+                .withIndex(only);
     }
 
-    private Reply pairs(Request request, KvTree tree) {
-        if (tree.isEmpty()) {
-            return Reply.empty(404);
-        }
-        Function<Item, KvStore.Revision> revisions = store.revisions(tree);
-        List<Item> first = tree.items().limit(2).toList();
-        // Spring Cloud reads a file's key, and then watches it with that index and ?recurse.
-        return request.replyEach(tree::items, item -> pair(item, revisions.apply(item)))
-                .withIndex(first.size() == 1 ? revisions.apply(first.get(0)).modified() : 0);
-    }
-
-    private static Pair pair(Item item, KvStore.Revision revision) {
-        KvValue value = KvValue.decode(item.value());
-
+    private static Pair pair(String key, Revision revision) {
+        KvValue value = KvValue.decode(revision.stored());
         String base64 = value.content().length() == 0
                 ? null
                 : Base64.getEncoder().encodeToString(value.content().toArray());
         return new Pair(
                 0,
-                item.key().text(),
+                bytesOf(key).text(),
                 new BigInteger(Long.toUnsignedString(value.flags())),
                 base64,
                 revision.created(),
                 revision.modified());
     }
 
-    private static Reply keys(Request request, KvTree tree) {
-        if (tree.isEmpty() && !request.name().isEmpty()) {
-            return Reply.empty(404);
-        }
-        // Consul still honours its old misspelling.
-        String separator = request.first(request.has("separator") ? "separator" : "seperator");
-        Function<Item, String> name = item -> {
-            String key = item.key().text();
-            String prefix = key.startsWith(request.name()) ? request.name() : clean(request.name());
-            int cut = separator.isEmpty() ? -1 : key.indexOf(separator, prefix.length());
-            return cut < 0 ? key : key.substring(0, cut + separator.length());
-        };
-        return request.replyEach(() -> withoutRepeats(tree.items().map(name)));
-    }
-
-    /** The keys of one folder are neighbours, so this need not remember them all as {@code distinct} would. */
-    private static Stream<String> withoutRepeats(Stream<String> keys) {
-        AtomicReference<String> previous = new AtomicReference<>();
-        return keys.filter(key -> !key.equals(previous.getAndSet(key)));
+    private static Reply keys(Request request, Listing listing) {
+        return listing.tree().isEmpty() && !clean(request.name()).isEmpty()
+                ? Reply.empty(404)
+                : request.replyEach(listing::names, name -> bytesOf(name).text());
     }
 
     private CompletableFuture<Reply> write(Request request) {
+        String key = request.requiredName("key name");
+        String resolved = resolve(key, this::exactly);
+        if (!resolved.equals(key)) {
+            return completedFuture(request.redirect(resolved));
+        }
+        if (INVALID_KEY.matcher(key).find() && exactly(key).isEmpty()) {
+            throw new Refusal(400, "Invalid key name: it may not begin or end with a space, or have the segment '..'");
+        }
         KvValue value = new KvValue(request.unsigned("flags"), Bytes.adopt(request.body()));
-        return store.put(request.requiredName("key name"), value).thenApply(done -> request.reply(true));
+        return store.put(key, value).thenApply(done -> request.reply(true));
     }
 
+    /** Unlike Consul, this reads the value of {@code recurse}, so that false deletes no tree. */
     private CompletableFuture<Reply> delete(Request request) {
-        CompletableFuture<?> deleted = request.flag("recurse")
-                ? store.deleteBelow(Bytes.of(request.name()))
-                : store.delete(request.requiredName("key name"));
-        return deleted.thenApply(done -> request.reply(true));
+        boolean recurse = request.flag("recurse");
+        String name = recurse ? request.name() : request.requiredName("key name");
+        Function<String, KvTree> search = recurse ? prefix -> index.below(List.of(keyOf(prefix))) : this::exactly;
+        String resolved = resolve(name, search);
+        if (resolved.equals(name)) {
+            return (recurse ? store.delete(search.apply(name)) : store.delete(name))
+                    .thenApply(done -> request.reply(true));
+        }
+        // An unset variable in a script leaves such a prefix, and without its last segment it has all its siblings.
+        if (recurse && NEEDLESS_END.matcher("/" + name).find()) {
+            throw new Refusal(400, "Invalid prefix: its last segment is empty or a dot. Nothing was deleted");
+        }
+        return completedFuture(request.redirect(resolved));
     }
 }

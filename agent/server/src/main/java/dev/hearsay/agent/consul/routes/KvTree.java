@@ -1,72 +1,96 @@
 package dev.hearsay.agent.consul.routes;
 
 import dev.hearsay.agent.consul.http.Lookup;
-import dev.hearsay.agent.remote.StateService;
-import dev.hearsay.api.StateType;
-import dev.hearsay.api.StateView;
-import dev.hearsay.api.StateView.Item;
-import dev.hearsay.core.Bytes;
-import java.util.ArrayList;
+import dev.hearsay.agent.consul.routes.KvIndex.Revision;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The keys below some prefixes at one moment. Two trees with the same keys and values are equal. */
-interface KvTree {
-    /** A tree with more keys is not copied. A guess. */
-    int MAX_COPIED = 4096;
-
-    /** Returns the items in the order of their keys. */
-    Stream<Item> items();
-
-    default boolean isEmpty() {
-        return items().findAny().isEmpty();
+/**
+ * The keys below some prefixes at one moment. Two trees with the same revisions are equal.
+ *
+ * @param ranges immutable parts of the {@link KvIndex}, in order
+ */
+record KvTree(List<NavigableMap<String, Revision>> ranges) {
+    /** Returns the keys and their revisions, in order. */
+    Stream<Map.Entry<String, Revision>> items() {
+        // The iterator of a flatMap would copy a whole range.
+        return ranges.stream()
+                .map(range -> range.entrySet().stream())
+                .reduce(Stream::concat)
+                .orElseGet(Stream::empty);
     }
 
-    /** The prefixes are in order, and none begins with another. */
-    static KvTree of(StateView view, List<Bytes> prefixes) {
-        List<Item> first = new ArrayList<>();
-        for (Bytes prefix : prefixes) {
-            first.addAll(view.page(StateType.MAP, KvStore.MAP, prefix, null, MAX_COPIED + 1));
-            if (first.size() > MAX_COPIED) {
-                return new Paged(view, prefixes);
+    int size() {
+        return ranges.stream().mapToInt(Map::size).sum();
+    }
+
+    boolean isEmpty() {
+        return size() == 0;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof KvTree tree && size() == tree.size() && same(indexes(), tree.indexes());
+    }
+
+    @Override
+    public int hashCode() {
+        return size();
+    }
+
+    private Stream<Long> indexes() {
+        return items().map(item -> item.getValue().modified());
+    }
+
+    private static boolean same(Stream<?> some, Stream<?> others) {
+        Iterator<?> theirs = others.iterator();
+        return some.allMatch(each -> theirs.hasNext() && each.equals(theirs.next())) && !theirs.hasNext();
+    }
+
+    /**
+     * The names in a tree. Two listings with the same names are equal.
+     *
+     * @param from where in a key the search for the separator begins
+     * @param separator ends the name of a folder, which stands for all its keys; empty for none
+     */
+    record Listing(KvTree tree, int from, String separator) implements Lookup.Heavy {
+        /** Costs what it returns, because it seeks past each folder. */
+        Stream<String> names() {
+            return Stream.iterate(nameFrom(""), Objects::nonNull, this::nameAfter);
+        }
+
+        private @Nullable String nameAfter(String name) {
+            return nameFrom(name + (endOfFolder(name) < 0 ? '\0' : KvIndex.BEHIND));
+        }
+
+        private @Nullable String nameFrom(String least) {
+            for (NavigableMap<String, Revision> range : tree.ranges) {
+                String key = range.ceilingKey(least);
+                if (key != null) {
+                    return endOfFolder(key) < 0 ? key : key.substring(0, endOfFolder(key));
+                }
             }
+            return null;
         }
-        return new Copied(first);
-    }
 
-    /** A small tree. */
-    record Copied(List<Item> list) implements KvTree {
-        @Override
-        public Stream<Item> items() {
-            return list.stream();
-        }
-    }
-
-    /** A large tree, which is read from its snapshot page by page. */
-    record Paged(StateView view, List<Bytes> prefixes) implements KvTree, Lookup.Heavy {
-        @Override
-        public Stream<Item> items() {
-            // The iterator of a flatMap would copy all items of a prefix.
-            return prefixes.stream()
-                    .map(prefix -> StateService.items(view, StateType.MAP, KvStore.MAP, prefix))
-                    .reduce(Stream::concat)
-                    .orElseThrow();
+        private int endOfFolder(String key) {
+            int at = separator.isEmpty() ? -1 : key.indexOf(separator, from);
+            return at < 0 ? -1 : at + separator.length();
         }
 
         @Override
         public boolean equals(@Nullable Object other) {
-            if (!(other instanceof Paged tree) || !prefixes.equals(tree.prefixes)) {
-                return false;
-            }
-            Iterator<Item> theirs = tree.items().iterator();
-            return items().allMatch(item -> theirs.hasNext() && item.equals(theirs.next())) && !theirs.hasNext();
+            return other instanceof Listing listing && same(names(), listing.names());
         }
 
         @Override
         public int hashCode() {
-            return prefixes.hashCode();
+            return separator.hashCode();
         }
     }
 }

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockingQueriesTest {
     private final EmbeddedChannel loop = new EmbeddedChannel();
-    private final BlockingQueries queries = new BlockingQueries(loop.eventLoop(), new IndexClock());
+    private final BlockingQueries queries = new BlockingQueries(loop.eventLoop(), new IndexClock("a"));
     /** The answer is this without its blanks. */
     private String source = "one";
 
@@ -47,6 +49,32 @@ class BlockingQueriesTest {
                         .toList());
         assertTrue(index("/a") > index);
         assertEquals(1, renderings);
+    }
+
+    @Test
+    void aChangeReadsOnlyTheSourcesThatItConcerns() {
+        List<String> read = new ArrayList<>();
+        for (String folder : List.of("", "a/", "a/b/", "b/")) {
+            Lookup<?> lookup = new Lookup<>(KV, List.of(folder), () -> read.add(folder), any -> Reply.empty(200));
+            CompletableFuture<Reply> first = new CompletableFuture<>();
+            queries.ask(Request.of("GET", "/" + folder, ""), lookup, first);
+            queries.ask(
+                    Request.of("GET", "/" + folder + "?index=" + first.join().index(), ""),
+                    lookup,
+                    new CompletableFuture<>());
+        }
+        read.clear();
+        queries.changed(KV, "a/c");
+        queries.changed(KV, "b");
+        loop.runPendingTasks();
+        assertEquals(Set.of("", "a/"), Set.copyOf(read));
+    }
+
+    @Test
+    void twoAgentsGiveOneWriteDifferentIndexes() {
+        IndexClock a = new IndexClock("a");
+        IndexClock b = new IndexClock("b");
+        assertTrue(IntStream.range(0, 100).allMatch(write -> a.next() != b.next()));
     }
 
     @ParameterizedTest

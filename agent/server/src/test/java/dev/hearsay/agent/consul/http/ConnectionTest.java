@@ -32,9 +32,10 @@ class ConnectionTest {
     void start() {
         Routes routes = new Routes(
                 Runnable::run,
-                new BlockingQueries(new EmbeddedChannel().eventLoop(), new IndexClock()),
+                new BlockingQueries(new EmbeddedChannel().eventLoop(), new IndexClock("a")),
                 request -> {},
-                () -> true);
+                () -> true,
+                () -> null);
         routes.command("PUT", "slow", request -> slow);
         routes.command("PUT", "echo", request -> CompletableFuture.completedFuture(Reply.raw(request.body())));
         server = new Connections(

@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ public final class StateWatchers {
     /** The watchers of single maps, by name, so that they cost a write to another map nothing. No list is empty. */
     private final Map<String, List<Watcher>> ofMaps = new ConcurrentSkipListMap<>();
 
+    private final List<Consumer<StateChange>> feeds = new CopyOnWriteArrayList<>();
     private final AtomicLong skipped = new AtomicLong();
     private final List<StateNews> turn = new ArrayList<>();
 
@@ -168,7 +171,7 @@ public final class StateWatchers {
     private synchronized VisibleChanges startChanges() {
         VisibleChanges started = changes;
         if (started == null) {
-            started = new VisibleChanges(context, turn::add, this::onTurnEnd);
+            started = new VisibleChanges(context, this::onNews, this::onTurnEnd);
             changes = started;
             context.loop().command(this::onTurnEnd);
         }
@@ -216,10 +219,33 @@ public final class StateWatchers {
         return watcher.queue;
     }
 
+    /** See {@link MapFeed}. */
+    public CompletableFuture<Cluster.Subscription> feed(String map, Consumer<StateChange> listener) {
+        Consumer<StateChange> feed = change -> {
+            if (change.type() == StateType.MAP && change.collection().equals(map)) {
+                listener.accept(change);
+            }
+        };
+        return context.promises().ask((node, now) -> {
+            SharedState state = requireNonNull(core);
+            StateChanges reader = startChanges().freeze(state);
+            SortedView<Entry> entries = state.snapshot();
+            reader.tellContents(Views.collection(entries.undeleted(), StateKind.MAP, map), entries, listener);
+            feeds.add(feed);
+            return () -> feeds.remove(feed);
+        });
+    }
+
+    private void onNews(StateNews.Changed news) {
+        turn.add(news);
+        feeds.forEach(feed -> feed.accept(news.change()));
+    }
+
     public void onChanged(Event.StateChanged event) {
         VisibleChanges started = changes;
         if (started != null) {
-            started.onChanged(event, requireNonNull(core), !watchers.isEmpty() || !ofMaps.isEmpty());
+            started.onChanged(
+                    event, requireNonNull(core), !watchers.isEmpty() || !ofMaps.isEmpty() || !feeds.isEmpty());
         }
     }
 

@@ -23,7 +23,7 @@ final class VisibleChanges {
     private static final long MAX_SLEEP_MILLIS = TimeUnit.DAYS.toMillis(1);
 
     private final FeatureContext context;
-    private final Consumer<StateNews> news;
+    private final Consumer<StateNews.Changed> news;
     private final Runnable onTimer;
     private final Expiries data;
     private final Expiries facts;
@@ -37,7 +37,7 @@ final class VisibleChanges {
      *
      * @param onTimer has to call {@link #followTime}
      */
-    VisibleChanges(FeatureContext context, Consumer<StateNews> news, Runnable onTimer) {
+    VisibleChanges(FeatureContext context, Consumer<StateNews.Changed> news, Runnable onTimer) {
         this.context = context;
         this.news = news;
         this.onTimer = onTimer;
