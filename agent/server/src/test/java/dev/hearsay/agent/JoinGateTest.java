@@ -274,7 +274,13 @@ class JoinGateTest {
 
     private void write(int keys, int bytes) {
         for (int i = 0; i < keys; i++) {
-            nodes.await(nodes.cluster(0).state().map("m", Codec.BYTES).put("k" + i, new byte[bytes]), BOUND);
+            nodes.await(
+                    nodes.cluster(0)
+                            .state()
+                            .confirmedBy(0)
+                            .map("m", Codec.BYTES)
+                            .put("k" + i, new byte[bytes]),
+                    BOUND);
         }
         nodes.run(Duration.ofSeconds(30));
     }

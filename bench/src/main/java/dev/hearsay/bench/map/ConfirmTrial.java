@@ -1,5 +1,6 @@
 package dev.hearsay.bench.map;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -53,19 +54,24 @@ public final class ConfirmTrial {
     private static void oneCopy(String system) throws Exception {
         Replica writer = MapTrial.startMember(system, 0);
         for (int number = 1; number < PROCESSES; number++) {
-            List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-            command.addAll(List.of("-cp", System.getProperty("java.class.path"), ConfirmTrial.class.getName()));
-            command.addAll(List.of("member", system, String.valueOf(number)));
-            new ProcessBuilder(command)
-                    .inheritIO()
-                    .redirectInput(ProcessBuilder.Redirect.PIPE)
-                    .start();
+            startProcess(ConfirmTrial.class, "member", system, String.valueOf(number));
         }
         MapTrial.await(List.of(writer), each -> each.members() == PROCESSES);
         // Three JIT compilers share the cores with the load, so the warm-up is long.
         measure(system + ", one copy", 6 * SECONDS, key -> writer.putWithCopy(key, VALUE));
+    }
+
+    /** Starts a JVM with this one's options, whose input ends with this process. */
+    static Process startProcess(Class<?> main, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command)
+                .inheritIO()
+                .redirectInput(ProcessBuilder.Redirect.PIPE)
+                .start();
     }
 
     private static void allCopies(int members) throws Exception {
@@ -115,7 +121,8 @@ public final class ConfirmTrial {
         return all.toArray();
     }
 
-    private static long cpuNanos() {
+    /** Returns the CPU time of this process and its children. */
+    static long cpuNanos() {
         return Stream.concat(
                         Stream.of(ProcessHandle.current()),
                         ProcessHandle.current().children())

@@ -26,6 +26,10 @@ public final class HearsayReplica implements Replica {
         map = cluster.state().map("m", Codec.TEXT);
     }
 
+    Cluster cluster() {
+        return cluster;
+    }
+
     static Hearsay.Builder builder(int number) {
         return Hearsay.builder()
                 .name("n" + number)
@@ -43,7 +47,7 @@ public final class HearsayReplica implements Replica {
 
     @Override
     public void putWithCopy(String key, String value) {
-        cluster.state().confirmedBy(1).map("m", Codec.TEXT).put(key, value).join();
+        put(key, value);
     }
 
     /** Writes a value, and waits until all members have it. */

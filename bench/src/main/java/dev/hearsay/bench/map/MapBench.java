@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Runs each measurement of {@code bench/run map} in a JVM of its own, whose only network is loopback. */
 public final class MapBench {
-    private static final List<String> PARTS = List.of("reads", "heap", "writes", "growth", "confirm");
+    private static final List<String> PARTS = List.of("reads", "heap", "writes", "growth", "confirm", "kills", "adds");
     private static final List<String> SYSTEMS = List.of("Hearsay", "Hazelcast", "Pekko");
 
     /** Keys, and the bytes of a value. Most come to 24 MB. */
@@ -47,6 +47,7 @@ public final class MapBench {
                     }
                 }
                 case "confirm" -> confirmedWrites(systems);
+                case "kills", "adds" -> java("-Xms512m", "-Xmx512m", CopyTrial.class.getName(), part);
                 default -> growth();
             }
         }

@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,12 @@ public final class MapTrial {
 
     /** A system that needs longer is reported as not done. */
     private static final int LIMIT_SECONDS = 120;
+
+    /** Loads of values from this size on are repeated in the same JVM. Smaller ones are many, and warm it up themselves. */
+    private static final int REPEATED_BYTES = 2_000;
+
+    private static final int WARM_UP_LOADS = 4;
+    private static final int WARM_LOADS = 5;
 
     private MapTrial() {}
 
@@ -47,7 +54,7 @@ public final class MapTrial {
         String figure = switch (args[0]) {
             case "restart" -> restart(keys, bytes);
             case "heap" -> heap(start(args[1], MEMBERS), keys, bytes);
-            default -> load(start(args[1], MEMBERS), values(keys, bytes), args[0].equals("putAll"));
+            default -> loads(start(args[1], MEMBERS), keys, bytes, args[0].equals("putAll"));
         };
         finish.accept(figure);
     }
@@ -73,26 +80,57 @@ public final class MapTrial {
 
     /** Returns values of random letters, each an object of its own. */
     static Map<String, String> values(int keys, int bytes) {
+        return values(0, keys, bytes);
+    }
+
+    private static Map<String, String> values(int first, int keys, int bytes) {
         Random random = new Random(1);
         Map<String, String> values = new LinkedHashMap<>();
-        for (int i = 0; i < keys; i++) {
+        for (int i = first; i < first + keys; i++) {
             values.put(
                     "customer/" + i, new String(random.ints(bytes, 'a', 'z' + 1).toArray(), 0, bytes));
         }
         return values;
     }
 
-    private static String load(List<Replica> all, Map<String, String> values, boolean oneCall)
+    /** Seconds until the writer's calls have returned and until all members have the keys, and seconds of CPU time. */
+    private record Load(double written, double atAll, double cpu) {
+        @Override
+        public String toString() {
+            return String.format(
+                    Locale.ROOT, "written after %.2f s, at all after %.2f s, CPU %.2f s", written, atAll, cpu);
+        }
+    }
+
+    /** Returns the first load, and the median of the warm ones. */
+    private static String loads(List<Replica> all, int keys, int bytes, boolean oneCall) throws InterruptedException {
+        Load cold = load(all, 0, values(keys, bytes), oneCall);
+        if (bytes < REPEATED_BYTES) {
+            return cold.toString();
+        }
+        List<Load> later = new ArrayList<>();
+        for (int i = 1; i < WARM_UP_LOADS + WARM_LOADS; i++) {
+            later.add(load(all, i * keys, values(i * keys, keys, bytes), oneCall));
+        }
+        List<Load> warm = later.stream()
+                .skip(WARM_UP_LOADS - 1)
+                .sorted(Comparator.comparingDouble(Load::atAll))
+                .toList();
+        return "cold: " + cold + "; warm: " + warm.get(WARM_LOADS / 2);
+    }
+
+    private static Load load(List<Replica> all, int keysBefore, Map<String, String> values, boolean oneCall)
             throws InterruptedException {
+        long cpuBefore = ConfirmTrial.cpuNanos();
         long start = System.nanoTime();
         if (oneCall) {
             all.get(0).putAll(values);
         } else {
             values.forEach(all.get(0)::put);
         }
-        String written = "written after " + since(start);
-        await(all, each -> each.size() == values.size());
-        return written + ", at all after " + since(start);
+        long written = System.nanoTime() - start;
+        await(all, each -> each.size() == keysBefore + values.size());
+        return new Load(written / 1e9, (System.nanoTime() - start) / 1e9, (ConfirmTrial.cpuNanos() - cpuBefore) / 1e9);
     }
 
     private static String heap(List<Replica> all, int keys, int bytes) throws InterruptedException {

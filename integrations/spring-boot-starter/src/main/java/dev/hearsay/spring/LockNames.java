@@ -34,7 +34,10 @@ final class LockNames {
         this.application = application;
         this.state = LocalState.of(cluster);
         String group = cluster.leases().group();
-        this.users = cluster.state().map("hearsay.shedlock" + (group.isEmpty() ? "" : "." + group), Codec.TEXT);
+        // A lost entry only costs a warning.
+        this.users = cluster.state()
+                .confirmedBy(0)
+                .map("hearsay.shedlock" + (group.isEmpty() ? "" : "." + group), Codec.TEXT);
     }
 
     /** Returns the name of a task's lease, and notes that this application uses it. */

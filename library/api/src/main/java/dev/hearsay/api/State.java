@@ -29,11 +29,17 @@ import java.util.function.Function;
  * too many earlier ones wait for the member's event loop or for confirmation. Reads return what this member has received so
  * far. While it {@linkplain Lifecycle searches for its cluster or fetches its data}, they throw an
  * {@link IllegalStateException} whose {@link HearsayFailure#retryMayHelp} is true, and watchers wait.
- * For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}. A write completes when
- * this member has it, and, with a state store, has saved it. While this member writes faster than it may send, it
+ * For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}.
+ *
+ * <p>A write or removal applies here at once. It completes when this member and one other have it, each in its state
+ * store if it has one. It completes with one copy only if there is no other member, all others have ended, the partner of a pair
+ * has been declared failed, or all others refuse it for lack of room or disk. Facts and the writes of
+ * {@code confirmedBy(0)} wait for no copy. While this member writes faster than it may send, a write
  * completes later, which slows a caller that waits. It fails with
  *
  * <ul>
+ *   <li>{@link UnconfirmedWriteException} if no other member has confirmed anything for 10 s, or at once if too many
+ *       writes are waiting for that: the write has taken place and spreads later
  *   <li>{@link IllegalArgumentException} if a name, a key or a value is too long; the message has the limit
  *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers that do not wait write faster than this member may
  *       send, or queue a quarter of the heap while the event loop cannot run: retry later
@@ -55,7 +61,7 @@ import java.util.function.Function;
  */
 public interface State {
 
-    /** How long a confirmed write waits by default: 30 s, which is enough to detect that a member has failed. */
+    /** How long the writes of {@code confirmedBy} and {@code confirmedByAll} wait by default: 30 s, which is enough to detect that a member has failed. */
     Duration CONFIRM_TIMEOUT = Duration.ofSeconds(30);
 
     /** Like {@link #confirmedBy(int, Duration)}, with this view's timeout, by default {@link #CONFIRM_TIMEOUT}. */
@@ -66,10 +72,10 @@ public interface State {
     /**
      * Returns a view of this state whose writes complete only when that many other members have confirmed them. A member
      * confirms once its readers see the write and its state store, if any, has it. Members in another zone are asked
-     * first, and a member that does not answer is passed over. Reads, watches and {@link #backup} are unchanged.
+     * first, and a member that does not answer is passed over. That includes facts and imports. Reads and watches are unchanged.
      *
      * <p>A write fails with {@link UnconfirmedWriteException} if too few members are live or have room, or at the timeout.
-     * This is not consensus: both sides of a split can confirm writes.
+     * So unlike the default, {@code confirmedBy(1)} never completes with one copy. This is not consensus: both sides of a split can confirm writes.
      *
      * <p>This method and {@link #confirmedByAll(Duration)} combine in either order, and a write then waits for both. A later
      * number or timeout replaces an earlier one.
@@ -92,8 +98,7 @@ public interface State {
      * any of them sees the write. A member that does not answer delays the write until it is declared failed. A flapping
      * member counts as live while it is {@linkplain ClusterMember#damped damped}.
      *
-     * <p>If no other member is live, as when this member has lost its network, the write completes without a copy. Use
-     * {@code confirmedBy(1).confirmedByAll()} for writes that must also survive this member.
+     * <p>If no other member is live, the write completes only where one of the default view would.
      */
     default State confirmedByAll(Duration timeout) {
         throw new UnsupportedOperationException("this state has no confirmed writes");
@@ -214,7 +219,7 @@ public interface State {
             return all;
         }
 
-        /** Removes a key. Completes with whether it was there. A key that has not arrived here yet is not removed. */
+        /** Removes a key. Completes with whether it was here. It also removes an earlier value that has yet to arrive, and so always leaves a tombstone. */
         CompletableFuture<Boolean> remove(String key);
 
         /**
@@ -262,7 +267,7 @@ public interface State {
         /** Adds an element for this time; zero for good. */
         CompletableFuture<Void> add(E element, Duration timeToLive);
 
-        /** Removes an element. Completes with whether it was there. */
+        /** Removes the additions of an element that have arrived here. Completes with whether there were any. */
         CompletableFuture<Boolean> remove(E element);
 
         /**

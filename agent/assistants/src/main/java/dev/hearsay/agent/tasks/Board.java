@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateView;
@@ -142,10 +143,12 @@ public final class Board implements AutoCloseable {
         this.self = cluster.self().name();
         this.loop = loop;
         this.author = new Author(self, workspace, clock, random);
-        this.graph = new TaskGraph(cluster.state());
+        // The board has to work on a laptop whose peers are asleep.
+        State local = cluster.state().confirmedBy(0);
+        this.graph = new TaskGraph(local);
         this.peers = new Peers(cluster, loop);
-        this.notes = new Notes(cluster.state(), peers, author);
-        this.mail = new Mail(cluster.state(), peers, author);
+        this.notes = new Notes(local, peers, author);
+        this.mail = new Mail(local, peers, author);
         this.inbox = new Inbox(mail, author, this::changed);
         this.work = new Work(cluster, loop, graph, peers, inbox, author, exchange);
         this.plan = new Plan(loop, graph, peers, work, mail, author);

@@ -246,13 +246,13 @@ public enum Setting {
                             "-consul-allow-consistent",
                             "Answers Consul's ?consistent reads from memory, although they may be stale, instead of with 501.")),
     CONSUL_CONFIRM(
-            text("consul_confirm", "0")
+            text("consul_confirm", "auto")
                     .as(Confirm::parse)
                     .orNumber()
                     .flag(
                             "-consul-confirm",
                             "N|all",
-                            "How many other members must have a write of Consul's KV before it is answered: a number, all, or both, such as 1,all.")),
+                            "How many other members must have a write of Consul's KV before it is answered: a number, all, or both, such as 1,all. auto is one, if there is another member.")),
     DNS_ADDR(address("dns_addr", "off", 8600)
             .orOff()
             .flag("-dns-addr", "HOST:PORT|off", "Where to answer DNS for services, usually 127.0.0.1:8600.")),

@@ -9,22 +9,25 @@ import java.util.Locale;
 /**
  * How many other members a client's writes wait for, and how long.
  *
- * @param members how many at least
+ * @param members how many at least; -1 for {@link #AUTO}
  * @param all whether the writes also wait for all live members
  */
 public record Confirm(int members, boolean all, Duration timeout) {
-    /** Writes wait for nobody. */
-    public static final Confirm NONE = new Confirm(0, false, State.CONFIRM_TIMEOUT);
+    /** The default of {@link State}: writes wait for one other member, if one can be expected to take them. */
+    public static final Confirm AUTO = new Confirm(-1, false, State.CONFIRM_TIMEOUT);
 
     /** Well below the time after which the agent gives up any request. */
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
 
     /**
-     * Parses a number, {@code all}, or both in either order, such as {@code 1,all}.
+     * Parses {@code auto}, a number, {@code all}, or the last two in either order, such as {@code 1,all}.
      *
      * @throws IllegalArgumentException with the rule
      */
     public static Confirm parse(String text) {
+        if (text.equalsIgnoreCase("auto")) {
+            return AUTO;
+        }
         List<String> parts =
                 new ArrayList<>(List.of(text.toLowerCase(Locale.ROOT).split(", *", -1)));
         boolean all = parts.remove("all");
@@ -50,13 +53,14 @@ public record Confirm(int members, boolean all, Duration timeout) {
         return new Confirm(members, all, time);
     }
 
+    /** Returns whether the client has asked for a certain number of copies, or for all. */
     public boolean waits() {
         return members > 0 || all;
     }
 
     /** Returns the view of the state whose writes wait in this way. */
     public State applyTo(State state) {
-        if (!waits()) {
+        if (equals(AUTO)) {
             return state;
         }
         State copied = state.confirmedBy(members, timeout);
@@ -67,7 +71,7 @@ public record Confirm(int members, boolean all, Duration timeout) {
     @Override
     public String toString() {
         if (!all) {
-            return String.valueOf(members);
+            return equals(AUTO) ? "auto" : String.valueOf(members);
         }
         return members == 0 ? "all" : members + ",all";
     }

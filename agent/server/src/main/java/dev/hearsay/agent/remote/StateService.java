@@ -27,7 +27,7 @@ public final class StateService {
     private final Confirm confirm;
 
     public StateService(Cluster cluster) {
-        this(cluster, Confirm.NONE);
+        this(cluster, Confirm.AUTO);
     }
 
     private StateService(Cluster cluster, Confirm confirm) {

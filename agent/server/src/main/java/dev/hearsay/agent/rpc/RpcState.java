@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
  * {@code map-delete}, {@code set-add}, {@code set-remove}, {@code counter-add}, {@code register-set},
  * {@code map-clear}, {@code set-clear}, {@code counter-clear} or
  * {@code register-clear}. {@code Collection}, {@code Key}, {@code Value}, {@code Amount}, {@code TimeToLive} in
- * nanoseconds, as far as it needs them. {@code Confirm}, a text such as {@code 1}, {@code all} or {@code 1,all}, and {@code ConfirmTimeout} in
- * nanoseconds make it wait for other members</td> <td>{@code Confirmed}, if it has waited;
+ * nanoseconds, as far as it needs them. {@code Confirm}, a text such as {@code 0}, {@code 1}, {@code all} or {@code 1,all}, and {@code ConfirmTimeout} in
+ * nanoseconds replace the default wait for a second copy</td> <td>{@code Confirmed}, if they have made it wait;
  * {@code Changed}, false if what was to be removed was not there;
  * {@code Number}, the value of a counter after that</td></tr>
  * <tr><td>{@code state-watch}</td> <td>{@code Type}, {@code Collection}; empty for all</td> <td>nothing; then for each

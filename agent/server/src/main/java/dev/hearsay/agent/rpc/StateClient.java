@@ -25,7 +25,7 @@ public final class StateClient {
     private final Confirm confirm;
 
     StateClient(RpcClient agent) {
-        this(agent, Confirm.NONE);
+        this(agent, Confirm.AUTO);
     }
 
     private StateClient(RpcClient agent, Confirm confirm) {
@@ -203,8 +203,10 @@ public final class StateClient {
 
     private Written write(String operation, Map<String, @Nullable Object> fields) throws IOException, RpcException {
         fields.put("Operation", operation);
-        if (confirm.waits()) {
+        if (!confirm.equals(Confirm.AUTO)) {
             fields.put("Confirm", confirm.toString());
+        }
+        if (confirm.waits()) {
             fields.put("ConfirmTimeout", confirm.timeout().toNanos());
         }
         try {

@@ -163,7 +163,7 @@ final class StateRequest {
     Confirm confirm() {
         String members = text("Confirm");
         long nanos = number("ConfirmTimeout");
-        Confirm confirm = members.isEmpty() ? Confirm.NONE : parsed("Confirm", () -> Confirm.parse(members));
+        Confirm confirm = members.isEmpty() ? Confirm.AUTO : parsed("Confirm", () -> Confirm.parse(members));
         return nanos == 0 ? confirm : parsed("ConfirmTimeout", () -> confirm.within(Duration.ofNanos(nanos)));
     }
 

@@ -47,7 +47,7 @@ final class ConsulSite implements AutoCloseable {
     }
 
     ConsulSite(String name, boolean allowConsistent, HttpSecurity security) throws IOException {
-        this(name, allowConsistent, security, Confirm.NONE);
+        this(name, allowConsistent, security, Confirm.AUTO);
     }
 
     ConsulSite(String name, boolean allowConsistent, HttpSecurity security, Confirm confirm) throws IOException {

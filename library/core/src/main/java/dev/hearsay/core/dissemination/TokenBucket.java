@@ -41,6 +41,12 @@ public final class TokenBucket {
         return open(now) ? 0 : (long) (-saved * NANOS_PER_SECOND / perSecond) + 1;
     }
 
+    /** Returns the nanoseconds until the bucket covers that amount, or is full. */
+    public long untilCovers(long amount, long now) {
+        long wanted = Math.min(amount, perSecond);
+        return covers(wanted, now) ? 0 : (long) ((wanted - saved) * NANOS_PER_SECOND / perSecond) + 1;
+    }
+
     /** Returns whether that amount can be spent without a debt. */
     public boolean covers(long amount, long now) {
         return open(now) && saved >= amount;

@@ -261,6 +261,16 @@ public final class SharedState {
      * @throws IllegalStateException if there is no room, or this node takes no part
      */
     public List<Entry> write(Write write, long now, Outbox out) {
+        return write(write, null, now, out);
+    }
+
+    /**
+     * Like the other, for a write that another member will confirm.
+     *
+     * @param withheld gets the entries that this node does not spread, so that the confirming member can. If nobody does,
+     *     exchanges carry them. Null to spread all
+     */
+    public List<Entry> write(Write write, @Nullable List<Entry> withheld, long now, Outbox out) {
         if (!config.enabled()) {
             throw new IllegalStateException("this member takes no part in shared state");
         }
@@ -274,7 +284,12 @@ public final class SharedState {
         } else if (write instanceof Write.CounterAdd || write instanceof Write.SetAdd) {
             entries.forEach(shares::onAdded);
         }
-        put(entries, now, out);
+        if (withheld != null && spreading.withhold(entries, now)) {
+            withheld.addAll(entries);
+            put(entries, StateFrame.Pushed.OLD, now, out);
+        } else {
+            put(entries, now, out);
+        }
         entries.forEach(entry -> tombstones.makeRoom(now, out));
         counters.add(Counter.STATE_WRITES, entries.size());
         return entries;
@@ -298,12 +313,16 @@ public final class SharedState {
     }
 
     private void put(List<Entry> entries, long now, Outbox out) {
+        put(entries, 0, now, out);
+    }
+
+    private void put(List<Entry> entries, int hops, long now, Outbox out) {
         for (Entry written : entries) {
             Entry before = table.find(written.id());
             Entry entry = before == null ? written : written.sharingId(before);
             unreplicated.add(entry);
             merging.put(entry, out);
-            spreading.spread(entry, 0, now, out);
+            spreading.spread(entry, hops, now, out);
             for (Entry correction : merging.obsoleteCorrections(before)) {
                 put(List.of(mutator(now).end(correction)), now, out);
             }
@@ -380,6 +399,42 @@ public final class SharedState {
         int refusals = merging.refusals();
         receive(entry, announce ? StateFrame.Pushed.OLD - 1 : StateFrame.Pushed.OLD, now, out);
         return merging.refusals() == refusals;
+    }
+
+    /** Merges an entry that its writer wants confirmed. Returns false if this member has to refuse it. */
+    public boolean mergeCopy(Entry entry, Onward onward, long now, Outbox out) {
+        int refusals = merging.refusals();
+        long sum = table.sum();
+        int hops = switch (onward) {
+            case KEEP, RELAY -> StateFrame.Pushed.OLD;
+            case REPAIR -> StateFrame.Pushed.MAILED;
+            case ANNOUNCE -> StateFrame.Pushed.OLD - 1;
+        };
+        receive(entry, hops, now, out);
+        Entry taken = onward == Onward.RELAY && table.sum() != sum ? table.find(entry.id()) : null;
+        if (taken != null) {
+            spreading.adopt(taken, now, out);
+        }
+        return merging.refusals() == refusals;
+    }
+
+    /** Spreads withheld entries after all, unless they have been replaced. */
+    public void spread(List<Entry> withheld, long now, Outbox out) {
+        for (Entry entry : withheld) {
+            if (table.contains(entry.hash()) && !spreading.tells(entry)) {
+                spreading.spread(entry, 0, now, out);
+            }
+        }
+    }
+
+    /** Returns whether this node's writes are a bulk load. */
+    public boolean isBulk(long now) {
+        return spreading.isBulk(now);
+    }
+
+    /** Returns the account to which the copies of withheld entries are charged. */
+    public Sending sending() {
+        return sending;
     }
 
     private void hearSettled(Member member, StateFrame.Settled theirs, long now, Outbox out) {

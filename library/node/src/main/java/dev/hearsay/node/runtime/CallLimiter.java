@@ -19,8 +19,14 @@ public final class CallLimiter {
     /** When a refused caller should try again. A guess. */
     public static final long RETRY_MILLIS = 100;
 
-    /** After so many pauses without progress, the loop may be waiting for the caller, or a confirmer is silent. About 5 s. */
+    /** The heap that a write takes while it waits for other members, besides its entries. */
+    public static final int CONFIRMED_WRITE_BYTES = 400;
+
+    /** After so many pauses without progress, the loop may be waiting for the caller. About 5 s. */
     static final int MAX_IDLE_PAUSES = 5_000;
+
+    /** After so many pauses without a confirmation, the member may have been cut off. About a second. */
+    static final int MAX_UNCONFIRMED_PAUSES = 1_000;
 
     /** A kind is guaranteed an eighth of the share. */
     private static final int GUARANTEE_DIVISOR = 8;
@@ -33,8 +39,6 @@ public final class CallLimiter {
         WRITE(400),
         /** A {@code putAll}. It counts until it ends, because its later slices wait for the network and the disk. */
         BULK_WRITE(400),
-        /** A write that waits for other members. See {@link CallLimiter#enterConfirmed}. */
-        CONFIRMED_WRITE(400),
         /** An update of a register. What its function has captured cannot be measured, so this assumes the largest value. */
         UPDATE(64 << 10),
         /** To a member, a key or an entity. */
@@ -57,7 +61,7 @@ public final class CallLimiter {
         }
 
         private boolean slowsCaller() {
-            return isWrite() || this == CONFIRMED_WRITE || this == COMMAND;
+            return isWrite() || this == COMMAND;
         }
     }
 
@@ -107,30 +111,43 @@ public final class CallLimiter {
     /** Ends the count of a call, or of several whose kind has no overhead. */
     public void leave(Kind kind, long contentBytes) {
         bytes[kind.ordinal()].addAndGet(-counted(kind, contentBytes));
-        if (kind.slowsCaller() && kind != Kind.CONFIRMED_WRITE) {
+        if (kind.slowsCaller()) {
             ofLoop.ended.incrementAndGet();
         }
     }
 
     /**
-     * Like {@link #enter}, until {@link #leaveConfirmed}. The entries have a buffer of their own, so they never cause a refusal
-     * here. They only slow the caller before that buffer is full.
+     * Counts a write until {@link #leaveConfirmed}, and never refuses it. Such writes wait in a buffer of their own. While
+     * confirmations keep coming, this slows the caller before that buffer is full.
      */
-    public boolean enterConfirmed(int entryBytes) {
-        boolean admitted = enter(Kind.CONFIRMED_WRITE, 0);
-        if (admitted) {
-            unconfirmedBytes.addAndGet(entryBytes);
+    public void enterConfirmed(int entryBytes) {
+        // The last quarter is for what a caller's estimate misses, and for other borrowers.
+        for (int idle = 0; unconfirmedBytes.get() > budget.maxUnconfirmedBytes() / 4 * 3; ) {
+            long confirmed = ofConfirmations.ended.get();
+            long applied = ofLoop.ended.get();
+            if (ofConfirmations.isStalled() || ofLoop.isStalled() || !pause.getAsBoolean()) {
+                break;
+            }
+            // A busy loop is late in reading its confirmations.
+            idle = ofConfirmations.ended.get() != confirmed ? 0 : ofLoop.ended.get() != applied ? idle : idle + 1;
+            if (idle == MAX_UNCONFIRMED_PAUSES) {
+                ofConfirmations.stalledAt = confirmed;
+            }
         }
-        return admitted;
+        unconfirmedBytes.addAndGet(CONFIRMED_WRITE_BYTES + entryBytes);
     }
 
     /** Ends the count of a confirmed write. A failure is no progress, or a silent member would hold the caller again and again. */
     public void leaveConfirmed(int entryBytes, boolean confirmed) {
-        unconfirmedBytes.addAndGet(-entryBytes);
-        leave(Kind.CONFIRMED_WRITE, 0);
+        unconfirmedBytes.addAndGet(-CONFIRMED_WRITE_BYTES - entryBytes);
         if (confirmed) {
             ofConfirmations.ended.incrementAndGet();
         }
+    }
+
+    /** Notes that there is no member to ask, so that no caller is slowed until the next confirmation. */
+    public void onNobodyConfirms() {
+        ofConfirmations.stalledAt = ofConfirmations.ended.get();
     }
 
     /** Returns why a call is refused. */
@@ -157,24 +174,19 @@ public final class CallLimiter {
     }
 
     private boolean isBacklogged(Kind kind) {
-        // The last quarter is for what a caller's estimate misses, and for other borrowers.
-        if (kind == Kind.CONFIRMED_WRITE && unconfirmedBytes.get() > budget.maxUnconfirmedBytes() / 4 * 3) {
-            return true;
-        }
         boolean endsOnLoop = kind == Kind.WRITE || kind == Kind.COMMAND;
         return bytes[kind.ordinal()].get() > (endsOnLoop ? Math.min(BACKLOG_BYTES, shareBytes) : shareBytes);
     }
 
     private void awaitRoom(Kind kind, long counted) {
-        Progress progress = kind == Kind.CONFIRMED_WRITE ? ofConfirmations : ofLoop;
         for (int idle = 0; isBacklogged(kind) || !hasRoom(kind, counted); ) {
-            long before = progress.ended.get();
-            if (progress.isStalled() || ofLoop.isStalled() || !pause.getAsBoolean()) {
+            long before = ofLoop.ended.get();
+            if (ofLoop.isStalled() || !pause.getAsBoolean()) {
                 return;
             }
-            idle = progress.ended.get() == before ? idle + 1 : 0;
+            idle = ofLoop.ended.get() == before ? idle + 1 : 0;
             if (idle == MAX_IDLE_PAUSES) {
-                progress.stalledAt = before;
+                ofLoop.stalledAt = before;
             }
         }
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StoreOverrun;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SharedState;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,18 +43,24 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     private final FeatureContext context;
     private final NodeSharedState state;
+    private final StateWriter writer;
     private final Supplier<Map<String, String>> stats;
     private final AtomicBoolean importing;
     private final boolean forced;
 
+    /** Why a batch of the running import was not confirmed. The rest is still written, as that of a {@code putAll} is. */
+    private volatile @Nullable Throwable unconfirmed;
+
     NodeBackup(
             FeatureContext context,
             NodeSharedState state,
+            StateWriter writer,
             Supplier<Map<String, String>> stats,
             AtomicBoolean importing,
             boolean forced) {
         this.context = context;
         this.state = state;
+        this.writer = writer;
         this.stats = stats;
         this.importing = importing;
         this.forced = forced;
@@ -60,7 +68,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     @Override
     public StateBackup forced() {
-        return new NodeBackup(context, state, stats, importing, true);
+        return new NodeBackup(context, state, writer, stats, importing, true);
     }
 
     @Override
@@ -110,7 +118,9 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             throw e;
         }
         CompletableFuture<Imported> result = context.promises().make();
-        var unused = checked.write(result::isCancelled).whenComplete((imported, failure) -> {
+        unconfirmed = null;
+        var unused = checked.write(result::isCancelled).whenComplete((imported, stopped) -> {
+            Throwable failure = stopped == null ? unconfirmed : stopped;
             importing.set(false);
             if (failure == null) {
                 log.info(
@@ -171,8 +181,13 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     @Override
     public CompletableFuture<Integer> write(Write.Restore batch) {
-        return state.writer().write(() -> batch, NodeBackup::written).exceptionallyCompose(failure -> {
+        StateWriter next = unconfirmed == null ? writer : state.writer();
+        return next.write(() -> batch, NodeBackup::written).exceptionallyCompose(failure -> {
             Throwable cause = Promises.cause(failure);
+            if (cause instanceof UnconfirmedWriteException) {
+                unconfirmed = cause;
+                return CompletableFuture.completedFuture(0);
+            }
             if (!(cause instanceof StateOverrun || cause instanceof StoreOverrun)) {
                 return CompletableFuture.failedFuture(cause);
             }

@@ -165,7 +165,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     private ConfirmQueue confirmQueue() {
         if (confirmQueue == null) {
-            confirmQueue = new ConfirmQueue(context.loop(), confirmations());
+            confirmQueue = new ConfirmQueue(context, core, confirmations());
         }
         return confirmQueue;
     }
@@ -372,7 +372,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     /** Returns the writer whose writes wait for the confirmation. */
     public StateWriter writer(Confirmation confirmation) {
-        return writer().confirming((written, outcome) -> confirmQueue().add(confirmation, written, outcome));
+        return writer().confirming(new StateWriter.Confirmer(confirmation, this::confirmQueue));
     }
 
     @Override

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The shared state as an application sees it. A copy with a quorum makes its writes wait for other members. Any thread. */
+/** The shared state as an application sees it. Each view has its own quorum, for which its writes wait. Any thread. */
 public final class NodeState implements State, Feature {
     private static final String FIGURES = "hearsay.state_";
 
@@ -50,7 +50,10 @@ public final class NodeState implements State, Feature {
     private final Duration writeTimeout;
     private final StateWriter writer;
 
-    /** Makes the view with unconfirmed writes. The supplier gives the figures of the whole node. */
+    /** A fact ends with its process, so it needs a copy only if the application asks for one. */
+    private final StateWriter factWriter;
+
+    /** Makes the view whose writes wait for a second copy. The supplier gives the figures of the whole node. */
     public NodeState(FeatureContext context, Supplier<Map<String, String>> nodeStats) {
         this.context = context;
         this.state = context.feature(NodeSharedState.class);
@@ -58,7 +61,8 @@ public final class NodeState implements State, Feature {
         this.importing = new AtomicBoolean();
         this.quorum = new Quorum.Others(0, false);
         this.writeTimeout = CONFIRM_TIMEOUT;
-        this.writer = state.writer();
+        this.writer = state.writer(Confirmation.SECOND_COPY);
+        this.factWriter = state.writer();
     }
 
     private NodeState(NodeState from, Quorum.Others quorum, Confirmation confirmation) {
@@ -68,12 +72,12 @@ public final class NodeState implements State, Feature {
         this.importing = from.importing;
         this.quorum = quorum;
         this.writeTimeout = confirmation.timeout();
-        this.writer = state.writer(confirmation);
+        this.writer = quorum.copies() == 0 && !quorum.all() ? state.writer() : state.writer(confirmation);
+        this.factWriter = writer;
     }
 
     private State confirmed(Quorum.Others by, Duration timeout) {
-        Confirmation confirmation = new Confirmation(by, timeout);
-        return by.copies() == 0 && !by.all() ? context.feature(NodeState.class) : new NodeState(this, by, confirmation);
+        return new NodeState(this, by, new Confirmation(by, timeout));
     }
 
     @Override
@@ -100,17 +104,17 @@ public final class NodeState implements State, Feature {
 
     @Override
     public CompletableFuture<Void> fact(String key, byte[] value) {
-        return writer.fact(key, value);
+        return factWriter.fact(key, value);
     }
 
     @Override
     public CompletableFuture<Void> removeFact(String key) {
-        return writer.removeFact(key);
+        return factWriter.removeFact(key);
     }
 
     @Override
     public <V> MemberValue<V> memberValue(String key, Codec<V> codec) {
-        return new SharedTypes.TypedFact<>(state, writer, key, codec);
+        return new SharedTypes.TypedFact<>(state, factWriter, key, codec);
     }
 
     @Override
@@ -187,7 +191,7 @@ public final class NodeState implements State, Feature {
 
     @Override
     public StateBackup backup() {
-        return new NodeBackup(context, state, this::stats, importing, false);
+        return new NodeBackup(context, state, writer, this::stats, importing, false);
     }
 
     @Override

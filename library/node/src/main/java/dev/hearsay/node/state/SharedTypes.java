@@ -141,7 +141,7 @@ public final class SharedTypes {
         public CompletableFuture<Boolean> remove(String key) {
             requireNonNull(key, "key is null");
             return writer.write(
-                    writer.needingData(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key))),
+                    writer.needingData(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key), true)),
                     StateWriter::any);
         }
 

@@ -26,6 +26,8 @@ import dev.hearsay.node.feature.ReservedFacts;
 import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.CallLimiter;
 import dev.hearsay.node.runtime.HeapBudget;
+import dev.hearsay.node.state.confirm.ConfirmQueue;
+import dev.hearsay.node.state.confirm.Confirmation;
 import dev.hearsay.node.state.confirm.Confirmations;
 import dev.hearsay.node.state.store.StateStore;
 import dev.hearsay.node.state.view.KeyText;
@@ -50,6 +52,9 @@ public final class StateWriter {
     /** A slice of many puts is one turn of the loop, and takes as much of the backlog as a long value. */
     private static final int SLICE_BYTES = 64 << 10;
 
+    /** How many slices of a call may wait for a confirmation that can be expected. */
+    private static final int SLICES_AHEAD = 8;
+
     /**
      * Computes what a write's caller gets.
      *
@@ -62,9 +67,10 @@ public final class StateWriter {
     }
 
     /** Has other members confirm entries. On the loop. */
-    @FunctionalInterface
-    interface Confirmer {
-        void confirm(List<Entry> entries, Confirmations.Outcome outcome);
+    record Confirmer(Confirmation confirmation, Supplier<ConfirmQueue> queue) {
+        void confirm(List<Entry> entries, boolean withheld, Confirmations.Outcome outcome) {
+            queue.get().add(confirmation, entries, withheld, outcome);
+        }
     }
 
     private final FeatureContext context;
@@ -162,7 +168,8 @@ public final class StateWriter {
                     .sum();
             Call<Void> call = new Call<>(checkedSlices(all).iterator(), StateWriter::nothing, promise);
             int sliceBytes = (int) Math.min(
-                    SLICE_BYTES, all.stream().mapToLong(StateWriter::entryBytes).sum());
+                    SLICES_AHEAD * SLICE_BYTES,
+                    all.stream().mapToLong(StateWriter::entryBytes).sum());
             return context.promises().admitUntil(promise, CallLimiter.Kind.BULK_WRITE, bytes)
                     && enter(0, sliceBytes, call);
         });
@@ -208,22 +215,15 @@ public final class StateWriter {
 
     /** @param entryBytes about how much of the call waits for confirmation at a time */
     private boolean enter(long contentBytes, int entryBytes, Call<?> call) {
-        return (confirmer == null || admitConfirmed(call.promise, entryBytes))
-                && context.promises().post(CallLimiter.Kind.WRITE, contentBytes, call);
-    }
-
-    /** Counts a confirmed call until it ends, and makes a leave wait for it. Returns whether there is room. */
-    private boolean admitConfirmed(CompletableFuture<?> promise, int entryBytes) {
-        CallLimiter limiter = context.promises().limiter();
-        if (!limiter.enterConfirmed(entryBytes)) {
-            return false;
+        if (confirmer != null) {
+            CallLimiter limiter = context.promises().limiter();
+            limiter.enterConfirmed(entryBytes);
+            var unused = Promises.outcome(call.promise).handle((done, failure) -> {
+                limiter.leaveConfirmed(entryBytes, failure == null);
+                return null;
+            });
         }
-        RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
-        var unused = Promises.outcome(promise).whenComplete((done, failure) -> {
-            work.close();
-            limiter.leaveConfirmed(entryBytes, failure == null);
-        });
-        return true;
+        return context.promises().post(CallLimiter.Kind.WRITE, contentBytes, call);
     }
 
     /** Returns the failure of a write or an update that the call limiter has refused. */
@@ -283,14 +283,25 @@ public final class StateWriter {
         /** Whether the last slice has written nothing but deletions. */
         private boolean onlyDeleted;
 
-        /** What other members have to confirm of the last slice. */
+        /** What other members have to confirm of the last slice, and whether they have to spread it too. */
         private List<Entry> footprint = List.of();
 
-        /** Why a slice was not confirmed. The remaining slices are still written, so that the call is applied as a whole. */
-        private @Nullable String problem;
+        private boolean withheld;
 
-        /** How many of the pace, the store and the confirmation the last slice still waits for. */
+        /** Why a slice was not confirmed. The remaining slices are still written, so that the call is applied as a whole. */
+        private volatile @Nullable String problem;
+
+        /** How many of the pace, the store and the confirmations the last slice still waits for. */
         private int awaited;
+
+        /** On the loop: how many slices wait for their confirmation. */
+        private int unconfirmedSlices;
+
+        /** On the loop: whether the confirmations are among the {@link #awaited}. */
+        private boolean awaitsConfirmations;
+
+        /** Whether a member was there to confirm the last slice. */
+        private boolean hasPartners;
 
         Call(Iterator<List<Write>> slices, Result<T> result, CompletableFuture<T> promise) {
             this.slices = slices;
@@ -313,8 +324,10 @@ public final class StateWriter {
             countAwaited(1);
             CompletableFuture<Void> paced = pace.onWritten(bytes, backlog);
             if (confirmer != null && problem == null) {
-                countAwaited(1);
-                confirmer.confirm(footprint, this);
+                unconfirmedSlices++;
+                confirmer.confirm(footprint, withheld, this);
+                awaitsConfirmations = !mayGoOn();
+                countAwaited(awaitsConfirmations ? 1 : 0);
             }
             footprint = List.of();
             if (store != null) {
@@ -340,8 +353,20 @@ public final class StateWriter {
 
         @Override
         public void accept(@Nullable String unconfirmedBecause) {
-            problem = unconfirmedBecause;
-            onWaitEnded();
+            unconfirmedSlices--;
+            problem = problem == null ? unconfirmedBecause : problem;
+            if (awaitsConfirmations && mayGoOn()) {
+                awaitsConfirmations = false;
+                onWaitEnded();
+            }
+        }
+
+        /** Returns whether the confirmations allow the next slice, or the end of the call. */
+        private boolean mayGoOn() {
+            if (problem != null) {
+                return true;
+            }
+            return slices.hasNext() ? unconfirmedSlices < SLICES_AHEAD || !hasPartners : unconfirmedSlices == 0;
         }
 
         private void applyOrRefuse(Node node, long now, Outbox out) {
@@ -363,15 +388,19 @@ public final class StateWriter {
             bytes = 0;
             onlyDeleted = true;
             footprint = confirmer == null ? List.of() : new ArrayList<>();
+            List<Entry> unspread = confirmer == null || problem != null ? null : new ArrayList<>();
             for (Write write : slices.next()) {
-                List<Entry> written = state.write(write, now, out);
+                // The result tells whether the key was there.
+                Write plain = write instanceof Write.MapRemove remove
+                        ? new Write.MapRemove(remove.map(), remove.key())
+                        : write;
+                List<Entry> written = state.write(plain, unspread, now, out);
                 changed |= !written.isEmpty();
                 value = result.of(written, state, now);
+                if (written.isEmpty() && !plain.equals(write)) {
+                    written = state.write(write, unspread, now, out);
+                }
                 if (confirmer != null) {
-                    if (written.isEmpty() && write instanceof Write.MapRemove remove) {
-                        // The members that confirm may have a value that is still on its way here.
-                        written = state.write(new Write.MapRemove(remove.map(), remove.key(), true), now, out);
-                    }
                     footprint.addAll(WriteFootprint.of(write, written, context.name(), state.entries()));
                 }
                 for (Entry entry : written) {
@@ -380,6 +409,8 @@ public final class StateWriter {
                 }
             }
             backlog = state.backlog();
+            withheld = unspread != null && !unspread.isEmpty();
+            hasPartners = slices.hasNext() && state.hasPartners();
         }
 
         /** Any thread, like the methods below. */
@@ -398,7 +429,8 @@ public final class StateWriter {
             }
             if (!slices.hasNext() && problem != null) {
                 unconfirmed.incrementAndGet();
-                context.promises().fail(promise, new UnconfirmedWriteException(problem));
+                boolean retryMayHelp = !requireNonNull(confirmer).confirmation.isDefault();
+                context.promises().fail(promise, new UnconfirmedWriteException(problem, retryMayHelp));
             } else if (!slices.hasNext()) {
                 context.promises().complete(promise, value);
             } else if (!promise.isDone()) {

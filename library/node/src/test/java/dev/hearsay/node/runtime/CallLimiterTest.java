@@ -79,13 +79,15 @@ class CallLimiterTest {
     }
 
     @Test
-    void silentConfirmerHoldsItsWritersOnlyOnceWhileTheLoopMoves() {
+    void memberThatHasNobodyToAskNeitherSlowsNorRefusesAWriter() {
         pauseWith(() -> ++pauses > 0);
-        while (limiter.enter(Kind.CONFIRMED_WRITE, 0)) {
+        limiter.onNobodyConfirms();
+        for (int i = 0; i < 1_000; i++) {
+            limiter.enterConfirmed(1_000);
             assertEquals(1, write(1));
             takeWrite();
         }
-        assertEquals(CallLimiter.MAX_IDLE_PAUSES, pauses);
+        assertEquals(0, pauses);
     }
 
     @Test
@@ -96,7 +98,7 @@ class CallLimiterTest {
             return true;
         });
         for (int i = 1; i <= 100; i++) {
-            assertTrue(limiter.enterConfirmed(1_000));
+            limiter.enterConfirmed(1_000);
             assertTrue((i - taken) * 1_000L < budget.maxUnconfirmedBytes());
         }
     }
@@ -105,11 +107,11 @@ class CallLimiterTest {
     void largeWritesBesideASilentConfirmerWaitOnlyOnceAndAreAdmitted() {
         pauseWith(() -> ++pauses > 0);
         for (int i = 0; i < 20; i++) {
-            assertTrue(limiter.enterConfirmed(10_000));
-            assertTrue(limiter.enterConfirmed(10_000));
+            limiter.enterConfirmed(10_000);
+            limiter.enterConfirmed(10_000);
             limiter.leaveConfirmed(10_000, false);
         }
-        assertEquals(CallLimiter.MAX_IDLE_PAUSES, pauses);
+        assertEquals(CallLimiter.MAX_UNCONFIRMED_PAUSES, pauses);
     }
 
     @ParameterizedTest

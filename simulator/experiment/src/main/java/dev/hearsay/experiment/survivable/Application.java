@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The program of one process, as the manual teaches it. Apart from the partitions and bootstrap, all settings are the defaults. */
@@ -288,10 +289,20 @@ final class Application {
         }
     }
 
-    /** Keeps a writer of confirmed writes busy for the last milliseconds of its process. */
+    /** Keeps a writer busy for the last milliseconds of its process. */
     void beforeKill() {
-        if (isServing() && script.has(Trait.CONFIRMS_WRITES)) {
-            confirmed.writeAtFullSpeed(script.burst(), Math.max(1, KEYS_BEFORE_KILL / script.burst()));
+        if (isServing()) {
+            writeAtFullSpeed(Math.max(1, KEYS_BEFORE_KILL / script.burst()));
+        }
+    }
+
+    /** Writes one batch after the other, until a write fails or the process ends. */
+    private void writeAtFullSpeed(int batches) {
+        if (batches > 0) {
+            CompletableFuture<Void> written = script.has(Trait.CONFIRMS_WRITES)
+                    ? confirmed.writeWithOneCopy(script.burst())
+                    : write(newValues(script.burst()));
+            written.thenRun(() -> writeAtFullSpeed(batches - 1));
         }
     }
 
@@ -309,7 +320,25 @@ final class Application {
     }
 
     private CompletableFuture<Void> write(Map<String, String> values) {
-        return map.putAll(values).thenRun(() -> ledger.onWritten(machine, values.keySet()));
+        BooleanSupplier owesCopy = expectCopy();
+        return map.putAll(values).thenRun(() -> {
+            ledger.onWritten(machine, values.keySet());
+            if (owesCopy.getAsBoolean()) {
+                ledger.onCopied(machine, values.keySet());
+            }
+        });
+    }
+
+    /** Call it before a write. At the write's end, the result tells whether another replica could take a copy all the time. */
+    BooleanSupplier expectCopy() {
+        List<Application> peers = livePeers();
+        return () -> livePeers().stream().anyMatch(peers::contains);
+    }
+
+    List<Application> livePeers() {
+        return running.stream()
+                .filter(other -> other != this && other.isServing() && lists(other))
+                .toList();
     }
 
     private void publish() {

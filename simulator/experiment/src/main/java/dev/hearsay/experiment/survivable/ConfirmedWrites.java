@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** The confirmed writes of one process, and the customer who reads each of them at the other replicas. */
 final class ConfirmedWrites {
@@ -28,23 +29,19 @@ final class ConfirmedWrites {
 
     /** Writes keys that must survive their writer. A failure counts only if another replica could have confirmed. */
     CompletableFuture<Void> writeWithOneCopy() {
-        List<Application> peers = livePeers();
+        BooleanSupplier owesCopy = writer.expectCopy();
         return writeWithOneCopy(1)
-                .exceptionallyCompose(failure -> peers.stream().anyMatch(livePeers()::contains)
+                .exceptionallyCompose(failure -> owesCopy.getAsBoolean()
                         ? CompletableFuture.failedFuture(failure)
                         : CompletableFuture.completedFuture(null));
     }
 
-    private CompletableFuture<Void> writeWithOneCopy(int count) {
+    CompletableFuture<Void> writeWithOneCopy(int count) {
         Map<String, String> values = writer.newValues(count);
-        return byOne.putAll(values).thenRun(() -> ledger.onConfirmed(writer.machine(), values.keySet()));
-    }
-
-    /** Writes one batch after the other, until a write fails or the process ends. */
-    void writeAtFullSpeed(int count, int batches) {
-        if (batches > 0) {
-            var unused = writeWithOneCopy(count).thenRun(() -> writeAtFullSpeed(count, batches - 1));
-        }
+        return byOne.putAll(values).thenRun(() -> {
+            ledger.onWritten(writer.machine(), values.keySet());
+            ledger.onCopied(writer.machine(), values.keySet());
+        });
     }
 
     /**
@@ -53,7 +50,7 @@ final class ConfirmedWrites {
      */
     CompletableFuture<Void> writeAndReadEverywhere() {
         boolean together = script.allowsNoDisruption();
-        List<Application> peers = livePeers();
+        List<Application> peers = writer.livePeers();
         Map<String, String> values = writer.newValues(1, writer.nextSize());
         return byAll.putAll(values).thenRun(() -> {
             ledger.onWritten(writer.machine(), values.keySet());
@@ -67,11 +64,5 @@ final class ConfirmedWrites {
                 }
             }
         });
-    }
-
-    private List<Application> livePeers() {
-        return running.stream()
-                .filter(other -> other != writer && other.isServing() && writer.lists(other))
-                .toList();
     }
 }

@@ -36,7 +36,7 @@ final class Ledger {
     /** What has been removed or has expired, and by whose write. */
     private final Map<String, Remover> removals = new TreeMap<>();
 
-    /** By process, the keys that another member has confirmed to it. */
+    /** By process, the names of its writes and removals that must outlive it. */
     private final Map<Integer, Set<String>> confirmed = new TreeMap<>();
 
     /** The acknowledged messages. */
@@ -125,8 +125,8 @@ final class Ledger {
         }
     }
 
-    void onConfirmed(int process, Collection<String> keys) {
-        onWritten(process, keys);
+    /** Notes completed writes or removals that another process must have, so that no kill of their writer excuses their loss. */
+    void onCopied(int process, Collection<String> keys) {
         confirmed.computeIfAbsent(process, none -> new LinkedHashSet<>()).addAll(keys);
     }
 
@@ -239,16 +239,20 @@ final class Ledger {
     }
 
     /**
-     * Writes off the keys that only this process had, except its confirmed writes. Also writes off its partitions, and those that may
+     * Writes off the keys that only this process had, except its writes that owe a copy. Also writes off its partitions, and those that may
      * have been on their way to or from it.
      */
     void onKilled(int process, Set<String> soleCopies) {
         topic.onKilled(process);
         entities.onKilled(process);
         // A process that stops may have handed its removals to the victim alone.
-        removals.values().removeIf(remover -> remover.process == process || remover.stops.getAsBoolean());
+        Set<String> copied = confirmed.getOrDefault(process, Collections.emptySet());
+        removals.entrySet()
+                .removeIf(each -> each.getValue().process == process
+                        ? !copied.contains(each.getKey())
+                        : each.getValue().stops.getAsBoolean());
         writtenOff.addAll(soleCopies);
-        writtenOff.removeAll(confirmed.getOrDefault(process, Collections.emptySet()));
+        writtenOff.removeAll(copied);
         for (Partition partition : partitions) {
             if (partition.holders.remove(process) || partition.holders.isEmpty()) {
                 writeOff(partition);

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,11 +59,20 @@ final class TypedWrites {
     }
 
     private CompletableFuture<Void> stays(String name, CompletableFuture<?> write) {
-        return write.thenRun(() -> ledger.onTypedWrite(name));
+        return withCopy(name, write).thenRun(() -> ledger.onTypedWrite(name));
     }
 
     private CompletableFuture<Void> goes(String name, CompletableFuture<?> write) {
-        return write.thenRun(() -> ledger.onRemoved(name, writer::isStopping, writer.machine()));
+        return withCopy(name, write).thenRun(() -> ledger.onRemoved(name, writer::isStopping, writer.machine()));
+    }
+
+    private CompletableFuture<Void> withCopy(String name, CompletableFuture<?> write) {
+        BooleanSupplier owesCopy = writer.expectCopy();
+        return write.thenRun(() -> {
+            if (owesCopy.getAsBoolean()) {
+                ledger.onCopied(writer.machine(), List.of(name));
+            }
+        });
     }
 
     private static String merge(List<String> values, String update) {

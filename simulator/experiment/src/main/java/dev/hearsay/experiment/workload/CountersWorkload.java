@@ -175,7 +175,7 @@ public final class CountersWorkload implements WorkloadType {
         }
 
         private static State.SharedCounter shared(Instance process, Counter counter) {
-            return process.cluster().state().counter(counter.name);
+            return DataClient.writerOf(process).counter(counter.name);
         }
 
         /** Reads a counter, and compares it with what the process has read before. */

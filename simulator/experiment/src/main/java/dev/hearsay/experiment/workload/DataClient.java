@@ -5,6 +5,7 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateOverrun;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,6 +34,12 @@ final class DataClient {
         stage.faultTimes()
                 .forEach(at ->
                         stage.after(at.plusNanos(1), () -> stage.instances().forEach(model::checkClock)));
+    }
+
+    /** Every other machine waits for no copy, and so keeps writing at its full rate while it is cut off. */
+    static State writerOf(Instance process) {
+        State state = process.cluster().state();
+        return process.machine() % 2 == 0 ? state.confirmedBy(0) : state;
     }
 
     /** Returns all cells, the oldest first. The list grows with each {@link #add}. */
@@ -85,7 +92,7 @@ final class DataClient {
         operations(process).add(operation);
         // A pause may begin between the call and the node's turn.
         process.scheduler().execute(() -> operation.at = stage.now().toMillis());
-        State state = process.cluster().state();
+        State state = writerOf(process);
         CompletableFuture<?> result =
                 deletes ? cell.delete(state) : cell.write(state, operation.number, Duration.ofMillis(ttl));
         // On the scheduler, because a future would swallow what the model throws.
@@ -97,7 +104,8 @@ final class DataClient {
 
     private void completed(Instance process, DataOperation operation, @Nullable Throwable failure) {
         operation.cell.busy = false;
-        if (failure == null) {
+        // A write without a second copy is applied all the same, and so owes everything that this model demands.
+        if (failure == null || failure instanceof UnconfirmedWriteException) {
             model.acknowledged(process, operation);
         } else if (failure instanceof StateOverrun
                 || (failure instanceof NodeLeavingException && process.phase() != Instance.Phase.RUNNING)) {

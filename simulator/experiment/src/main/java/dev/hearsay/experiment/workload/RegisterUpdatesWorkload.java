@@ -155,7 +155,7 @@ public final class RegisterUpdatesWorkload implements WorkloadType {
         }
 
         private static State.SharedRegister<BitSet> shared(Instance process, Register register) {
-            return process.cluster().state().register(register.name, BITS);
+            return DataClient.writerOf(process).register(register.name, BITS);
         }
 
         private void observe(Instance process, Register register) {

@@ -60,7 +60,8 @@ class LedgerTest {
 
     @Test
     void killDoesNotWriteOffTheConfirmedWritesOfItsVictim() {
-        ledger.onConfirmed(0, List.of("order"));
+        ledger.onWritten(0, List.of("order"));
+        ledger.onCopied(0, List.of("order"));
         ledger.onKilled(0, Set.of("order"));
         ledger.verifyWrites(1, Set.of());
         assertRunFails("n1: an acknowledged write is lost: order");

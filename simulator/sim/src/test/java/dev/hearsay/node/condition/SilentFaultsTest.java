@@ -33,7 +33,7 @@ class SilentFaultsTest {
     }
 
     private void put(String key, String value) {
-        pool.await(pool.cluster(2).state().map("m", Codec.TEXT).put(key, value), MINUTE);
+        pool.await(pool.cluster(2).state().confirmedBy(0).map("m", Codec.TEXT).put(key, value), MINUTE);
     }
 
     private List<String> notes() {

@@ -94,6 +94,7 @@ class CausesTest {
                 for (int i = 0; i < 400; i++) {
                     var unused = scene.caller
                             .state()
+                            .confirmedBy(0)
                             .map("flood", Codec.BYTES)
                             .put("key" + i % 100, new byte[60_000], ofSeconds(30));
                 }

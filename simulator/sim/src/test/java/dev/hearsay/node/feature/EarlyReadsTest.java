@@ -16,6 +16,7 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StateType;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -170,7 +171,8 @@ class EarlyReadsTest {
 
     @Test
     void earlyAdditionCountsAndItsTotalWaitsForTheData() {
-        CompletableFuture<Long> total = newcomer.state().counter("counter").add(1);
+        CompletableFuture<Long> total =
+                newcomer.state().confirmedBy(0).counter("counter").add(1);
         clusters.run(ofMinutes(1));
         assertFalse(total.isDone());
 
@@ -216,10 +218,15 @@ class EarlyReadsTest {
     @Test
     void plainWritesNeedNoDataAndReachTheCluster() {
         State early = newcomer.state();
-        flags(newcomer).put("a", "off").join();
-        flags(newcomer).putAll(Map.of("b", "off")).join();
-        early.set("set", Codec.TEXT).add("b").join();
-        register(early).set("b").join();
+        var writes = CompletableFuture.allOf(
+                flags(newcomer).put("a", "off"),
+                flags(newcomer).putAll(Map.of("b", "off")),
+                early.set("set", Codec.TEXT).add("b"),
+                register(early).set("b"));
+        assertInstanceOf(
+                UnconfirmedWriteException.class,
+                assertThrows(CompletionException.class, () -> clusters.await(writes, ofMinutes(1)))
+                        .getCause());
         early.memberValue("load", Codec.TEXT).set("b").join();
         early.memberValue("load", Codec.TEXT).remove().join();
 
@@ -229,6 +236,10 @@ class EarlyReadsTest {
         assertEquals("off", flags(clusters.cluster(0)).get("b"));
         assertTrue(elder.set("set", Codec.TEXT).contains("b"));
         assertTrue(register(elder).values().contains("b"));
+    }
+
+    private void putAlone(String key, String value) {
+        newcomer.state().confirmedBy(0).map("flags", Codec.TEXT).put(key, value).join();
     }
 
     private static void assertRefused(Executable write) {
@@ -256,7 +267,7 @@ class EarlyReadsTest {
     @Test
     void ownServicesAndAForcedExportNeedNoCluster() throws IOException {
         newcomer.services().register(Service.of("own", 80)).join();
-        flags(newcomer).put("own", "on").join();
+        putAlone("own", "on");
 
         assertEquals(1, newcomer.services().instancesOn("n1").size());
         assertTrue(newcomer.state().backup().forced().exportTo(OutputStream.nullOutputStream()) > 0);
@@ -281,7 +292,7 @@ class EarlyReadsTest {
         watch.accept(
                 newcomer,
                 () -> seen.add(newcomer.state().map("other", Codec.TEXT).get("b")));
-        flags(newcomer).put("own", "on").join();
+        putAlone("own", "on");
         newcomer.services().register(Service.of("web", 81)).join();
 
         clusters.run(ofSeconds(30));
@@ -295,7 +306,7 @@ class EarlyReadsTest {
     void watcherHearsTheChangesThatHaveWaited() {
         List<String> heard = new ArrayList<>();
         flags(newcomer).watch((key, value) -> heard.add(key + "=" + value.orElseThrow()));
-        flags(newcomer).put("own", "on").join();
+        putAlone("own", "on");
 
         letTheNewcomerIn();
 

@@ -44,7 +44,7 @@ class ShutdownTest {
     }
 
     private State.SharedMap<String> map(int node) {
-        return pool.cluster(node).state().map("orders", Codec.TEXT);
+        return pool.cluster(node).state().confirmedBy(0).map("orders", Codec.TEXT);
     }
 
     private void write(int node, int keys) {

@@ -193,7 +193,7 @@ class SilentSuccessorTest {
     }
 
     private State.SharedMap<String> orders(int node) {
-        return pool.cluster(node).state().map("orders", Codec.TEXT);
+        return pool.cluster(node).state().confirmedBy(0).map("orders", Codec.TEXT);
     }
 
     private ShutdownReport stop(int node, Duration within) {

@@ -25,7 +25,7 @@ class StateHandoffTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private static State.SharedMap<byte[]> map(SimulatedClusters clusters, int node) {
-        return clusters.cluster(node).state().map("kv", Codec.BYTES);
+        return clusters.cluster(node).state().confirmedBy(0).map("kv", Codec.BYTES);
     }
 
     private static void write(SimulatedClusters clusters, int node, int keys) {

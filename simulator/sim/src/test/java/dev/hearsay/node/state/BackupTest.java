@@ -2,6 +2,7 @@ package dev.hearsay.node.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import dev.hearsay.api.InvalidBackup;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.ByteArrayInputStream;
@@ -21,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -160,7 +163,13 @@ class BackupTest {
     void twoImportsOnBothSidesOfASplitCountOnce() throws IOException {
         byte[] backup = backupOfEachType();
         clusters = start(2, config -> {}).isolate(0);
-        settle(begin(0, backup, Existing.OVERWRITE), begin(1, backup, Existing.OVERWRITE));
+        CompletableFuture<Imported> cutOff = begin(0, backup, Existing.OVERWRITE);
+        settle(begin(1, backup, Existing.OVERWRITE));
+        assertInstanceOf(
+                UnconfirmedWriteException.class,
+                assertThrows(CompletionException.class, () -> clusters.await(cutOff, MINUTE))
+                        .getCause());
+        assertEquals(3, state(0).counter("c").value());
         clusters.heal().run(MINUTE.multipliedBy(3));
         assertEverywhere("{a=1, b=2} [x] 3 [ann, bob]");
     }
@@ -262,7 +271,7 @@ class BackupTest {
         byte[] backup = backupOfKeys(20, 500);
         clusters = start(2, config -> config.maxBacklogBytes = 1);
         // The import's first batch finds this write in the backlog.
-        var unused = state(1).counter("c").add(1);
+        var unused = state(1).confirmedBy(0).counter("c").add(1);
         assertEquals(20, restore(backup, Existing.OVERWRITE).written());
         assertTrue(Long.parseLong(state(1).stats().get("overruns")) > 0);
         clusters.await(() -> map(2).size() == 20, MINUTE);

@@ -140,7 +140,7 @@ class ConfirmedWritesTest {
                 state -> state.register("r", Codec.TEXT).values();
         assertAllRead(
                 List.of("a"), at(1).confirmedByAll().register("r", Codec.TEXT).set("a"), values);
-        await(at(0).register("r", Codec.TEXT).set("unconfirmed"));
+        await(at(0).confirmedBy(0).register("r", Codec.TEXT).set("unconfirmed"));
         assertAllRead(List.of("b"), all.register("r", Codec.TEXT).set("b"), values);
         assertAllRead(List.of(), all.register("r", Codec.TEXT).clear(), values);
 
@@ -155,7 +155,7 @@ class ConfirmedWritesTest {
         start(members(3));
         State.SharedMap<String> confirmed = map(at(0).confirmedByAll());
         await(confirmed.putAll(keys(2)));
-        await(map(at(0)).clear());
+        await(map(at(0).confirmedBy(0)).clear());
         assertAllRead(null, confirmed.remove("k0"), state -> map(state).get("k0"));
         assertAllRead(0, confirmed.clear(), state -> map(state).size());
     }
@@ -285,7 +285,6 @@ class ConfirmedWritesTest {
             assertUnconfirmed(
                     "it needs 1 other member, and 0 are live", map(both).put("k", "v"));
         }
-        await(map(at(0).confirmedByAll()).put("k", "v"));
     }
 
     @Test
@@ -382,7 +381,7 @@ class ConfirmedWritesTest {
     @Test
     void fullMemberIsPassedOverButFailsAll() {
         start(members(3).state(NO_PUSH.with(config -> config.maxEntries = 100)));
-        await(map(at(1)).putAll(keys(100)));
+        await(map(at(1).confirmedBy(0)).putAll(keys(100)));
         await(map(at(0).confirmedBy(1)).put("a", "v"));
         assertEquals("v", map(at(2)).get("a"));
         assertUnconfirmed(
@@ -394,9 +393,9 @@ class ConfirmedWritesTest {
     void fullMemberTakesTheNewValueOfARegister() {
         start(members(2).state(NO_PUSH.with(config -> config.maxEntries = 100)));
         await(at(1).confirmedByAll().register("r", Codec.TEXT).set("old"));
-        await(map(at(1)).putAll(keys(99)));
+        await(map(at(1).confirmedBy(0)).putAll(keys(99)));
 
-        await(at(0).register("r", Codec.TEXT).set("new"));
+        await(at(0).confirmedBy(0).register("r", Codec.TEXT).set("new"));
         pool.run(ofSeconds(30));
 
         assertEquals(List.of("new"), at(1).register("r", Codec.TEXT).values());

@@ -23,7 +23,7 @@ class CounterClearTest {
         var visits = clusters.isolate(2).cluster(0).state().counter("visits");
 
         visits.clear().join();
-        clusters.cluster(2).state().counter("visits").add(3).join();
+        clusters.cluster(2).state().confirmedBy(0).counter("visits").add(3).join();
         clusters.heal().run(ofMinutes(1));
 
         assertEquals(3, visits.value());
@@ -57,14 +57,14 @@ class CounterClearTest {
     @Test
     void twoClearsThatHaveSeenTheSameCountsRemoveThemOnce() {
         var clusters = SimulatedClusters.of(3).seeds(0, 1).together().start();
-        var visits = clusters.cluster(2).state().counter("visits");
+        var visits = clusters.cluster(2).state().confirmedBy(0).counter("visits");
         visits.add(100).join();
         clusters.run(ofSeconds(1)).isolate(0);
         visits.add(20).join();
         clusters.run(ofSeconds(1)).isolate(1);
         visits.add(3).join();
-        clusters.cluster(0).state().counter("visits").clear().join();
-        clusters.cluster(1).state().counter("visits").clear().join();
+        clusters.cluster(0).state().confirmedBy(0).counter("visits").clear().join();
+        clusters.cluster(1).state().confirmedBy(0).counter("visits").clear().join();
         clusters.heal().run(ofMinutes(1));
 
         assertEquals(3, visits.value());

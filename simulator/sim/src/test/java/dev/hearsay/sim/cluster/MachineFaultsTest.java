@@ -161,7 +161,7 @@ class MachineFaultsTest {
                 .together()
                 .start();
         String value = "x".repeat(60_000);
-        clusters.await(map(clusters, 0).put("k", value), SECOND);
+        var unused = map(clusters, 0).put("k", value);
         Duration took = clusters.await(() -> map(clusters, 1).all().equals(Map.of("k", value)), MINUTE.multipliedBy(2));
         assertTrue(took.toSeconds() >= 15, took::toString);
     }

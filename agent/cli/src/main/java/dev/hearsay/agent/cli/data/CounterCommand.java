@@ -68,7 +68,7 @@ public final class CounterCommand extends SharedCommand {
             description = "What to do. AMOUNT is a whole number, 1 by default. A negative one subtracts.")
     private final List<String> words = new ArrayList<>();
 
-    private Confirm confirm = Confirm.NONE;
+    private Confirm confirm = Confirm.AUTO;
     private long amount = 1;
     private Duration timeToLive = Duration.ZERO;
 

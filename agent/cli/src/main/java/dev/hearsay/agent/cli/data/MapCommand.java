@@ -72,7 +72,7 @@ public final class MapCommand extends ValueCommand {
             description = "What to do. Default: list.")
     private final List<String> words = new ArrayList<>();
 
-    private Confirm confirm = Confirm.NONE;
+    private Confirm confirm = Confirm.AUTO;
     private Duration timeToLive = Duration.ZERO;
     private byte[] value = new byte[0];
 

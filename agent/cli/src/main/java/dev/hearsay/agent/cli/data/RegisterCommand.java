@@ -64,7 +64,7 @@ public final class RegisterCommand extends ValueCommand {
     @Parameters(arity = "0..*", hideParamSyntax = true, paramLabel = "get|set|clear", description = "What to do.")
     private final List<String> words = new ArrayList<>();
 
-    private Confirm confirm = Confirm.NONE;
+    private Confirm confirm = Confirm.AUTO;
     private Duration timeToLive = Duration.ZERO;
     private byte[] value = new byte[0];
 

@@ -75,7 +75,7 @@ public final class SetCommand extends ValueCommand {
             description = "What to do.")
     private final List<String> words = new ArrayList<>();
 
-    private Confirm confirm = Confirm.NONE;
+    private Confirm confirm = Confirm.AUTO;
     private Duration timeToLive = Duration.ZERO;
     private byte[] element = new byte[0];
 

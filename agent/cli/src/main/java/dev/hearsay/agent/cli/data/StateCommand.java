@@ -111,7 +111,7 @@ public final class StateCommand extends ValueCommand {
             description = "What to do.")
     private final List<String> words = new ArrayList<>();
 
-    private Confirm confirm = Confirm.NONE;
+    private Confirm confirm = Confirm.AUTO;
     private @Nullable StateType type;
     private byte[] value = new byte[0];
 

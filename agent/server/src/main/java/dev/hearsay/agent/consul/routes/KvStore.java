@@ -49,7 +49,8 @@ public final class KvStore {
 
     /** @param unconfirmed an earlier batch's failure. The rest is still deleted, without waiting, as that error says "applied" */
     private void deleteNext(Iterator<String> items, @Nullable Throwable unconfirmed, CompletableFuture<Void> done) {
-        State.SharedMap<byte[]> target = unconfirmed == null ? map : state.map(MAP, Codec.BYTES);
+        State.SharedMap<byte[]> target =
+                unconfirmed == null ? map : state.confirmedBy(0).map(MAP, Codec.BYTES);
         List<CompletableFuture<?>> batch = new ArrayList<>();
         while (batch.size() < DELETE_BATCH && items.hasNext()) {
             batch.add(target.remove(KeyText.text(KvIndex.bytesOf(items.next()))));

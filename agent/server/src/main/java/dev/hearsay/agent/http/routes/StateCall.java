@@ -67,7 +67,7 @@ final class StateCall {
             if (!route.method().equals(HttpMethod.GET)) {
                 route.parameter(
                                 "confirm",
-                                "how many other members must have the write: a number, all, or both, such as 1,all; 0 by default")
+                                "how many other members must have the write: a number, all, or both, such as 1,all; by default one, if there is another member")
                         .parameter("confirm_timeout", "how long to wait for them, at most 1m; 30s by default");
             }
         }
@@ -77,7 +77,7 @@ final class StateCall {
     private static Confirm confirm(Call call) throws Problem {
         String members = call.parameter("confirm");
         String timeout = call.parameter("confirm_timeout");
-        Confirm confirm = members == null ? Confirm.NONE : Problem.parse("confirm", () -> Confirm.parse(members));
+        Confirm confirm = members == null ? Confirm.AUTO : Problem.parse("confirm", () -> Confirm.parse(members));
         return timeout == null
                 ? confirm
                 : Problem.parse("confirm_timeout", () -> confirm.within(Durations.parse(timeout)));
@@ -93,7 +93,7 @@ final class StateCall {
 
     /** A write took place. */
     record WrittenBody(
-            @Field("Always true: this agent has it, in its file if it has one; the others a moment later")
+            @Field("Always true: this agent has it, and so do the members that the write has waited for")
             boolean written) {}
 
     /** Returns the state itself. */

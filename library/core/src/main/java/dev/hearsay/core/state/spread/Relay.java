@@ -7,6 +7,7 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateConfig;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A member has one batch on its way at a time, so the answer to one is the credit for the next. If the receiver fails, the batch goes to the next on its route. If
  * the receiver is slow to answer, later batches go around it. If all are slow, the batch waits, and so
  * the link paces the writer. Whatever a member misses, it finds in an exchange.
+ *
+ * <p>A member that has confirmed a writer's load <i>adopts</i> it, and begins its route. That neither slows nor refuses the
+ * member's own writes.
  */
 final class Relay {
     /** Writes are bulk once they are half a second ahead of this rate, about half of what mail can carry. */
@@ -53,6 +57,7 @@ final class Relay {
 
     private record Transfer(long receiver, Batch batch, long sentAt) {}
 
+    private final long replica;
     private final StateTable table;
     private final Counters counters;
     private final Partners partners;
@@ -66,10 +71,11 @@ final class Relay {
 
     private final TokenBucket writeRate = new TokenBucket(BULK_BYTES_PER_SECOND);
 
-    /** Own writes that are in no batch yet, and their bytes. */
+    /** Own and adopted writes that are in no batch yet, and their bytes. */
     private final Map<EntryId, Entry> gathered = new LinkedHashMap<>();
 
     private long backlog;
+    private long adoptedBytes;
     private long gatheringSince;
     private long lastWriteAt;
 
@@ -99,6 +105,7 @@ final class Relay {
 
     Relay(StateContext context, Partners partners, Sending sending) {
         StateConfig config = context.config();
+        this.replica = context.replica();
         this.table = context.table();
         this.counters = context.counters();
         this.partners = partners;
@@ -118,8 +125,7 @@ final class Relay {
      * @param room how many writes may wait. Further ones are left to an exchange, as in the {@link HotQueue}
      */
     boolean offer(Entry write, int room, long now) {
-        // A writer that a slow link holds back stays below the rate, but its load goes on.
-        boolean bulk = !writeRate.halfFull(now) || backlog >= batchBytes / 2;
+        boolean bulk = isBulk(now);
         writeRate.drain(sending.bytes(write));
         if (!bulk || partners.successors().isEmpty()) {
             return false;
@@ -133,12 +139,43 @@ final class Relay {
         return true;
     }
 
-    /** Takes an own write for the next batch. */
+    /** Returns whether this node's writes are a bulk load. */
+    boolean isBulk(long now) {
+        // A writer that a slow link holds back stays below the rate, but its load goes on.
+        return !writeRate.halfFull(now) || backlog - adoptedBytes >= batchBytes / 2;
+    }
+
+    /** Counts an own write that another member spreads. */
+    void onWithheld(Entry write) {
+        writeRate.drain(sending.bytes(write));
+        carriedBytes += write.bytes();
+    }
+
+    /** Takes a write that this node has confirmed, unless as much waits as {@link #passOn} would keep. */
+    void adopt(Entry write, long now) {
+        if (adoptedBytes >= (long) MAX_BATCHES * MAX_BATCH_BYTES) {
+            counters.count(Counter.STATE_HOT_DROPPED);
+        } else if (partners.successors().size() > 1) {
+            gather(write, now);
+        } else {
+            carriedBytes += write.bytes();
+        }
+    }
+
+    private void countGathered(Entry write, long sign) {
+        backlog += sign * write.bytes();
+        adoptedBytes += write.writer() == replica ? 0 : sign * write.bytes();
+    }
+
+    /** Takes a write for the next batch. */
     void gather(Entry write, long now) {
         gatheringSince = gathered.isEmpty() ? now : gatheringSince;
         lastWriteAt = now;
         Entry replaced = gathered.put(write.id(), write);
-        backlog += write.bytes() - (replaced == null ? 0 : replaced.bytes());
+        countGathered(write, 1);
+        if (replaced != null) {
+            countGathered(replaced, -1);
+        }
         carriedBytes += write.bytes();
     }
 
@@ -210,18 +247,25 @@ final class Relay {
         long shortRoute = MAX_BATCH_BYTES / Math.max(1, partners.successors().size() / 2);
         long most = sending.isCapped() ? batchBytes : Math.max(batchBytes, shortRoute);
         long bytes = Math.min(most, Math.max(LEAST_BATCH_BYTES, linkBytes));
-        List<Entry> entries = sending.heads().firstChunk(gathered.values(), bytes);
+        long writer = gathered.values().iterator().next().writer();
+        Iterable<Entry> ofWriter = () -> gathered.values().stream()
+                .filter(entry -> entry.writer() == writer)
+                .iterator();
+        List<Entry> entries = sending.heads().firstChunk(ofWriter, bytes);
+        lastWasFull = backlog >= batchBytes;
         long taken = 0;
         for (Entry entry : entries) {
             gathered.remove(entry.id());
+            countGathered(entry, -1);
             taken += entry.bytes();
         }
-        lastWasFull = backlog >= batchBytes;
-        backlog -= taken;
         // It shrinks no faster than the backlog, or writers that have waited could be refused.
         headStart = Math.max(Math.max(0, headStart - taken), Math.min(maxHeadStart, bytes - batchBytes));
-        return new Batch(
-                entries, partners.successors().stream().map(Relay::nameHash).toList(), true);
+        List<Long> route = partners.successors().stream()
+                .filter(member -> writer == replica || partners.process(member) != ProcessId.ofReplica(writer))
+                .map(Relay::nameHash)
+                .toList();
+        return new Batch(entries, route, true);
     }
 
     private void transfer(Batch batch, long now, Outbox out) {
@@ -296,7 +340,7 @@ final class Relay {
 
     /** Returns the bytes of the own writes that wait for a batch, beyond the {@link #headStart}. */
     long backlog() {
-        return Math.max(0, backlog - headStart);
+        return Math.max(0, backlog - adoptedBytes - headStart);
     }
 
     /** Returns the bytes of all entries that were ever written or received in bulk. */

@@ -71,6 +71,19 @@ public final class Sending {
         return !capped || budget.covers(batchBytes, now);
     }
 
+    /** Returns how long the rate holds back a withheld write's copy, in nanoseconds. A debt would hold back gossip instead. */
+    public long untilAffordsCopy(long bytes, long now) {
+        return capped ? budget.untilCovers(bytes, now) : 0;
+    }
+
+    /** Counts the copy of withheld writes, which the node sends by itself. */
+    public void payCopy(int bytes) {
+        if (capped) {
+            budget.spend(bytes);
+        }
+        counters.add(Counter.STATE_BYTES_SENT, bytes);
+    }
+
     RegisterHeads heads() {
         return heads;
     }

@@ -181,6 +181,36 @@ public final class Spreading {
         schedule(now, delay, out);
     }
 
+    /**
+     * Leaves the entries of a write to the member that confirms it, if they are too large or come too fast for packets.
+     * Returns false if this node has to {@link #spread} them.
+     */
+    public boolean withhold(List<Entry> write, long now) {
+        boolean large = false;
+        for (Entry entry : write) {
+            if (!StateKind.isData(entry.id().kind())) {
+                return false;
+            }
+            large |= sending.bytes(entry) > sending.room();
+        }
+        if (!adapts() || !(large || relay.isBulk(now)) || partners.successors().isEmpty()) {
+            return false;
+        }
+        write.forEach(relay::onWithheld);
+        return true;
+    }
+
+    /** Returns whether this node's writes are a bulk load. */
+    public boolean isBulk(long now) {
+        return relay.isBulk(now);
+    }
+
+    /** Relays an entry that its writer has {@linkplain #withhold withheld}. */
+    public void adopt(Entry entry, long now, Outbox out) {
+        relay.adopt(entry, now);
+        resumeRelay(now, out);
+    }
+
     /** Gives the relay the large values with which a load has begun, or each member would fetch its own copy from here. */
     private void relayLargeWrites(long now) {
         hot.removeIf(each -> {

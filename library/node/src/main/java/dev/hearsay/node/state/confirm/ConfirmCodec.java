@@ -3,7 +3,9 @@ package dev.hearsay.node.state.confirm;
 import static dev.hearsay.wire.binary.Width.I32;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Onward;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
@@ -26,13 +28,15 @@ final class ConfirmCodec {
         }
         BinaryWriter out = new BinaryWriter().i64(request.confirmers());
         out.list(I32, names, name -> out.bytes(I32, name.toArray()));
-        return out.list(I32, request.entries(), out::entry).toArray();
+        out.list(I32, request.entries(), out::entry);
+        return (request.onward() == Onward.KEEP ? out : out.u8(request.onward().ordinal())).toArray();
     }
 
     static byte[] encode(ConfirmReply reply) {
         BinaryWriter out = new BinaryWriter().i64(code(reply.standing()));
         out.list(I32, reply.members(), name -> out.text(I32, name));
-        return out.list(I32, reply.entries(), out::entry).toArray();
+        out.list(I32, reply.entries(), out::entry);
+        return (reply.spreads() ? out.flag(true) : out).toArray();
     }
 
     /** Returns null if the request is malformed. */
@@ -43,9 +47,11 @@ final class ConfirmCodec {
             EntryId wanted = names.size() < 3
                     ? null
                     : EntryId.first(StateKind.MAP, names.get(1).text(), names.get(2));
+            List<Entry> entries = in.list(I32, in::entry);
+            Onward onward = in.hasMore() ? in.ordinal(Onward.values(), Onward.KEEP) : Onward.KEEP;
             return names.isEmpty()
                     ? null
-                    : new ConfirmRequest(names.get(0).text(), confirmers, wanted, in.list(I32, in::entry));
+                    : new ConfirmRequest(names.get(0).text(), confirmers, wanted, entries, onward);
         });
     }
 
@@ -53,7 +59,8 @@ final class ConfirmCodec {
     static ConfirmReply decodeReply(byte[] bytes) {
         ConfirmReply reply = BinaryReader.readOrNull(bytes, in -> {
             Standing standing = standing(in.i64());
-            return new ConfirmReply(standing, in.list(I32, () -> in.text(I32)), in.list(I32, in::entry));
+            return new ConfirmReply(
+                    standing, in.list(I32, () -> in.text(I32)), in.list(I32, in::entry), in.hasMore() && in.flag());
         });
         return reply == null ? ConfirmReply.of(Standing.REFUSED) : reply;
     }

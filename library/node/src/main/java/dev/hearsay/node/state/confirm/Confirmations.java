@@ -2,8 +2,10 @@ package dev.hearsay.node.state.confirm;
 
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Onward;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.confirm.Quorum.Demand;
 import dev.hearsay.node.state.store.StateStore;
 import dev.hearsay.node.state.transfer.LocalReplica;
@@ -21,12 +23,26 @@ public final class Confirmations {
     /** How often waiting rounds look at the time and the member list. */
     private static final long TICK_NANOS = Tally.PATIENCE_NANOS / 5;
 
+    /** A request's size is no sign of a hung member until a link of 1 Mbit/s would have carried it. */
+    private static final long SLOW_NANOS_PER_BYTE = 8_000;
+
+    private static final long MAX_TRANSFER_NANOS = 1_250_000_000;
+
+    /** Leaves a second member half of a write's timeout. */
+    private static final long MAX_SLOWNESS_NANOS = 5_000_000_000L;
+
     private final EntryExchange exchange;
     private final FeatureContext context;
     private final Set<Round> rounds = new LinkedHashSet<>();
 
     /** The live members that were late, and have not confirmed over a direct link since. */
     private final Set<String> late = new LinkedHashSet<>();
+
+    /** The bytes of the open rounds' entries. */
+    private long openBytes;
+
+    /** How long the last confirmation took, unless no round has been open since. */
+    private long lastReplyNanos;
 
     private boolean ticking;
 
@@ -54,8 +70,17 @@ public final class Confirmations {
      * @param deadline on the loop's clock
      */
     public void start(Quorum quorum, List<Entry> entries, @Nullable EntryId wanted, long deadline, Outcome outcome) {
-        Round round = new Round(quorum, entries, wanted, deadline, outcome);
+        start(new Round(quorum, entries, wanted, Onward.KEEP, deadline, outcome));
+    }
+
+    /** Like {@link #start}, for writes. If they were withheld and the confirming member does not spread them, this member does. */
+    void startWrites(Quorum quorum, List<Entry> entries, Onward onward, long deadline, Outcome outcome) {
+        start(new Round(quorum, entries, null, onward, deadline, outcome));
+    }
+
+    private void start(Round round) {
         rounds.add(round);
+        openBytes += round.bytes;
         round.advance();
         scheduleTick();
     }
@@ -69,6 +94,7 @@ public final class Confirmations {
 
     private void onTick() {
         ticking = false;
+        lastReplyNanos = rounds.isEmpty() ? 0 : lastReplyNanos;
         late.removeIf(member -> !exchange.confirmers().canAsk(member));
         List.copyOf(rounds).forEach(Round::advance);
         scheduleTick();
@@ -80,9 +106,29 @@ public final class Confirmations {
         private final @Nullable EntryId wanted;
         private final long deadline;
         private final Outcome outcome;
-        private final Tally tally = new Tally(context.name(), this);
+        private final Onward onward;
+        private final long bytes;
+        private final Tally tally;
+        private final long transferNanos;
 
-        Round(Quorum quorum, List<Entry> entries, @Nullable EntryId wanted, long deadline, Outcome outcome) {
+        private int width;
+        private boolean asked;
+
+        /** Whether a member has promised to spread the entries. */
+        private boolean spread;
+
+        Round(
+                Quorum quorum,
+                List<Entry> entries,
+                @Nullable EntryId wanted,
+                Onward onward,
+                long deadline,
+                Outcome outcome) {
+            // All members get the entries from this one, so none has to pass them on.
+            this.onward = quorum.comparesConfirmers() ? Onward.KEEP : onward;
+            this.bytes = entries.stream().mapToLong(Entry::bytes).sum();
+            this.tally = new Tally(context.name(), this);
+            this.transferNanos = Math.min(MAX_TRANSFER_NANOS, (openBytes + bytes) * SLOW_NANOS_PER_BYTE);
             this.quorum = quorum;
             this.entries = entries;
             this.wanted = wanted;
@@ -96,39 +142,67 @@ public final class Confirmations {
             }
             long now = context.loop().nanoTime();
             Demand demand = quorum.demand(exchange.confirmers(), tally);
-            if (demand.members().isEmpty() && context.lifecycle().phase().arriving()) {
-                if (now - deadline >= 0) {
+            boolean overdue = now - deadline >= 0;
+            if (demand.members().isEmpty() && !context.lifecycle().hasArrived()) {
+                context.promises().limiter().onNobodyConfirms();
+                if (overdue || !context.lifecycle().phase().arriving()) {
                     end("this member has not joined its cluster yet");
                 }
             } else if (tally.isReached(demand)) {
-                end(null);
+                onReached(demand);
+            } else if (demand.members().isEmpty() && quorum.awaitsMembers() && !overdue) {
+                context.promises().limiter().onNobodyConfirms();
             } else {
+                width = demand.width();
                 tally.ask(demand, now);
-                if (tally.isLost(demand) || now - deadline >= 0) {
+                if (tally.isLost(demand) || overdue) {
                     end(quorum.describe(demand) + tally.obstacles(demand));
                 }
             }
         }
 
+        private void onReached(Demand demand) {
+            if (tally.foundNoRoom()) {
+                context.loop()
+                        .conditions()
+                        .observe(
+                                ConditionKind.COPIES_REFUSED,
+                                "its writes have completed with one copy, because no other member takes them"
+                                        + tally.obstacles(demand),
+                                "raise the limits of those members' state, or repair their disks. Until then, do not kill this member");
+            }
+            if (onward.replacesWriter() && !spread && !demand.members().isEmpty()) {
+                context.loop().turn((node, now, out) -> node.state().spread(entries, now, out));
+            }
+            end(null);
+        }
+
         private void end(@Nullable String problem) {
             rounds.remove(this);
+            openBytes -= bytes;
             outcome.accept(problem);
         }
 
         @Override
         public void ask(String member, String receiver) {
             long confirmers = quorum.comparesConfirmers() ? exchange.confirmers().digest : 0;
+            // Of several members that are asked at once, only the first passes the entries on.
+            Onward task = width == 1 || !asked ? onward : Onward.KEEP;
+            asked = true;
+            long sentAt = context.loop().nanoTime();
             exchange.ask(
                     receiver,
-                    new ConfirmRequest(member, confirmers, wanted, entries),
-                    reply -> onReply(member, receiver, reply));
+                    new ConfirmRequest(member, confirmers, wanted, entries, task),
+                    reply -> onReply(member, receiver, sentAt, reply));
         }
 
-        private void onReply(String member, String receiver, ConfirmReply reply) {
+        private void onReply(String member, String receiver, long sentAt, ConfirmReply reply) {
             boolean direct = member.equals(receiver);
             if (direct && reply.standing() == Standing.CONFIRMED) {
                 late.remove(member);
+                lastReplyNanos = context.loop().nanoTime() - sentAt;
             }
+            spread |= reply.spreads();
             Standing standing =
                     exchange.merge(reply) ? quorum.judge(reply, exchange.confirmers()) : Standing.NO_ROOM_HERE;
             if (!rounds.contains(this)) {
@@ -141,6 +215,12 @@ public final class Confirmations {
             if (tally.onAnswer(member, direct, standing, reply.standing() == Standing.LEAVING)) {
                 advance();
             }
+        }
+
+        /** On a full link, asking a second member would only add to the queue. */
+        @Override
+        public long slownessNanos() {
+            return Math.max(transferNanos, Math.min(MAX_SLOWNESS_NANOS, 3 * lastReplyNanos));
         }
 
         @Override

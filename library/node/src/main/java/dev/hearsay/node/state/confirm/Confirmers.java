@@ -8,9 +8,12 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The members that can be asked to confirm entries, derived from one version of the member list. Immutable.
+ * The members that can be asked to confirm entries, derived from one version of the member list. On the loop.
  *
  * <p>This is not the question of {@code Presence}, which adds this member's own dials. Members compare their
  * {@link #digest}s, so each must derive the same names from the same list.
@@ -24,14 +27,21 @@ public final class Confirmers {
     /** The same without those that have stopped for a restart, and with flapping members, which still serve readers. */
     final Set<String> running = new LinkedHashSet<>();
 
-    /** The running members other than this one. The best place for a copy comes first. */
-    final Set<String> others = new LinkedHashSet<>();
-
     /** A hash of the running members' names; never 0. */
     final long digest;
 
-    /** @param members ordered by name */
-    Confirmers(ClusterMember self, List<ClusterMember> members) {
+    private final ClusterMember self;
+    private final IntSupplier silentMembers;
+    private @Nullable Set<String> farFirst;
+    private @Nullable Set<String> regionFirst;
+
+    /**
+     * @param members ordered by name
+     * @param silentMembers counts the members that miss pings, and are not known to have ended
+     */
+    Confirmers(ClusterMember self, List<ClusterMember> members, IntSupplier silentMembers) {
+        this.self = self;
+        this.silentMembers = silentMembers;
         source = members;
         long hash = Fnv.START;
         for (ClusterMember member : members) {
@@ -44,21 +54,50 @@ public final class Confirmers {
             }
         }
         digest = hash | 1;
-        Locality here = Locality.of(self.tags());
-        members.stream()
-                .filter(member ->
-                        running.contains(member.name()) && !member.name().equals(self.name()))
-                .sorted(Comparator.comparing((ClusterMember member) -> member.status() != ClusterMember.Status.ALIVE)
-                        .thenComparingInt(member -> rank(here, Locality.of(member.tags())))
-                        // Each writer begins with its successor, which spreads the load.
-                        .thenComparing(member -> member.name().compareTo(self.name()) < 0))
-                .forEach(member -> others.add(member.name()));
     }
 
-    /** Another zone of the region comes first, then another region, and then the same or an unknown zone. */
-    private static int rank(Locality here, Locality there) {
-        int distance = there.isKnown() ? here.distance(there) : 0;
-        return distance == 0 ? Integer.MAX_VALUE : distance;
+    /** Returns the other running members: in another zone of the region, then in another region, then the rest. */
+    Set<String> others() {
+        if (farFirst == null) {
+            farFirst = othersByDistance(List.of(1, 2, 0));
+        }
+        return farFirst;
+    }
+
+    /** Like {@link #others}, with other regions last, so that no write waits for them without need. */
+    Set<String> othersInRegionFirst() {
+        if (regionFirst == null) {
+            regionFirst = othersByDistance(List.of(1, 0, 2));
+        }
+        return regionFirst;
+    }
+
+    private Set<String> othersByDistance(List<Integer> order) {
+        record Place(String name, boolean suspected, int rank) {}
+        Locality here = Locality.of(self.tags());
+        return source.stream()
+                .filter(member ->
+                        running.contains(member.name()) && !member.name().equals(self.name()))
+                .map(member -> {
+                    Locality there = Locality.of(member.tags());
+                    int rank = order.indexOf(there.isKnown() ? here.distance(there) : 0);
+                    return new Place(member.name(), member.status() != ClusterMember.Status.ALIVE, rank);
+                })
+                .sorted(Comparator.comparing(Place::suspected)
+                        .thenComparingInt(Place::rank)
+                        // Each writer begins with its successor, which spreads the load.
+                        .thenComparing(place -> place.name().compareTo(self.name()) < 0))
+                .map(Place::name)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /**
+     * Returns whether this member, which has no {@link #others}, may be cut off from members that could take a copy. The
+     * survivor of a pair goes on, or the loss of either machine would stop all writes.
+     */
+    boolean mayBeCutOff() {
+        int silent = silentMembers.getAsInt();
+        return silent > 1 || (silent == 1 && live.stream().anyMatch(name -> !name.equals(self.name())));
     }
 
     public static boolean sharesState(ClusterMember member) {

@@ -5,7 +5,9 @@ import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Onward;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.state.store.StateStore;
 import dev.hearsay.node.state.transfer.LocalReplica;
 import java.time.Duration;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class EntryExchange {
     static final RequestType<byte[], byte[]> REQUEST =
             RequestType.of("hearsay.confirm").withTimeout(Duration.ofSeconds(10));
+
+    private static final int MAX_DIALS = 8;
+    private static final long DIAL_PAUSE_NANOS = 1_000_000_000;
 
     private final FeatureContext context;
     private final LocalReplica state;
@@ -33,9 +38,17 @@ final class EntryExchange {
     Confirmers confirmers() {
         List<ClusterMember> members = context.members().all();
         if (confirmers == null || !confirmers.isFrom(members)) {
-            confirmers = new Confirmers(context.members().self(), members);
+            confirmers = new Confirmers(context.members().self(), members, this::silentMembers);
         }
         return confirmers;
+    }
+
+    /** Returns how many members miss pings and may still run. The dials find those that have ended. */
+    private int silentMembers() {
+        NodePresence presence = context.feature(NodePresence.class);
+        List<String> silent = presence.absentees();
+        silent.stream().limit(MAX_DIALS).forEach(name -> presence.dial(name, DIAL_PAUSE_NANOS));
+        return silent.size();
     }
 
     /** Sends a request to its member or to a forwarder, and reports the reply in a later turn. */
@@ -72,8 +85,9 @@ final class EntryExchange {
     /** The reply may come on the store's thread. */
     private void answer(ConfirmRequest request, Consumer<ConfirmReply> then) {
         EntryId wanted = request.wanted();
-        // A writer gossips its own entries, but a reader may bring a version that nobody else spreads.
-        boolean merged = state.config().enabled() && merge(request.entries(), wanted != null);
+        // A reader may bring a version that nobody else spreads.
+        Onward onward = wanted != null ? Onward.ANNOUNCE : isLeaving() ? Onward.KEEP : request.onward();
+        boolean merged = state.config().enabled() && merge(request.entries(), onward, wanted != null);
         request.entries().forEach(state.recentEntries()::add);
         Entry version = wanted == null ? null : state.entries().get(wanted);
         if (!merged) {
@@ -89,23 +103,29 @@ final class EntryExchange {
         }
     }
 
+    private boolean isLeaving() {
+        return context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0;
+    }
+
     private ConfirmReply receipt(ConfirmRequest request, @Nullable Entry version) {
-        boolean leaving = context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0;
+        boolean leaving = isLeaving();
         boolean sameConfirmers = request.confirmers() == 0 || request.confirmers() == confirmers().digest;
         return new ConfirmReply(
                 leaving ? Standing.LEAVING : Standing.CONFIRMED,
                 sameConfirmers ? List.of() : List.copyOf(confirmers().running),
-                version == null ? List.of() : List.of(version));
+                version == null ? List.of() : List.of(version),
+                !leaving && request.onward().replacesWriter());
     }
 
     /** Merges entries in one turn, after which readers see them. Returns false if this member has to refuse any. */
-    private boolean merge(List<Entry> entries, boolean isRead) {
+    private boolean merge(List<Entry> entries, Onward onward, boolean isRead) {
         int[] missing = {entries.size()};
         if (!entries.isEmpty()) {
             context.loop().turn((node, now, out) -> {
                 for (Entry entry : entries) {
                     // A read loses nothing if a version that has ended stays out of a full state.
-                    if (node.state().merge(entry, isRead, now, out) || (isRead && !entry.holds(state.poolMillis()))) {
+                    if (node.state().mergeCopy(entry, onward, now, out)
+                            || (isRead && !entry.holds(state.poolMillis()))) {
                         missing[0]--;
                     }
                 }
@@ -116,6 +136,6 @@ final class EntryExchange {
 
     /** Merges the version that a reply carries. Returns false if this member has to refuse it. */
     boolean merge(ConfirmReply reply) {
-        return merge(reply.entries(), true);
+        return merge(reply.entries(), Onward.ANNOUNCE, true);
     }
 }

@@ -25,8 +25,43 @@ public interface Quorum {
         return false;
     }
 
+    /** Returns whether a round waits until its deadline for a member to return, if it has none to ask. */
+    default boolean awaitsMembers() {
+        return false;
+    }
+
     /** Returns what is needed, for an error message. */
     String describe(Demand demand);
+
+    /**
+     * The default of writes: one other member, unless none can be expected to take the write. If all others are leaving or
+     * refuse, the write has as many copies as it can get.
+     */
+    record SecondCopy() implements Quorum {
+        @Override
+        public Demand demand(Confirmers confirmers, Tally tally) {
+            Set<String> others = confirmers.othersInRegionFirst();
+            boolean needed = others.isEmpty() ? confirmers.mayBeCutOff() : !tally.allRefuse(others);
+            return new Demand(others, needed ? 1 : 0, 1);
+        }
+
+        @Override
+        public Standing judge(ConfirmReply reply, Confirmers confirmers) {
+            return reply.standing();
+        }
+
+        @Override
+        public boolean awaitsMembers() {
+            return true;
+        }
+
+        @Override
+        public String describe(Demand demand) {
+            return demand.members().isEmpty()
+                    ? "it needs a copy at another member, and all others are silent. If they are gone for good, force-leave them"
+                    : "it needs a copy at another member";
+        }
+    }
 
     /**
      * The other members that have to confirm a write.
@@ -45,10 +80,19 @@ public interface Quorum {
 
         @Override
         public Demand demand(Confirmers confirmers, Tally tally) {
-            int forCopies = copies + tally.confirmedLeavers(confirmers.others);
-            int forReaders = all ? confirmers.others.size() : 0;
+            Set<String> others = confirmers.others();
+            if (others.isEmpty() && copies == 0) {
+                return new SecondCopy().demand(confirmers, tally);
+            }
+            int forCopies = copies + tally.confirmedLeavers(others);
+            int forReaders = all ? others.size() : 0;
             int needed = Math.max(forCopies, forReaders);
-            return new Demand(confirmers.others, needed, needed);
+            return new Demand(others, needed, needed);
+        }
+
+        @Override
+        public boolean awaitsMembers() {
+            return copies == 0;
         }
 
         @Override
@@ -71,6 +115,9 @@ public interface Quorum {
             int live = demand.members().size();
             if (all && demand.needed() <= live) {
                 return "it needs all live members";
+            }
+            if (copies == 0) {
+                return new SecondCopy().describe(demand);
             }
             int leaving = demand.needed() - copies;
             return "it needs " + copies + (copies == 1 ? " other member" : " other members") + ", and " + live

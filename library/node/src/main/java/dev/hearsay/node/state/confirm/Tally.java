@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /**
  * Keeps the answers of one round of confirmations, and decides whom to ask next. It does no I/O.
  *
- * <p>A member is <i>late</i> once it has been silent for {@link #PATIENCE_NANOS}, or has answered without confirming. The
+ * <p>A member is <i>late</i> once it has been silent for {@link #PATIENCE_NANOS} beyond the time of the transfer, or has answered without confirming. The
  * next member is then asked as well. If there is no next member, the late one is also asked through a member that has
  * confirmed. The link cannot do that: it must not repeat a request, so it waits seconds before it gives a connection up.
  */
@@ -29,6 +29,9 @@ public final class Tally {
     interface Peers {
         /** Sends the request for a member to {@code receiver}, which is that member or forwards it. The answer comes later. */
         void ask(String member, String receiver);
+
+        /** Returns how long a healthy member may take to answer, because of the request's size or a slow link. */
+        long slownessNanos();
 
         boolean isLive(String member);
 
@@ -90,6 +93,23 @@ public final class Tally {
         return (int) leavers.stream().filter(members::contains).count();
     }
 
+    /** Returns whether each of these members has answered that it is leaving, or has no room. */
+    boolean allRefuse(Set<String> members) {
+        return attempts.size() >= members.size()
+                && members.stream()
+                        .map(this::standing)
+                        .allMatch(each -> each == Standing.LEAVING || each == Standing.REFUSED);
+    }
+
+    /** Returns whether a member has refused the entries for lack of room, and none has them, not even a leaving one. */
+    boolean foundNoRoom() {
+        return confirmations == 0 && anyStands(Standing.REFUSED) && !anyStands(Standing.LEAVING);
+    }
+
+    private boolean anyStands(Standing standing) {
+        return attempts.values().stream().anyMatch(each -> each.standing == standing);
+    }
+
     /** Sends the requests that are due. */
     void ask(Demand demand, long now) {
         needed = demand.needed();
@@ -122,7 +142,7 @@ public final class Tally {
             attempt.standing = attempt.standing == Standing.NOT_YET ? Standing.ASKED : attempt.standing;
             attempt.direct.send(now);
             peers.ask(member, member);
-        } else if (!attempt.late && now - attempt.direct.sentAt >= PATIENCE_NANOS) {
+        } else if (!attempt.late && now - attempt.direct.sentAt >= PATIENCE_NANOS + peers.slownessNanos()) {
             attempt.late = true;
             peers.onLate(member);
         }

@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Onward;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.fuzz.Allocation;
 import java.util.List;
@@ -18,8 +19,9 @@ class ConfirmFuzz {
         EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k"));
         Entry entry = Entry.of(id, 1, 2, 3, Bytes.of("v"));
         return Stream.of(
-                ConfirmCodec.encode(new ConfirmRequest("a", 7, id, List.of(entry, entry.deletedAt(4, 5)))),
-                ConfirmCodec.encode(new ConfirmReply(Standing.CONFIRMED, List.of("a", "b"), List.of(entry))));
+                ConfirmCodec.encode(
+                        new ConfirmRequest("a", 7, id, List.of(entry, entry.deletedAt(4, 5)), Onward.RELAY)),
+                ConfirmCodec.encode(new ConfirmReply(Standing.CONFIRMED, List.of("a", "b"), List.of(entry), true)));
     }
 
     @MethodSource("messages")
