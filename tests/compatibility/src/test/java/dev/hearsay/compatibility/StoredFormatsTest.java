@@ -42,7 +42,7 @@ class StoredFormatsTest {
         assertEquals(0, content.ignored());
     }
 
-    /** Its cluster had two seeds, and had dropped a tombstone. */
+    /** Its cluster had two seeds, had dropped a tombstone, and had restarted as a whole. */
     @Test
     void aStateFileHasItsLineage() throws Exception {
         StoreWriter file =
@@ -53,6 +53,7 @@ class StoredFormatsTest {
         assertEquals(Set.of(-4225917027623330768L, -2875356822611212576L), Set.copyOf(lineage.ids()));
         assertEquals(Set.of(-5077916134072391416L, 9097713823417264448L), Set.copyOf(lineage.seeds()));
         assertEquals(111411201310720000L, origin.horizon());
+        assertEquals(111411250462720000L, origin.downSince());
     }
 
     @Test

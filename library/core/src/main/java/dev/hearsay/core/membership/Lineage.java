@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param seeds its own
  * @param clusterSeeds those that its cluster has bootstrapped from, or that two of its members share
  * @param knownSeeds those of any member. One member's seeds may lead to two clusters, so they only identify a new process
- * @param fileSynced the last sync of the state file that its entries come from, while that file may prove old; else 0
  */
 record Lineage(
         Stage stage,
@@ -24,7 +23,7 @@ record Lineage(
         Marks seeds,
         Marks clusterSeeds,
         Marks knownSeeds,
-        long fileSynced) {
+        Downtime downtime) {
     /** The order is part of the wire format. */
     enum Stage {
         /** Neither the process nor its state file has met another member. */
@@ -77,13 +76,19 @@ record Lineage(
     }
 
     Bytes encode() {
-        ByteBuffer out = ByteBuffer.allocate(
-                2 + Long.BYTES + ids.bytes() + seeds.bytes() + clusterSeeds.bytes() + knownSeeds.bytes() + Long.BYTES);
+        ByteBuffer out = ByteBuffer.allocate(2
+                + Long.BYTES
+                + ids.bytes()
+                + seeds.bytes()
+                + clusterSeeds.bytes()
+                + knownSeeds.bytes()
+                + 2 * Long.BYTES);
         ids.write(out.put((byte) stage.ordinal()).putLong(horizon));
         seeds.write(out.put((byte) call.ordinal()));
         clusterSeeds.write(out);
         knownSeeds.write(out);
-        return Bytes.adopt(out.putLong(fileSynced).array());
+        return Bytes.adopt(
+                out.putLong(downtime.from()).putLong(downtime.until()).array());
     }
 
     /** Returns null if there is none, or it cannot be read. Later releases may append fields. */
@@ -106,7 +111,7 @@ record Lineage(
                             Marks.read(in),
                             Marks.read(in),
                             Marks.read(in),
-                            in.getLong())
+                            new Downtime(in.getLong(), in.getLong()))
                     : null;
         } catch (BufferUnderflowException e) {
             return null;

@@ -22,18 +22,14 @@ public final class OwnLineage implements MergeRule {
         /** Returns the stamp up to which tombstones have been dropped. */
         long horizon();
 
-        /** Returns the last sync of the state file that the entries come from, while that file may prove old; else 0. */
-        long fileSynced();
-
-        /** Called when this node is new, and joins through a member with that {@link #fileSynced}. */
-        void onJoined(long fileSynced, long now);
+        Downtime downtime();
 
         /**
          * Called when the node merges with a member that has a lineage.
          *
          * @param related whether both come from one cluster
          */
-        void onMet(boolean related, long horizon, long now);
+        void onMet(boolean related, long horizon, Downtime downtime, long now);
     }
 
     /**
@@ -134,7 +130,7 @@ public final class OwnLineage implements MergeRule {
                     case MOVED -> founded ? seeds : Marks.NONE;
                 },
                 knownSeeds.union(seeds),
-                state == null ? 0 : state.fileSynced());
+                state == null ? Downtime.NONE : state.downtime());
     }
 
     /** Returns what the state file should keep. */
@@ -198,11 +194,9 @@ public final class OwnLineage implements MergeRule {
         if (theirs == null) {
             clusterSeeds = own.stage() == Stage.SETTLED ? clusterSeeds : clusterSeeds.union(seeds);
         } else {
-            if (!theirs.stage().isNew() || theirs.horizon() > 0) {
-                state.onMet(ids.overlaps(theirs.ids()), theirs.horizon(), now);
-            }
-            if (own.stage().isNew() && theirs.horizon() <= theirs.fileSynced()) {
-                state.onJoined(theirs.fileSynced(), now);
+            state.onMet(ids.overlaps(theirs.ids()), theirs.horizon(), theirs.downtime(), now);
+            if (state.downtime().isOpen() != own.downtime().isOpen()) {
+                newsRounds = NEWS_ROUNDS;
             }
             merge(own, theirs);
         }

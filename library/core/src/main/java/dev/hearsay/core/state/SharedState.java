@@ -10,6 +10,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage.StateExchange;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.membership.Downtime;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
@@ -192,32 +193,18 @@ public final class SharedState {
      * Gives the node a lineage. Call it after {@link #restore}, also without a store.
      *
      * @param horizon the stored {@link #horizon}; 0 if there is none
+     * @param downSince the stored {@link #downSince}
      */
-    public void beginLineage(OwnLineage.Stored file, long horizon) {
+    public void beginLineage(OwnLineage.Stored file, long horizon, long downSince, long now) {
         merging.resumeHorizon(horizon);
-        OwnLineage.State state = new OwnLineage.State() {
-            @Override
-            public long horizon() {
-                return merging.horizon();
-            }
+        merging.oldFile().begin(!file.ids().isEmpty(), downSince, now);
+        lineage().begin(merging.oldFile(), file, Prng.mix(replica));
+    }
 
-            @Override
-            public long fileSynced() {
-                return merging.oldFile().fileSynced();
-            }
-
-            @Override
-            public void onJoined(long fileSynced, long now) {
-                merging.oldFile().inherit(fileSynced, now);
-            }
-
-            @Override
-            public void onMet(boolean related, long theirs, long now) {
-                merging.oldFile().onMet(related, now);
-                merging.oldFile().onHorizon(theirs, now);
-            }
-        };
-        lineage().begin(state, file, Prng.mix(replica));
+    /** Returns where this node's {@link Downtime} began; 0 unless it is open. */
+    public long downSince() {
+        Downtime downtime = merging.oldFile().downtime();
+        return downtime.isOpen() ? downtime.from() : 0;
     }
 
     /** Returns which cluster this node and its entries come from. */
@@ -439,7 +426,7 @@ public final class SharedState {
 
     private void hearSettled(Member member, StateFrame.Settled theirs, long now, Outbox out) {
         time.hear(member.name(), theirs.wallMillis(), now);
-        merging.oldFile().onHorizon(theirs.dropped(), now);
+        merging.oldFile().onHorizon(member.name(), theirs.dropped(), heard -> partners.pickExcept(heard) == null, now);
         followTime(now, out);
     }
 

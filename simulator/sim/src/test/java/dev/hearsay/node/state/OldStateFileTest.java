@@ -11,6 +11,7 @@ import dev.hearsay.api.State.SharedMap;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.ClusterFacade;
+import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.StoreCopy;
 import java.time.Duration;
@@ -67,6 +68,28 @@ class OldStateFileTest {
             restart(empty(pool, 1, 3, 4), 2, 1, 3, 4).run(ofMinutes(1));
             pool.await(keys(pool, 1).put("after", ""), ofSeconds(1));
             pool.restart(0);
+        }),
+        OLD_FILES_RUN_FOR_HOURS_FIRST(Set.of("kept"), List.of(1, 2, 3, 4), pool -> {
+            empty(off(deleteWhileOff(pool, LONG, 1, 2), 0, 3, 4), 3, 4);
+            restart(pool, 1, 2, 3, 4).run(Duration.ofHours(2)).restart(0);
+        }),
+        OLD_FILES_RESTART_AMONG_THEMSELVES(Set.of("kept"), List.of(1, 2, 3, 4), pool -> {
+            empty(off(deleteWhileOff(pool, LONG, 1, 2), 0, 3, 4), 3, 4);
+            restart(pool, 1, 2, 3, 4).run(ofMinutes(2));
+            restart(off(pool, 1, 2, 3, 4), 1, 2, 3, 4).run(ofMinutes(2)).restart(0);
+        }),
+        OLD_FILE_MEETS_AN_EMPTY_CLUSTER_FIRST(Set.of("kept", "after"), List.of(1, 2, 3, 4), pool -> {
+            empty(off(deleteWhileOff(pool, LONG, 4), 0, 1, 2, 3), 1, 2, 3);
+            restart(pool, 1, 2, 3).run(ofMinutes(1)).await(keys(pool, 1).put("after", ""), ofSeconds(1));
+            restart(pool, 4).run(ofMinutes(3)).restart(0);
+        }),
+        /** The file is the last copy. */
+        CLUSTER_IS_LOST_BEFORE_THE_COMPARISON(Set.of("kept", "former"), List.of(), pool -> {
+            deleteWhileOff(pool, LONG, 4)
+                    .network(Network.fixed(Duration.ofMillis(50)))
+                    .restart(4);
+            pool.await(() -> pool.cluster(4).members().size() > 1, ofSeconds(10));
+            restart(empty(off(pool, 0, 1, 2, 3), 0, 1, 2, 3), 0, 1, 2, 3);
         }),
         ONLY_FILE_FILLS_A_NEWCOMER_FIRST(Set.of("kept", "former"), List.of(), pool -> {
             empty(off(pool.run(ofMinutes(1)), 0, 1, 2, 3, 4), 0, 1, 2, 3);

@@ -441,7 +441,7 @@ public final class Exchange {
         context.tombstones().onExchanged();
         boolean complete = context.merging().refusals() == refusalsBefore;
         if (complete) {
-            context.merging().onCaughtUp(now, out);
+            context.merging().onCaughtUp(out);
             HybridClock clock = context.state().clock();
             context.time().onSynced(clock.latestMillis(now), now);
             out.emit(new Event.StateSynced(context.unreplicated().shared(clock.time(now))));

@@ -76,8 +76,8 @@ public final class Merging {
     }
 
     /** Notes that an exchange has brought all of a member's entries, which may decide about an {@link OldFile}. */
-    public void onCaughtUp(long now, Outbox out) {
-        for (Entry entry : oldFile.onCaughtUp(now)) {
+    public void onCaughtUp(Outbox out) {
+        for (Entry entry : oldFile.onCaughtUp()) {
             out.emit(
                     new Event.StateSetAside(entry, "the state file is old, and the cluster has probably deleted them"));
             out.emit(drop(entry));

@@ -1,5 +1,7 @@
 package dev.hearsay.core.state.merge;
 
+import dev.hearsay.core.membership.Downtime;
+import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
@@ -11,44 +13,44 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a state file from reviving keys whose tombstones are gone.
  *
- * <p>A file is old if its own cluster has dropped tombstones from after the file's last sync. Its age alone says
- * nothing. The entries of an old file are <i>doubtful</i>: they stay readable, but go to no other member. The first
- * complete exchange with a <i>witness</i>, a member that has dropped those tombstones, shows which of them the cluster
- * lacks. Those are set aside. The member's own writes from after the last sync are never doubtful, because nothing shows
- * that another member had them.
+ * <p>A member that starts from a file has a {@link Downtime}. Members that meet keep the time that both have missed, so it
+ * ends at the first member that has run meanwhile. After a power cut it stays open, and passes to new members along with
+ * the entries. Its length says nothing.
+ *
+ * <p>A <i>witness</i> is a member of the same cluster that has dropped tombstones from after the downtime began. Once one
+ * is heard, the earlier entries are <i>doubtful</i>: they stay readable, but go to no other member. The first complete
+ * exchange with a witness shows which of them the cluster lacks. Those are set aside. The member's own writes from after
+ * the file's last sync are never doubtful, because nothing shows that another member had them.
  */
-public final class OldFile {
-    /** If no witness has spoken for so long, the entries are shared again: this file may be the last copy. A guess. */
-    private static final long WITNESS_NANOS = 30_000_000_000L;
-
-    /** A member that has been in its cluster for so long no longer depends on its file. A guess. */
-    private static final long PROBATION_NANOS = 600_000_000_000L;
-
-    private enum Phase {
-        /** Nothing shows yet whether the other members come from the file's cluster. */
-        RESTORED,
-        RELATED,
-        /** There is no file, or nothing is left to decide. */
-        SETTLED
-    }
-
+public final class OldFile implements OwnLineage.State {
     private final StateTable table;
     private final HybridClock clock;
     private final LongSupplier ownHorizon;
     private final Map<EntryId, Entry> doubtful = new LinkedHashMap<>();
-    private Phase phase = Phase.SETTLED;
+
+    /** The members that have proved to be no witness since one was last heard. */
+    private final Set<String> bystanders = new TreeSet<>();
+
+    private Downtime downtime = Downtime.NONE;
     private long synced;
     private long newest;
     private Set<Long> ownWriters = Collections.emptySet();
-    private long metAt;
-    private long witnessAt;
+
+    /** Only a push/pull shows whether the other members come from the file's cluster. */
+    private boolean hasMet;
+
     private long witnessHorizon;
+
+    /** The horizon of the members whose downtime this one has taken, until it has caught up and adopted theirs. */
+    private long pendingHorizon;
 
     /** The doubtful entries that the open exchange has not found at its witness; null if it has no witness. */
     private @Nullable Map<EntryId, Entry> lacking;
@@ -61,48 +63,77 @@ public final class OldFile {
 
     /** Notes the file's last sync, the time of its newest entry, and this member's earlier processes. */
     public void onRestored(long syncedStamp, long newestStamp, Set<Long> writers) {
-        phase = Phase.RESTORED;
         synced = syncedStamp;
         newest = newestStamp;
         ownWriters = writers;
     }
 
-    /** Notes a cluster that this node meets. An unrelated one gets the file's ids, and would then pass for a witness. */
-    public void onMet(boolean related, long now) {
-        if (!related) {
-            phase = Phase.SETTLED;
-        } else if (phase == Phase.RESTORED) {
-            metAt = now;
-            phase = Phase.RELATED;
-        }
-    }
-
-    /** Returns the last sync of the file that this node's entries come from; 0 if nothing is left to decide. */
-    public long fileSynced() {
-        return phase == Phase.SETTLED ? 0 : synced;
-    }
-
     /**
-     * Takes the {@link #fileSynced} of the member through which this new node joins. The entries that it gets there are as
-     * old as that file. A node that has such early entries of its own could not tell them apart, and keeps all.
+     * Begins the downtime. Entries that come from no known cluster count as having been here since they were written.
+     *
+     * @param openSince where the downtime of an earlier process began, if it was still open; else 0
      */
-    public void inherit(long syncedStamp, long now) {
-        if (syncedStamp > 0 && table.entries().values().stream().allMatch(entry -> entry.time() > syncedStamp)) {
-            onRestored(syncedStamp, syncedStamp, Collections.emptySet());
-            onMet(true, now);
+    public void begin(boolean fromCluster, long openSince, long now) {
+        long start = HybridClock.at(clock.wallMillis(now));
+        long from = openSince > 0 ? openSince : synced > 0 && fromCluster ? synced : oldest(start);
+        downtime = fromCluster ? new Downtime(from, start) : new Downtime(0, from);
+    }
+
+    private long oldest(long start) {
+        long oldest = start;
+        for (Entry entry : table.entries().values()) {
+            oldest = Math.min(oldest, entry.time());
         }
+        return oldest;
+    }
+
+    @Override
+    public Downtime downtime() {
+        return downtime;
+    }
+
+    @Override
+    public long horizon() {
+        return Math.max(ownHorizon.getAsLong(), pendingHorizon);
+    }
+
+    @Override
+    public void onMet(boolean related, long horizon, Downtime theirs, long now) {
+        hasMet = true;
+        if (!related && isWitness(horizon)) {
+            // That cluster never had these entries. It gets the file's ids, and would then pass for a witness.
+            downtime = Downtime.NONE;
+        }
+        boolean isTheirWitness = theirs.isOpen() && horizon() > Math.max(theirs.from(), horizon);
+        if (!isWitness(horizon) && !isTheirWitness && !hasDoubts()) {
+            downtime = downtime.intersect(theirs);
+            pendingHorizon = Math.max(pendingHorizon, horizon);
+        }
+        onHorizon(horizon, now);
     }
 
     /** Notes how far another member has dropped tombstones. Call it before that member gets any entry. */
     public void onHorizon(long horizon, long now) {
         if (isWitness(horizon)) {
-            witnessAt = now;
             witnessHorizon = horizon;
+            bystanders.clear();
             if (doubtful.isEmpty()) {
                 doubt(horizon, clock.wallMillis(now));
             }
-        } else if (now - witnessAt > WITNESS_NANOS) {
-            doubtful.clear();
+        }
+    }
+
+    /**
+     * Notes the horizon of a known member. If no live member is a witness, the entries are shared again, because this
+     * file may be the last copy.
+     */
+    public void onHorizon(String member, long horizon, Predicate<Set<String>> areAllLiveMembers, long now) {
+        onHorizon(horizon, now);
+        if (hasDoubts() && !isWitness(horizon)) {
+            bystanders.add(member);
+            if (areAllLiveMembers.test(bystanders)) {
+                doubtful.clear();
+            }
         }
     }
 
@@ -110,19 +141,24 @@ public final class OldFile {
         for (Entry entry : table.entries().values()) {
             if (StateKind.isData(entry.id().kind())
                     && entry.holds(wallMillis)
-                    && entry.time() <= Math.min(horizon, newest)
+                    && entry.time() <= Math.min(horizon, newest())
                     && (entry.time() <= synced || !ownWriters.contains(entry.writer()))) {
                 doubtful.put(entry.id(), entry);
             }
         }
         if (doubtful.isEmpty()) {
-            phase = Phase.SETTLED;
+            downtime = Downtime.NONE;
         }
+    }
+
+    /** Returns the stamp up to which the entries come from a file. */
+    private long newest() {
+        return Math.max(newest, downtime.until() - 1);
     }
 
     /** Returns whether a member with that horizon can tell which entries were deleted. Of two members, at most one can. */
     public boolean isWitness(long horizon) {
-        return phase == Phase.RELATED && horizon > Math.max(synced, ownHorizon.getAsLong());
+        return hasMet && downtime.isOpen() && horizon > Math.max(downtime.from(), horizon());
     }
 
     /** Returns whether entries are in doubt. No member may then catch up with this one, as it would miss them. */
@@ -131,7 +167,7 @@ public final class OldFile {
     }
 
     boolean doubts(Entry entry) {
-        return hasDoubts() && doubtful.containsKey(entry.id()) && entry.time() <= newest;
+        return hasDoubts() && doubtful.containsKey(entry.id()) && entry.time() <= newest();
     }
 
     /** Notes a version from another member. One that differs from the file's shows that the key still exists. */
@@ -169,18 +205,19 @@ public final class OldFile {
     }
 
     /** Ends the doubt if the exchange was with a witness, and returns the entries to set aside. */
-    List<Entry> onCaughtUp(long now) {
+    List<Entry> onCaughtUp() {
         List<Entry> gone = new ArrayList<>();
         if (lacking != null) {
             lacking.values().stream()
                     .filter(entry -> doubts(entry) && table.contains(entry.hash()))
                     .forEach(gone::add);
         }
-        if (lacking != null || (phase == Phase.RELATED && !hasDoubts() && now - metAt > PROBATION_NANOS)) {
+        if (lacking != null) {
             lacking = null;
             doubtful.clear();
-            phase = Phase.SETTLED;
+            downtime = Downtime.NONE;
         }
+        pendingHorizon = 0;
         return gone;
     }
 }

@@ -48,7 +48,7 @@ public final class StoredEntries {
 
     public void restore(SharedState core, long now, Outbox out) {
         if (store == null) {
-            core.beginLineage(origin.lineage(), 0);
+            core.beginLineage(origin.lineage(), 0, 0, now);
             return;
         }
         List<Entry> kept = store.takeEntries();
@@ -60,9 +60,12 @@ public final class StoredEntries {
             log.refusedFromStore(refused, kept.size());
         }
         store.mark(core.mark());
-        core.beginLineage(file.lineage(), file.horizon());
+        core.beginLineage(file.lineage(), file.horizon(), file.downSince(), now);
         origin = new StoredOrigin(
-                unreplicatedWriters(kept, writers, store.synced(), core.replica()), file.lineage(), file.horizon());
+                unreplicatedWriters(kept, writers, store.synced(), core.replica()),
+                file.lineage(),
+                file.horizon(),
+                file.downSince());
         store.begin(origin.numbers());
     }
 
@@ -80,8 +83,9 @@ public final class StoredEntries {
 
     private void updateOrigin(StateStore to, SharedState core) {
         if (origin.horizon() != core.horizon()
+                || origin.downSince() != core.downSince()
                 || !origin.lineage().equals(core.lineage().stored())) {
-            origin = new StoredOrigin(origin.writers(), core.lineage().stored(), core.horizon());
+            origin = new StoredOrigin(origin.writers(), core.lineage().stored(), core.horizon(), core.downSince());
             to.begin(origin.numbers());
         }
     }

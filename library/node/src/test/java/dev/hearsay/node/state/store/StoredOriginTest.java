@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 /** These numbers are in users' state files. */
 class StoredOriginTest {
     @Test
-    void theLowestBitsTellWritersIdsSeedsAndTheHorizonApart() {
-        Set<Long> numbers = Set.of(-0x15L, -0x20L, 0x32L, 0x44L);
+    void theLowestBitsTellTheNumbersApart() {
+        Set<Long> numbers = Set.of(-0x15L, -0x20L, 0x32L, 0x44L, 0x56L);
         StoredOrigin origin =
-                new StoredOrigin(Set.of(-0x15L), new OwnLineage.Stored(List.of(-0x20L), List.of(0x30L)), 0x40);
+                new StoredOrigin(Set.of(-0x15L), new OwnLineage.Stored(List.of(-0x20L), List.of(0x30L)), 0x40, 0x50);
 
         assertEquals(origin, StoredOrigin.of(numbers));
         assertEquals(numbers, origin.numbers());
@@ -24,6 +24,6 @@ class StoredOriginTest {
         Set<Long> writers = Set.of(1L, -3L, 5L, 7L);
 
         assertEquals(
-                new StoredOrigin(writers, new OwnLineage.Stored(List.of(), List.of()), 0), StoredOrigin.of(writers));
+                new StoredOrigin(writers, new OwnLineage.Stored(List.of(), List.of()), 0, 0), StoredOrigin.of(writers));
     }
 }
