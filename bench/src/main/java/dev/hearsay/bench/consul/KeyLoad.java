@@ -18,32 +18,43 @@ final class KeyLoad {
     }
 
     static void measure() throws IOException {
-        List<Client> held = new ArrayList<>();
+        List<Client> clients = new ArrayList<>();
+        try {
+            while (clients.size() < FOLDERS) {
+                clients.add(new Client());
+            }
+            fill(clients);
+            timeBeside(clients);
+        } finally {
+            for (Client each : clients) {
+                each.close();
+            }
+        }
+    }
+
+    private static void fill(List<Client> clients) throws IOException {
+        for (int key = 0; key < KEYS_IN_FOLDER; key++) {
+            for (int folder = 0; folder < FOLDERS; folder++) {
+                clients.get(folder).send("PUT", folder(folder) + key, "v".repeat(50));
+            }
+            for (Client each : clients) {
+                each.read();
+            }
+        }
+    }
+
+    private static void timeBeside(List<Client> watchers) throws IOException {
         try (Client client = new Client()) {
-            while (held.size() < FOLDERS) {
-                held.add(new Client());
-            }
-            for (int key = 0; key < KEYS_IN_FOLDER; key++) {
-                for (int folder = 0; folder < FOLDERS; folder++) {
-                    held.get(folder).send("PUT", folder(folder) + key, "v".repeat(50));
-                }
-                for (Client each : held) {
-                    each.read();
-                }
-            }
             for (int folder = 0; folder < FOLDERS; folder++) {
                 String path = folder(folder) + "?recurse";
-                held.get(folder).send("GET", path + "&index=" + client.get(path).index(), "");
+                watchers.get(folder)
+                        .send("GET", path + "&index=" + client.get(path).index(), "");
             }
             time("an unrelated write and a read", round -> {
                 client.put("kv/status/last-run", String.valueOf(round));
                 client.get(folder(0) + 0);
             });
             time("?keys&separator=/ with two names", round -> client.get("kv/?keys&separator=/"));
-        } finally {
-            for (Client each : held) {
-                each.close();
-            }
         }
     }
 
