@@ -8,6 +8,7 @@
  * A partition moves by an offer, which may arrive at any later time, or after a survey.
  *
  * A holder may release by itself, as after a conflict or an outage, and then acquires its own copy after a survey.
+ * For a merge, it waits for no silent member, unless its copy has been asked for meanwhile.
  *
  * An owner that must wait for a silent member may park a copy that was given away. The source then drops its own.
  *
@@ -40,6 +41,7 @@ byte gave[N];               /* a bit for each peer that has first given its copy
 bool moved[N];              /* whether an answer has said so */
 bool parks[N];              /* whether it only parks the copy */
 bool granted[N];
+bool resumes[N];            /* whether it has released only to merge, and has given its copy to nobody since */
 byte latest = 1;
 byte changes;
 byte pause;                 /* 0 before, 1 during, 2 after */
@@ -55,6 +57,7 @@ bool warned;                /* whether member 0 has named member 2 in an offer o
 #define silent(m) ((m == 2 && pause == 1) || (m == 0 && left) || (m == 1 && pause == 0 && !met))
 #define stranger(m) (!met && m + me == 3)
 #define answered(m) (m == me || silent(m) || stranger(m) || (asked[me] >> m & 1))
+#define mayGoOn (found[me] || (resumes[me] && copy[me] > 0))
 #define working(m) (slot[m] == ACTIVE || slot[m] == DRAINING)
 
 inline forget(m) {
@@ -81,6 +84,9 @@ inline give(m) {
     note(NEXT, m, taker[m] == NOBODY);
     note(LAST, m, taker[m] == NOBODY);
     taker[m] = me;
+#ifndef RESUMES_AFTER_GIVING
+    resumes[m] = false;
+#endif
     slot[m] = (slot[m] == ACTIVE -> DRAINING : slot[m])
 }
 
@@ -146,14 +152,14 @@ end:
         && (found[me] || !moved[me])
 #endif
 #ifndef NO_FAILOVER_DELAY
-        && (found[me] || pause != 1 || stranger(2))
+        && (mayGoOn || pause != 1 || stranger(2))
 #endif
-        && (found[me] || met || me == 0 || pause == 0 || left) /* member 0's answer names the stranger */
+        && (mayGoOn || met || me == 0 || pause == 0 || left) /* member 0's answer names the stranger */
 #ifndef FORGETS_UNSEEN_HOLDER
-        && (found[me] || !(stranger(2) && warned))
+        && (mayGoOn || !(stranger(2) && warned))
 #endif
 #ifndef MISSES_SUCCESSOR
-        && (found[me] || !(stranger(1) && left))
+        && (mayGoOn || !(stranger(1) && left))
 #endif
         ) -> slot[me] = TAKING
        }
@@ -174,7 +180,7 @@ end:
         ) -> give(source[me]); granted[me] = true
        }
     :: d_step { me == 0 && !met && warned && slot[0] == NONE -> left = true }
-    :: d_step { changes < CHANGES && owner[me] == me && slot[me] == ACTIVE -> changes++; slot[me] = DRAINING }
+    :: d_step { changes < CHANGES && owner[me] == me && slot[me] == ACTIVE -> changes++; slot[me] = DRAINING; resumes[me] = true }
     :: d_step { slot[me] == DRAINING -> slot[me] = RELEASED }
     :: d_step {
         slot[me] == TAKING && parks[me] && granted[me] && (slot[source[me]] != DRAINING || copy[source[me]] != best[me]) ->
@@ -192,7 +198,8 @@ end:
         )) ->
         assert(!working(0) && !working(1) && !working(2));
         assert(best[me] == latest || copy[me] == latest);
-        latest++; copy[me] = latest; slot[me] = (owner[me] == me -> ACTIVE : RELEASED); taker[me] = NOBODY; forget(me)
+        latest++; copy[me] = latest; slot[me] = (owner[me] == me -> ACTIVE : RELEASED); taker[me] = NOBODY;
+        resumes[me] = false; forget(me)
        }
     :: d_step {
         (slot[me] == RELEASED && owner[me] != me

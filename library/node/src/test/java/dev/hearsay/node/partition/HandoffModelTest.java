@@ -51,7 +51,8 @@ class HandoffModelTest {
                 "MISSES_MOVE",
                 "TRUSTS_OLD_OFFER",
                 "PARKS_AS_SOLE_COPY",
-                "MISSES_PARKING"
+                "MISSES_PARKING",
+                "RESUMES_AFTER_GIVING"
             })
     void eachRuleIsNeeded(String fault) throws Exception {
         String report = new Spin(folder).search("handoff.pml", "-O0", "-D" + fault);
