@@ -90,7 +90,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
             Thread.currentThread().interrupt();
         } finally {
             if (lock == null && !request.cancel(false)) {
-                var unused = request.thenAccept(grant -> grant.ifPresent(Grant::close));
+                var unused = request.thenAccept(grant -> grant.ifPresent(Grant::release));
             }
         }
         return lock;
@@ -98,9 +98,11 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
 
     /** Waits for a step, and throws {@link LockException} if it fails or a majority is missing. */
     private <T> T await(CompletableFuture<T> step, String what) throws InterruptedException {
+        // A wait on the step itself would cancel it at the first timeout.
+        CompletableFuture<T> copy = step.copy();
         for (long waited = 0; waited < STEP_MILLIS; waited += BRIEF_MILLIS) {
             try {
-                return step.get(BRIEF_MILLIS, TimeUnit.MILLISECONDS);
+                return (step.isDone() ? step : copy).get(BRIEF_MILLIS, TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {
                 throw new LockException("Cannot " + what + ": " + e.getCause(), e);
             } catch (TimeoutException e) {
@@ -182,7 +184,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
 
         private void onOverdue() {
             if (enforcesAtMost) {
-                grant.close();
+                grant.release();
             }
             log.warn(
                     "The task '{}' has passed its lockAtMostFor of {}. {}",
@@ -196,20 +198,20 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         @Override
         protected void doUnlock() {
             overdue.complete(false);
-            if (!grant.isHeld()) {
-                log.warn(
-                        "The lock '{}' ended before its task did. Another instance may have run the task meanwhile",
-                        lockConfiguration.getName());
-            }
+            boolean lost = !grant.isHeld() && !(enforcesAtMost && overdue.getNow(false));
             // The lease stays too, because the cooldown takes a moment to spread.
             Duration rest = until(lockConfiguration.getLockAtLeastUntil());
             if (rest.isNegative() || rest.isZero()) {
-                grant.close();
+                grant.release();
             } else {
                 CompletableFuture.delayedExecutor(rest.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(grant::close);
+                        .execute(grant::release);
             }
             ended.complete(null);
+            if (lost) {
+                throw new LockException("The lock '" + lockConfiguration.getName()
+                        + "' ended before its task did. Another instance may have run the task meanwhile");
+            }
         }
 
         private boolean isValid() {

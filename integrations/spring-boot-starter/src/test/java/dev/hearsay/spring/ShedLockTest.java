@@ -23,6 +23,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import net.javacrumbs.shedlock.support.LockException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -110,6 +111,19 @@ class ShedLockTest {
                                 .isEmpty();
                         endB.countDown();
                     });
+        });
+    }
+
+    @Test
+    void theUnlockOfALostLockFails() {
+        Contexts.runner().withPropertyValues("hearsay.shedlock=claims").run(context -> {
+            SimpleLock lock = lock(context.getBean(LockProvider.class), "report", Duration.ZERO)
+                    .orElseThrow();
+            context.getBean(Cluster.class).leave().join();
+
+            assertThatThrownBy(lock::unlock)
+                    .isInstanceOf(LockException.class)
+                    .hasMessageContaining("ended before its task");
         });
     }
 

@@ -80,7 +80,7 @@ final class Holdings {
     boolean release(String key) {
         Claim claim = own.remove(key);
         if (claim != null) {
-            claim.close();
+            claim.release();
         }
         return claim != null;
     }
@@ -134,7 +134,7 @@ final class Holdings {
             if (other.name().startsWith(prefix) && !other.member().equals(self)) {
                 own.forEach((key, claim) -> {
                     if (other.token() >= claim.token() && overlap.test(key, key(other.name()))) {
-                        claim.close();
+                        claim.release();
                     }
                 });
             }

@@ -74,7 +74,7 @@ final class Peers {
             }
             return lock.thenCompose(claim -> completedFuture(true)
                     .thenCompose(held -> operation.get())
-                    .whenCompleteAsync((result, failure) -> claim.close(), loop));
+                    .whenCompleteAsync((result, failure) -> claim.release(), loop));
         });
     }
 

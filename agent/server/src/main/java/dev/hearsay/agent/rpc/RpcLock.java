@@ -99,7 +99,7 @@ final class RpcLock implements AutoCloseable {
                 })
                 .whenComplete((kept, failure) -> {
                     if (failure != null || kept.isEmpty()) {
-                        grant.close();
+                        grant.release();
                     }
                 });
     }
@@ -175,7 +175,7 @@ final class RpcLock implements AutoCloseable {
     private void giveBackAfter(long nanos) {
         request.cancel(false);
         var unused = outcome.thenAcceptAsync(
-                grant -> grant.ifPresent(Grant::close),
+                grant -> grant.ifPresent(Grant::release),
                 CompletableFuture.delayedExecutor(
                         Math.max(nanos, spreadUntil - System.nanoTime()), TimeUnit.NANOSECONDS, Runnable::run));
     }

@@ -16,7 +16,22 @@ public interface Grant extends AutoCloseable {
     /** Completes when it is closed or lost, or the member stops. It never fails. */
     CompletableFuture<Void> ended();
 
-    /** Releases it, so that another member can have it at once. Repeating the call has no effect. */
+    /**
+     * Releases it, so that another member can have it at once. Repeating the call has no effect.
+     *
+     * @throws LeaseException if it was lost before, or its member has stopped. The work under it may then have overlapped
+     *     with another holder's
+     */
     @Override
     void close();
+
+    /** Like {@link #close}, but returns false instead of throwing. */
+    default boolean release() {
+        try {
+            close();
+            return true;
+        } catch (LeaseException lost) {
+            return false;
+        }
+    }
 }

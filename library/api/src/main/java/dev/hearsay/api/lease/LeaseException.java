@@ -2,7 +2,7 @@ package dev.hearsay.api.lease;
 
 import dev.hearsay.api.HearsayFailure;
 
-/** A lease or claim could not be decided, or a limit was reached. The message says why. */
+/** A lease or claim could not be decided or was lost, or a limit was reached. The message says why. */
 public final class LeaseException extends RuntimeException implements HearsayFailure {
     private static final long serialVersionUID = 1;
 
@@ -21,13 +21,13 @@ public final class LeaseException extends RuntimeException implements HearsayFai
         this.retryMayHelp = retryMayHelp;
     }
 
-    /** Returns true only if {@link Cooldowns#start} has written its cooldown. The caller never holds a lease or claim. */
+    /** Returns true if {@link Cooldowns#start} has written its cooldown, and from {@link Grant#close}. The caller never holds a lease or claim. */
     @Override
     public boolean mayHaveTakenEffect() {
         return mayHaveTakenEffect;
     }
 
-    /** Returns true, unless this member is stopping or lacks the shared state that cooldowns need. */
+    /** Returns true, unless a lock was lost, or this member is stopping or lacks the shared state that cooldowns need. */
     @Override
     public boolean retryMayHelp() {
         return retryMayHelp;

@@ -38,11 +38,15 @@ import java.util.function.Consumer;
  * <p>Leases and claims have separate names. Neither is reentrant: a member that holds a name cannot take it again, so a
  * holder that calls {@link #hold} or {@link #claim(String) claim} for it waits for ever. The member logs such a wait after 10 s.
  *
+ * <p>Callers that wait take turns, roughly in the order of their calls. A call that does not wait takes a free name ahead of
+ * them. A claim that waits for one of its names does not keep the others from anybody, so it can be passed again and again.
+ *
  * <p>Any thread may call any method, and none blocks, though a burst of thousands of calls can slow its caller.
  * Nothing may be null. A name has 1 to {@value #MAX_NAME_BYTES}
  * bytes of UTF-8, or the call throws {@link IllegalArgumentException}. The methods for leases throw
  * {@link IllegalStateException} if the member has no voters. Futures fail with {@link LeaseException} at a limit, and with
- * {@link IllegalStateException} when the member closes. Cancelling a future withdraws the request.
+ * {@link IllegalStateException} when the member closes. Cancelling the future of a lock withdraws the request, and a {@code get}
+ * on it that times out or is interrupted cancels it. Neither holds for a future that is derived from it.
  */
 public interface Leases {
     /** How long a vote for a lease lasts, and how long a voter abstains after its start, by default. */
@@ -161,8 +165,7 @@ public interface Leases {
 
     /**
      * Waits for the lease, for as long as it takes. It needs the builder's {@code voters}, unlike a {@link #claim(String) claim}.
-     * The member renews it until it is closed. A {@code get} that times out or
-     * is interrupted leaves the request open: cancel the future, or use {@link #tryHold(String, Duration)}.
+     * The member renews it until it is closed.
      */
     CompletableFuture<Lease> hold(String name);
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * are. Then it is {@linkplain #publish published} on the application's executor, which runs the chained functions.
  */
 @SuppressWarnings("NullAway") // The outcome of a CompletableFuture<Void> is null.
-public final class NodeFuture<T> extends CompletableFuture<T> {
+public final class NodeFuture<T> extends AwaitedFuture<T> {
     /** Has no function of the application chained to it before it is complete, so the loop may complete it. */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
 
@@ -106,7 +106,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
     }
 
     @Override
-    public T get() throws InterruptedException, ExecutionException {
+    protected T await() throws InterruptedException, ExecutionException {
         CompletableFuture<T> awaited = awaited();
         try {
             return awaited.get();
@@ -116,7 +116,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
     }
 
     @Override
-    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+    protected T await(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<T> awaited = awaited();
         try {
             return awaited.get(timeout, unit);

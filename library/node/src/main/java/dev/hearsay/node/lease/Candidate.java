@@ -6,8 +6,10 @@ import static dev.hearsay.node.lease.Time.SECOND;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Prng;
 import dev.hearsay.node.feature.Voters;
+import dev.hearsay.node.lease.LeaseMessage.Place;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
+import dev.hearsay.node.lease.LeaseMessage.Turn;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
 import dev.hearsay.node.lease.LeaseOutbox.Timer;
@@ -15,10 +17,13 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +35,14 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * ASKING  -- a majority agrees -------------------&gt; HOLDING
  * ASKING  -- refusals or silence; it releases ----&gt; WAITING
- * WAITING -- its pause ends, or a voter is freed -&gt; ASKING, as a new attempt
+ * WAITING -- its pause ends, or its turn comes ---&gt; ASKING, as a new attempt
  * HOLDING -- either clock passes the end ---------&gt; LAPSING: lost for good, and released at the monotonic end
  * </pre>
  *
  * <p>Distant voters each go to a candidate near them, however often all retry. So after a collision, a candidate asks the
  * first reachable voter alone, the <em>arbiter</em>, and the others only once it has that vote.
+ *
+ * <p>Of the requests that wait for one name, only the first asks, and so has a place in the voters' {@link Lines}.
  */
 final class Candidate {
     /** How often a holder renews, and how long an attempt waits for a majority. */
@@ -53,6 +60,9 @@ final class Candidate {
     /** A voter whose last answer is so much older than the others' may be gone. */
     private static final long STALE = 2 * ROUND;
 
+    /** Voters of 0.9.0 keep no lines, so a caller in a loop would always win. It rests about once in this time. */
+    private static final long REST_EVERY = 10 * MIN_PAUSE;
+
     private enum Phase {
         ASKING,
         WAITING,
@@ -61,10 +71,17 @@ final class Candidate {
     }
 
     private final Voters voters;
+    private final Predicate<String> keepsLines;
     private final Prng random;
+    private final LocalQueues<String, Request> queues = new LocalQueues<>();
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final Map<Long, Request> attempts = new HashMap<>();
     private final Map<String, Heard> heard = new LinkedHashMap<>();
+
+    /** The lease that is left to other members for a moment, because the voters keep no lines. */
+    private String restsFrom = "";
+
+    private long restsUntil;
 
     /** A voter's last answer, to whichever attempt. */
     private record Heard(long at, long roundTrip, Tokens tokens, Verdict verdict) {
@@ -91,11 +108,15 @@ final class Candidate {
         /** The rounds that may still extend the lease, oldest first. */
         final Deque<Round> rounds = new ArrayDeque<>(4);
 
+        /** The voters that have offered it the lease since its last attempt began. */
+        final Set<String> offers = new HashSet<>();
+
         Phase phase = Phase.WAITING;
         long attempt;
         long token;
         long due;
         long pause = MIN_PAUSE;
+        Place place = Place.NONE;
         boolean freed;
         boolean hurried;
         Time until;
@@ -118,7 +139,8 @@ final class Candidate {
     }
 
     /** The random numbers name attempts, so they must differ from those of this member's earlier processes. */
-    Candidate(Voters voters, Prng random) {
+    Candidate(Voters voters, Predicate<String> keepsLines, Prng random) {
+        this.keepsLines = keepsLines;
         this.voters = voters;
         this.random = random;
     }
@@ -140,7 +162,14 @@ final class Candidate {
         }
         Request request = new Request(id, name, term, waits, now);
         requests.put(id, request);
-        ask(request, now, out);
+        if (waits && !queues.add(name, request)) {
+            return;
+        }
+        if (waits && name.equals(restsFrom) && restsUntil - now.nanos() > 0) {
+            wake(request, restsUntil, out);
+        } else {
+            ask(request, now, out);
+        }
     }
 
     /** Returns the id of the request that is making an attempt, or null if the attempt has ended. */
@@ -150,10 +179,21 @@ final class Candidate {
     }
 
     /** Ends a request in any phase. */
-    void release(long id, LeaseOutbox out) {
+    void release(long id, Time now, LeaseOutbox out) {
         Request request = requests.remove(id);
-        if (request != null) {
-            endAttempt(request, out);
+        if (request == null) {
+            return;
+        }
+        endAttempt(request, out);
+        Request next = queues.remove(request.name, request);
+        if (next != null) {
+            wake(next, now.nanos(), out);
+        }
+        if (request.phase == Phase.HOLDING
+                && voters.names().stream().filter(keepsLines).count() < voters.majority()
+                && random.delayBelow(REST_EVERY) < now.nanos() - request.began) {
+            restsFrom = request.name;
+            restsUntil = now.nanos() + 2 * MIN_PAUSE;
         }
     }
 
@@ -191,7 +231,7 @@ final class Candidate {
         }
         endAttempt(request, out);
         request.phase = Phase.WAITING;
-        if (round.count(Verdict.CONTENDED) + round.count(Verdict.BAD_TOKEN) > 0) {
+        if (!hasTurn(request) && round.count(Verdict.CONTENDED) + round.count(Verdict.BAD_TOKEN) > 0) {
             backOff(request, now, out);
         } else {
             // One voter cannot tell whether the lease is held.
@@ -228,18 +268,47 @@ final class Candidate {
             request.phase = Phase.HOLDING;
             // The first renewal tells the voters that the attempt has won.
             renew(request, now, out);
+            // The next request needs its place in the line before the release.
+            Request next = queues.remove(request.name, request);
+            if (next != null) {
+                ask(next, now, out);
+            }
         }
     }
 
-    void onFreed(String name, Time now, LeaseOutbox out) {
-        for (Request request : requests.values()) {
-            if (request.name.equals(name) && !request.freed) {
-                request.freed = true;
-                if (request.phase == Phase.WAITING) {
-                    wake(request, now.nanos() + random.delayBelow(MIN_PAUSE), out);
-                }
+    /** With the offers of a majority, an attempt cannot collide. Fewer may be all that come. */
+    void onTurn(String from, Turn turn, Time now, LeaseOutbox out) {
+        Request first = queues.first(turn.name());
+        if (first == null) {
+            out.send(from, new Release(turn.name(), Release.DECLINES));
+        } else if (voters.names().contains(from)) {
+            Heard last = heard.get(from);
+            heard.put(from, new Heard(now.nanos(), last == null ? 0 : last.roundTrip, turn.tokens(), Verdict.AGREED));
+            first.offers.add(from);
+            if (first.phase == Phase.WAITING && hasTurn(first)) {
+                ask(first, now, out);
+            } else {
+                onFreed(first, now, out);
             }
         }
+    }
+
+    private boolean hasTurn(Request request) {
+        return request.offers.size() >= voters.majority();
+    }
+
+    void onFreed(String name, Time now, LeaseOutbox out) {
+        Request first = queues.first(name);
+        if (first != null) {
+            onFreed(first, now, out);
+        }
+    }
+
+    private void onFreed(Request request, Time now, LeaseOutbox out) {
+        if (!request.freed && request.phase == Phase.WAITING) {
+            wake(request, now.nanos() + random.delayBelow(MIN_PAUSE), out);
+        }
+        request.freed = true;
     }
 
     void onTimer(Timer timer, Time now, LeaseOutbox out) {
@@ -254,7 +323,7 @@ final class Candidate {
         } else if (request.phase == Phase.ASKING) {
             retry(request, now, out);
         } else if (request.phase == Phase.LAPSING) {
-            release(request.id, out);
+            release(request.id, now, out);
         } else if (!lapses(request, now, out)) {
             if (!request.rounds.isEmpty()) {
                 out.stalled();
@@ -296,12 +365,18 @@ final class Candidate {
                 .mapToLong(each -> each.at - now.nanos())
                 .max()
                 .orElse(0);
-        List<Tokens> recent = heard.values().stream()
+        List<Heard> recent = heard.values().stream()
                 .filter(each -> each.at - now.nanos() > latest - STALE)
-                .map(Heard::tokens)
                 .toList();
         // An attempt that cannot win would hold its votes for a round, and starve a candidate that can.
-        request.token = recent.size() < voters.majority() ? Tokens.PROBE : Tokens.choose(recent);
+        request.token = recent.size() < voters.majority()
+                ? Tokens.PROBE
+                : Tokens.choose(recent.stream().map(Heard::tokens).toList());
+        request.place = request.waits ? place(request, recent) : Place.NONE;
+        if (hasTurn(request)) {
+            request.arbitratedUntil = now.nanos();
+        }
+        request.offers.clear();
         request.phase = Phase.ASKING;
         request.freed = false;
         request.attempt = random.nextLong();
@@ -322,6 +397,17 @@ final class Candidate {
         wake(request, now.nanos() + ROUND, out);
     }
 
+    /** The ticket is the voters' median time of the call, so that a candidate's own wall clock gives it no advantage. */
+    private static Place place(Request request, List<Heard> recent) {
+        long[] times = recent.stream()
+                .mapToLong(each -> each.tokens.ceiling() - (each.at - request.began) / 1000)
+                .sorted()
+                .toArray();
+        return Place.of(
+                times.length == 0 ? Place.UNKNOWN : times[times.length / 2],
+                recent.stream().mapToLong(Heard::roundTrip).max().orElse(0));
+    }
+
     private void renew(Request request, Time now, LeaseOutbox out) {
         propose(request, now, out);
         wake(request, now.nanos() + Math.min(ROUND, request.until.nanos() - now.nanos()), out);
@@ -335,7 +421,14 @@ final class Candidate {
     private Propose proposal(Request request, Time sent) {
         boolean renews = request.phase == Phase.HOLDING;
         return new Propose(
-                renews, voters.digest(), request.name, request.attempt, request.token, sent.nanos(), request.term);
+                renews,
+                voters.digest(),
+                request.name,
+                request.attempt,
+                request.token,
+                sent.nanos(),
+                request.term,
+                renews ? null : request.place);
     }
 
     /** Ends an attempt that has failed, and decides when the next one begins. */
@@ -364,6 +457,8 @@ final class Candidate {
             out.failed(
                     request.id,
                     "no majority of the voters has agreed within 10 s (" + describe(round, request.token, now) + ")");
+        } else if (hasTurn(request)) {
+            ask(request, now, out);
         } else if (blocked) {
             // A voter that was silent may be back before the refusals end.
             long longest = votes.size() < voters.names().size() ? ROUND : Voter.TERM;

@@ -101,6 +101,12 @@ final class ClaimTable {
         return wanted.stream().flatMap(name -> around(byName, name).stream()).flatMap(at -> at.getValue().stream());
     }
 
+    /** Returns whether a claim is held that keeps the member from these names. Its own claims may overlap. */
+    boolean isTakenFor(String member, List<String> wanted) {
+        return at(wanted).anyMatch(Entry::held)
+                || overlapping(wanted).anyMatch(entry -> entry.held() && !entry.member.equals(member));
+    }
+
     /** Returns the holders of all names, in order. Any thread. */
     List<Holder> holders() {
         return holders(byName.entrySet());

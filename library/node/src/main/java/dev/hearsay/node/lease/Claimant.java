@@ -11,9 +11,12 @@ import dev.hearsay.node.lease.LeaseMessage.Ask;
 import dev.hearsay.node.lease.LeaseMessage.Drop;
 import dev.hearsay.node.lease.LeaseMessage.Held;
 import dev.hearsay.node.lease.LeaseMessage.OfClaims;
+import dev.hearsay.node.lease.LeaseMessage.Place;
 import dev.hearsay.node.lease.LeaseMessage.Sync;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
+import dev.hearsay.node.lease.LeaseMessage.Want;
 import dev.hearsay.node.lease.LeaseOutbox.Timer;
+import dev.hearsay.node.lease.Wishes.Wish;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,6 +38,10 @@ import org.jspecify.annotations.Nullable;
  * <p>They could both fail, though. So an attempt first asks the live member with the lowest name, which lets one
  * contender through. Before that, it asks the holder that it knows of, because only a holder's own refusal is sure to
  * be current.
+ *
+ * <p>Waiters take turns. Of this member's requests for the same names, the first announces its {@linkplain Wishes wish}, and
+ * begins no attempt while an earlier wish could be granted. Only acquainted members hear of a wish, so that waiting opens no
+ * link. That includes every member that has held a claim, and so could otherwise win again and again.
  *
  * <p>Nothing is renewed. A member's votes end when it drops them or counts as failed. Whenever two members may have
  * missed something (a join, a broken link, a restart), they exchange their own claims in full. That is also how
@@ -64,6 +71,9 @@ final class Claimant {
     /** How soon a broken link or a restart is followed up. */
     private static final long REPAIR_EVERY = 250 * MILLISECOND;
 
+    /** The id of the one wish that is assumed for a refused member of 0.9.0. */
+    private static final long ASSUMED = 0;
+
     /** What the member list says beyond who takes part. */
     interface MemberDetails {
         /** Asks for {@link #onLinkDown} when the member restarts, even if nobody has seen it fail. */
@@ -71,6 +81,9 @@ final class Claimant {
 
         /** Returns whether this member may not have met its cluster yet. */
         boolean joining();
+
+        /** Returns whether the member keeps lines as a voter, and announces its wishes. */
+        boolean takesTurns(String member);
     }
 
     private final String self;
@@ -81,8 +94,11 @@ final class Claimant {
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final Map<Long, Request> attempts = new LinkedHashMap<>();
 
-    /** The requests that wait for the end of a claim, by its attempt. */
-    private final Map<Long, Set<Request>> sleepers = new HashMap<>();
+    private final LocalQueues<List<String>, Request> queues = new LocalQueues<>();
+    private final Wishes wishes;
+
+    /** The requests that have announced a wish, by its id. */
+    private final Map<Long, Request> wishing = new HashMap<>();
 
     /** The members that have exchanged messages with this one. */
     private final Set<String> acquainted = new LinkedHashSet<>();
@@ -91,6 +107,8 @@ final class Claimant {
     private boolean repairDue;
     private int requestedNames;
     private long highestToken;
+    private long highestTicket;
+    private long lastRoundTrip;
 
     private static final class Request {
         final long id;
@@ -104,12 +122,23 @@ final class Claimant {
         long due;
         long askedAt;
         long pause = MIN_PAUSE;
-        long sleepsOn;
+        long ticket;
         boolean held;
         long patience = PATIENCE;
 
         /** The member that the last attempt has waited for in vain. It is asked first, which blocks nobody else. */
         @Nullable String silent;
+
+        /** Null until it has had to wait. */
+        @Nullable Want wish;
+
+        /** Whether it has made an attempt since it announced its wish. If that fails, others may have let the wish lapse. */
+        boolean tried;
+
+        /** The earlier wish that it lets go first, and until when. */
+        @Nullable Wish yieldsTo;
+
+        long yieldsUntil;
 
         Request(long id, List<String> names, boolean waits, long began) {
             this.id = id;
@@ -123,6 +152,7 @@ final class Claimant {
     Claimant(String self, ClaimTable table, MemberDetails details, Prng random) {
         this.self = self;
         this.table = table;
+        this.wishes = new Wishes(table);
         this.details = details;
         this.random = random;
     }
@@ -138,7 +168,15 @@ final class Claimant {
         Request request = new Request(id, names, waits, now.nanos());
         requests.put(id, request);
         requestedNames += names.size();
-        begin(request, now, out);
+        request.ticket = nextTicket();
+        if (!waits || queues.add(names, request)) {
+            begin(request, now, out);
+        }
+    }
+
+    private long nextTicket() {
+        highestTicket = Math.max(highestTicket, highestToken) + 1;
+        return highestTicket;
     }
 
     /** Returns the id of the request that is making an attempt, or null if the attempt has ended. */
@@ -152,11 +190,11 @@ final class Claimant {
         Request request = requests.remove(id);
         if (request != null) {
             requestedNames -= request.names.size();
-            sleepers.computeIfPresent(request.sleepsOn, (attempt, all) -> {
-                all.remove(request);
-                return all.isEmpty() ? null : all;
-            });
             endAttempt(request, now, out);
+            Request next = stopWaiting(request, out);
+            if (next != null) {
+                wake(next, now.nanos(), out);
+            }
         }
     }
 
@@ -198,7 +236,8 @@ final class Claimant {
             fail(request, "claims work among at most " + MAX_MEMBERS + " live members: use a lease", now, out);
         } else if (details.joining()) {
             pause(request, now, out);
-        } else {
+        } else if (!request.waits || !standsBack(request, now, out)) {
+            request.tried = true;
             request.attempt = random.nextLong();
             request.token = now.wallMicros();
             attempts.put(request.attempt, request);
@@ -233,8 +272,12 @@ final class Claimant {
         if (request.unanswered.isEmpty()) {
             request.held = true;
             Held claim = new Held(request.attempt, request.token, members.size(), request.names);
-            record(new Entry(self, claim), out);
+            record(new Entry(self, claim), now, out);
             toOthers(members, claim, out);
+            Request successor = stopWaiting(request, out);
+            if (successor != null) {
+                sleep(successor, out);
+            }
             out.claimed(request.id, request.token, members.size());
         }
     }
@@ -248,6 +291,7 @@ final class Claimant {
         if (request == null || !request.unanswered.remove(from)) {
             return;
         }
+        lastRoundTrip = from.equals(self) ? lastRoundTrip : now.nanos() - request.askedAt;
         boolean believed = answer.verdict() == Verdict.HELD_ELSEWHERE && now.nanos() - request.began >= DOUBT_FOR;
         if (answer.verdict() == Verdict.AGREED) {
             request.token = Math.max(request.token, answer.token());
@@ -261,17 +305,14 @@ final class Claimant {
             out.taken(request.id);
         } else {
             endAttempt(request, now, out);
-            Entry rival = answer.verdict() == Verdict.HELD ? rival(self, request.attempt, request.names) : null;
-            if (rival != null && rival.held()) {
-                request.sleepsOn = rival.claim().attempt();
-                // The timer of the ended attempt must not wake it.
-                request.due = request.began - 1;
-                request.pause = MIN_PAUSE;
-                sleepers.computeIfAbsent(request.sleepsOn, attempt -> new LinkedHashSet<>())
-                        .add(request);
-            } else {
-                pause(request, now, out);
+            if (request.waits && table.isTakenFor(self, request.names)) {
+                sleep(request, out);
+                return;
             }
+            if (request.waits && request.wish == null) {
+                announce(request, out);
+            }
+            pause(request, now, out);
         }
     }
 
@@ -299,21 +340,153 @@ final class Claimant {
         out.schedule(new Timer(Timer.Kind.CLAIM, request.id, at));
     }
 
+    // ---- taking turns
+
+    /** Returns whether a request has to wait before an attempt, and arranges that. */
+    private boolean standsBack(Request request, Time now, LeaseOutbox out) {
+        if (table.isTakenFor(self, request.names)) {
+            // Without rivals it asks the holder, which may have just released.
+            boolean inLine = !wishes.overlapping(request.names).isEmpty();
+            if (inLine) {
+                sleep(request, out);
+            }
+            return inLine;
+        }
+        Wish ahead = wishes.aheadOf(new Wish(self, new Want(0, request.ticket, 0, request.names)));
+        if (ahead == null) {
+            request.yieldsTo = null;
+            return false;
+        }
+        if (!ahead.equals(request.yieldsTo)) {
+            request.yieldsTo = ahead;
+            request.yieldsUntil = now.nanos() + Place.graceNanos(ahead.want().graceMillis());
+        }
+        if (request.wish == null) {
+            announce(request, out);
+        }
+        if (request.yieldsUntil - now.nanos() > 0) {
+            wake(request, request.yieldsUntil, out);
+        } else {
+            // That member is paused, dead or stuck. This wakes the request again.
+            forgetWishes(ahead.member(), now, out);
+        }
+        return true;
+    }
+
+    /** Lets a request wait for the end of the claims that are in its way. */
+    private void sleep(Request request, LeaseOutbox out) {
+        // The timer of an ended attempt must not wake it.
+        request.due = request.began - 1;
+        request.pause = MIN_PAUSE;
+        request.yieldsTo = null;
+        if (request.wish == null || request.tried) {
+            announce(request, out);
+        }
+    }
+
+    private void announce(Request request, LeaseOutbox out) {
+        long id = request.wish == null ? random.nextLong() : request.wish.id();
+        request.wish = want(id, request.ticket, lastRoundTrip, request.names);
+        request.tried = false;
+        wishing.put(id, request);
+        wishes.put(self, request.wish);
+        toAcquainted(request.wish, out);
+    }
+
+    private static Want want(long id, long ticket, long roundTrip, List<String> names) {
+        return new Want(id, ticket, Place.of(ticket, roundTrip).graceMillis(), names);
+    }
+
+    /** Returns the request that becomes the first in the queue by that, or null. */
+    private @Nullable Request stopWaiting(Request request, LeaseOutbox out) {
+        if (request.wish != null) {
+            long id = request.wish.id();
+            request.wish = null;
+            wishing.remove(id);
+            wishes.remove(self, id);
+            toAcquainted(new Drop(id), out);
+        }
+        return queues.remove(request.names, request);
+    }
+
+    private void onWant(String from, Want want) {
+        highestTicket = Math.max(highestTicket, want.ticket());
+        if (wishes.size() + want.names().size() <= MAX_NAMES) {
+            wishes.put(from, want);
+        }
+    }
+
+    /** A member of 0.9.0 announces no wish, but one that is refused is likely to ask again. */
+    private void assumeWish(String from, Ask refused, Time now, LeaseOutbox out) {
+        Want known = wishes.find(from, ASSUMED);
+        if (members.contains(from) && (known == null || !known.names().equals(refused.names()))) {
+            forgetWish(from, ASSUMED, now, out);
+            onWant(from, want(ASSUMED, nextTicket(), 0, refused.names()));
+        }
+    }
+
+    private void forgetWishes(String member, Time now, LeaseOutbox out) {
+        wishes.of(member).forEach(want -> forgetWish(member, want.id(), now, out));
+    }
+
+    private void forgetWish(String member, long id, Time now, LeaseOutbox out) {
+        Want want = wishes.remove(member, id);
+        if (want != null) {
+            wakeWaiters(want.names(), now, out);
+        }
+    }
+
+    /** Has this member's waiters look again, the earliest first, because a claim or wish for the names has come or gone. */
+    private void wakeWaiters(List<String> names, Time now, LeaseOutbox out) {
+        for (Wish wish : wishing.isEmpty() ? List.<Wish>of() : wishes.overlapping(names)) {
+            Request request =
+                    wish.member().equals(self) ? wishing.get(wish.want().id()) : null;
+            if (request != null && !attempts.containsKey(request.attempt)) {
+                wake(request, now.nanos(), out);
+            }
+        }
+    }
+
+    private void toAcquainted(OfClaims message, LeaseOutbox out) {
+        for (String member : acquainted) {
+            if (hearsWishes(member)) {
+                out.send(member, message);
+            }
+        }
+    }
+
+    private void sendWishes(String member, LeaseOutbox out) {
+        if (!wishing.isEmpty() && hearsWishes(member)) {
+            wishes.of(self).forEach(want -> out.send(member, want));
+        }
+    }
+
+    private boolean hearsWishes(String member) {
+        return !member.equals(self) && members.contains(member) && details.takesTurns(member);
+    }
+
     // ---- votes
 
     void onMessage(String from, OfClaims message, Time now, LeaseOutbox out) {
-        meet(from);
+        meet(from, out);
         if (message instanceof Ask ask) {
-            send(from, vote(from, ask), out);
+            Answer answer = vote(from, ask);
+            send(from, answer, out);
+            if (answer.verdict() != Verdict.AGREED && !details.takesTurns(from)) {
+                assumeWish(from, ask, now, out);
+            }
         } else if (message instanceof Answer answer) {
             onAnswer(from, answer, now, out);
         } else if (message instanceof Drop drop) {
             forget(from, drop.attempt(), now, out);
+            forgetWish(from, drop.attempt(), now, out);
         } else if (!members.contains(from)) {
             // Nothing would end its claims. They are exchanged when it counts as live again.
             return;
         } else if (message instanceof Held claim && !onHeld(from, claim, now, out)) {
             sync(from, false, out);
+        } else if (message instanceof Want want) {
+            onWant(from, want);
         } else if (message instanceof Sync sync) {
             onSync(from, sync, now, out);
         }
@@ -355,8 +528,9 @@ final class Claimant {
     /** Records another member's claim, and ends those of this member that lose against it. Returns false if one wins. */
     private boolean onHeld(String from, Held claim, Time now, LeaseOutbox out) {
         Entry theirs = new Entry(from, claim);
+        forgetWish(from, ASSUMED, now, out);
         if (table.size() < MAX_NAMES || table.find(from, claim.attempt()) != null) {
-            record(theirs, out);
+            record(theirs, now, out);
         }
         boolean stands = true;
         List<Entry> overlapping = table.overlapping(claim.names())
@@ -374,11 +548,12 @@ final class Claimant {
         return stands;
     }
 
-    private void record(Entry entry, LeaseOutbox out) {
+    private void record(Entry entry, Time now, LeaseOutbox out) {
         highestToken = Math.max(highestToken, entry.claim().token());
         if (!entry.equals(table.find(entry.member(), entry.claim().attempt()))) {
             table.put(entry);
             out.claimsChanged();
+            wakeWaiters(entry.claim().names(), now, out);
         }
     }
 
@@ -386,10 +561,7 @@ final class Claimant {
         Entry entry = table.remove(member, attempt);
         if (entry != null && entry.held()) {
             out.claimsChanged();
-            Set<Request> woken = sleepers.remove(attempt);
-            if (woken != null) {
-                woken.forEach(request -> pause(request, now, out));
-            }
+            wakeWaiters(entry.claim().names(), now, out);
         }
     }
 
@@ -411,6 +583,7 @@ final class Claimant {
             }
             members.remove(self);
         } else if (members.remove(member)) {
+            forgetWishes(member, now, out);
             table.of(member).forEach(entry -> forget(member, entry.claim().attempt(), now, out));
             for (Request request : List.copyOf(attempts.values())) {
                 request.asked.remove(member);
@@ -456,6 +629,7 @@ final class Claimant {
     }
 
     private void onSync(String from, Sync sync, Time now, LeaseOutbox out) {
+        forgetWishes(from, now, out);
         Set<Long> current = new HashSet<>();
         sync.claims().forEach(claim -> current.add(claim.attempt()));
         for (Entry entry : table.of(from)) {
@@ -469,11 +643,12 @@ final class Claimant {
         }
     }
 
-    /** Sends this member's claims, and repeats its open attempts, which the receiver forgets. */
+    /** Sends this member's claims, and repeats its wishes and open attempts, which the receiver forgets. */
     private void sync(String member, boolean wantsReply, LeaseOutbox out) {
         List<Held> claims =
                 table.of(self).stream().filter(Entry::held).map(Entry::claim).toList();
         send(member, new Sync(wantsReply, claims), out);
+        sendWishes(member, out);
         for (Request request : attempts.values()) {
             if (!request.held && request.asked.contains(member)) {
                 send(member, ask(request), out);
@@ -490,12 +665,14 @@ final class Claimant {
     }
 
     private void send(String member, OfClaims message, LeaseOutbox out) {
-        meet(member);
+        meet(member, out);
         out.send(member, message);
     }
 
-    private void meet(String member) {
-        acquainted.add(member);
+    private void meet(String member, LeaseOutbox out) {
+        if (acquainted.add(member)) {
+            sendWishes(member, out);
+        }
         details.watch(member);
     }
 }

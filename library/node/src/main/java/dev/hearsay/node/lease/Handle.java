@@ -3,6 +3,7 @@ package dev.hearsay.node.lease;
 import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Lease;
+import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
@@ -18,6 +19,7 @@ abstract class Handle implements Grant {
     private final CompletableFuture<Void> ended;
     private final AtomicBoolean over = new AtomicBoolean();
     private volatile boolean released;
+    private boolean closed;
 
     private Handle(FeatureContext context, long token, Runnable release) {
         this.context = context;
@@ -58,12 +60,32 @@ abstract class Handle implements Grant {
     }
 
     @Override
+    public boolean release() {
+        giveBack();
+        return released;
+    }
+
+    @Override
     public void close() {
-        if (isHeld()) {
-            released = true;
+        if (giveBack() && !released) {
+            throw new LeaseException(
+                    "the " + this + " was lost before it was closed, so another member may have held it meanwhile",
+                    true,
+                    false);
+        }
+    }
+
+    /** Returns whether this is the first call. */
+    private boolean giveBack() {
+        boolean first;
+        synchronized (this) {
+            first = !closed;
+            closed = true;
+            released |= first && isHeld();
         }
         end();
         context.loop().command(release);
+        return first;
     }
 
     /** Reads the clocks itself, because the loop may be stalled when the lease expires. */

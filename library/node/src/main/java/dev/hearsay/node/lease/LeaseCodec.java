@@ -16,14 +16,17 @@ import dev.hearsay.node.lease.LeaseMessage.Fetched;
 import dev.hearsay.node.lease.LeaseMessage.Freed;
 import dev.hearsay.node.lease.LeaseMessage.Held;
 import dev.hearsay.node.lease.LeaseMessage.Marked;
+import dev.hearsay.node.lease.LeaseMessage.Place;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
 import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Settled;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Sync;
+import dev.hearsay.node.lease.LeaseMessage.Turn;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
+import dev.hearsay.node.lease.LeaseMessage.Want;
 import dev.hearsay.node.state.transfer.StateFetches;
 import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import dev.hearsay.wire.binary.BinaryReader;
@@ -53,6 +56,9 @@ final class LeaseCodec {
             out.i64(m.attempt(), m.token(), m.sent());
             if (!usual) {
                 out.i64(m.term());
+            }
+            if (m.place() != null) {
+                out.i64(m.place().ticket()).u16(m.place().graceMillis());
             }
         } else if (message instanceof Vote m) {
             out.u8(1).i64(m.attempt(), m.sent()).ordinal(m.verdict());
@@ -84,6 +90,10 @@ final class LeaseCodec {
         } else if (message instanceof Fetched m) {
             out.u8(14).i64(m.reply().id()).i32(m.reply().process());
             out.optional(m.reply().page(), page -> writePage(page, out));
+        } else if (message instanceof Turn m) {
+            out.u8(15).text(m.name()).i64(m.tokens().floor(), m.tokens().ceiling());
+        } else if (message instanceof Want m) {
+            out.u8(16).i64(m.id(), m.ticket()).u16(m.graceMillis()).list(U16, m.names(), out::text);
         } else if (message instanceof Marked m) {
             write(m.unmarked(), out);
             out.i32(m.mark().process()).i64(m.mark().sum());
@@ -111,7 +121,8 @@ final class LeaseCodec {
                         in.i64(),
                         in.i64(),
                         in.i64(),
-                        type == 0 ? Voter.TERM : in.i64());
+                        type == 0 ? Voter.TERM : in.i64(),
+                        place(in));
             case 1 -> new Vote(in.i64(), in.i64(), verdict(in), in.i64(), tokens(in));
             case 2 -> new Release(in.text(), in.i64());
             case 3 -> new Freed(in.text());
@@ -125,8 +136,15 @@ final class LeaseCodec {
             case 12 -> new Settled(in.i64());
             case 13 -> new Fetch(request(in));
             case 14 -> new Fetched(new StateFetches.Reply(in.i64(), in.i32(), in.optional(() -> page(in))));
+            case 15 -> new Turn(in.text(), tokens(in));
+            case 16 -> new Want(in.i64(), in.i64(), in.u16(), in.list(U16, in::text));
             default -> throw in.malformed("its type " + type + " is unknown");
         };
+    }
+
+    /** A place is shorter than a mark, so 0.9.0 ignores it. */
+    private static @Nullable Place place(BinaryReader in) {
+        return in.remaining() < Long.BYTES + Short.BYTES ? null : new Place(in.i64(), in.u16());
     }
 
     private static void writeRequest(StateFetches.Request request, BinaryWriter out) {

@@ -19,6 +19,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,8 +61,11 @@ final class LeaseDriver {
 
         @Nullable Handle handle;
 
-        long grantedAt;
+        boolean lease;
         boolean waits;
+
+        /** Whether it has been taken from the protocol for a moment. */
+        boolean yields;
 
         /** Gives the request to the protocol. */
         Runnable ask = () -> {};
@@ -76,6 +80,10 @@ final class LeaseDriver {
         Request(List<String> names, Requester requester) {
             this.names = names;
             this.requester = requester;
+        }
+
+        boolean waitsBehind(Request first) {
+            return waits && handle == null && won == null && lease == first.lease && names.equals(first.names);
         }
 
         void endAcquisition() {
@@ -96,7 +104,6 @@ final class LeaseDriver {
     private final Output releasing = new Output(true);
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final Map<Long, Consumer<LeaseStatus>> surveys = new HashMap<>();
-    private final Turns turns = new Turns();
     private final NestedHolds nested;
     private @Nullable LeaseProtocol protocol;
     private @Nullable Visibility visibility;
@@ -149,15 +156,16 @@ final class LeaseDriver {
     }
 
     void askForLease(long id, String name, long term, boolean waits) {
-        ask(id, waits, () -> protocol().candidate.request(id, name, term, waits, now(), out));
+        ask(id, true, waits, () -> protocol().candidate.request(id, name, term, waits, now(), out));
     }
 
     void askForClaim(long id, List<String> names, boolean waits) {
-        ask(id, waits, () -> protocol().claimant.request(id, names, waits, now(), out));
+        ask(id, false, waits, () -> protocol().claimant.request(id, names, waits, now(), out));
     }
 
-    private void ask(long id, boolean waits, Runnable ask) {
+    private void ask(long id, boolean lease, boolean waits, Runnable ask) {
         Request request = requireNonNull(requests.get(id));
+        request.lease = lease;
         request.waits = waits;
         request.ask = ask;
         ask.run();
@@ -167,10 +175,6 @@ final class LeaseDriver {
         return nested;
     }
 
-    long nanosUntilTurn(List<String> names) {
-        return turns.delay(names, loop.nanoTime());
-    }
-
     long nanosUntilVoting() {
         return protocol().voter.startingNanos(now());
     }
@@ -178,15 +182,6 @@ final class LeaseDriver {
     /** See {@link VoterArrival#whenListed}. */
     void whenListed(Runnable action) {
         visibility().arrival.whenListed(action);
-    }
-
-    /** Runs that after the delay, if the request is still open. */
-    void beginAfter(long delay, long id, Runnable begin) {
-        if (delay > 0) {
-            loop.schedule(() -> beginAfter(0, id, begin), delay);
-        } else if (requests.containsKey(id) && !loop.stopped()) {
-            begin.run();
-        }
     }
 
     /** Withdraws a request, unless it is granted. */
@@ -308,7 +303,6 @@ final class LeaseDriver {
             request.handle.end();
             counters.add(request.handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
             nested.onEnded(request.names, request.handle);
-            turns.onReleased(request.names, request.grantedAt, loop.nanoTime());
             if (request.handle instanceof Handle.OfLease lease && lease.endangered()) {
                 reportLoss(lease);
             }
@@ -317,7 +311,7 @@ final class LeaseDriver {
     }
 
     private void returnVotes(long id, Output output) {
-        protocol().candidate.release(id, output);
+        protocol().candidate.release(id, now(), output);
         protocol().claimant.release(id, now(), output);
     }
 
@@ -366,7 +360,6 @@ final class LeaseDriver {
     private void grant(Request request, Handle handle) {
         request.endAcquisition();
         request.handle = handle;
-        request.grantedAt = loop.nanoTime();
         nested.onGranted(request.names, handle);
         counters.add(handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, 1);
         ActivityLog activity = context.started(ActivityLog.class);
@@ -383,12 +376,30 @@ final class LeaseDriver {
             return;
         }
         request.endAcquisition();
-        returnVotes(id, out);
+        // The requests that wait behind it lack the same state, and would each keep the lock from the other members.
+        List<Long> yielding = new ArrayList<>();
+        requests.forEach((other, each) -> {
+            if (other == id || each.waitsBehind(request)) {
+                yielding.add(other);
+            }
+        });
+        for (long each : yielding) {
+            requireNonNull(requests.get(each)).yields = true;
+            returnVotes(each, out);
+        }
         if (request.waits || request.patience < MAX_PATIENCE) {
             request.patience = Math.min(MAX_PATIENCE, 2 * request.patience);
-            beginAfter(YIELD, id, request.ask);
         } else {
             out.failed(id, "this member has not received the shared state of earlier holders in time");
+        }
+        loop.schedule(() -> yielding.forEach(this::askAgain), YIELD);
+    }
+
+    private void askAgain(long id) {
+        Request request = requests.get(id);
+        if (request != null && request.yields && !loop.stopped()) {
+            request.yields = false;
+            request.ask.run();
         }
     }
 
@@ -411,6 +422,14 @@ final class LeaseDriver {
         @Override
         public void watch(String name) {
             context.feature(NodePresence.class).watch(name);
+        }
+
+        /** Every release after 0.9.0 has this capability. */
+        @Override
+        public boolean takesTurns(String name) {
+            Member member = loop.member(name);
+            return member != null
+                    && Trailer.decode(member.meta()).capabilities().contains(Capability.SERVING);
         }
 
         @Override

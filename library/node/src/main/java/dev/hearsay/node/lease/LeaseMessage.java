@@ -4,6 +4,7 @@ import dev.hearsay.api.lease.Holder;
 import dev.hearsay.node.state.transfer.StateFetches;
 import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What members say about leases and claims. {@link LeaseCodec} has the bytes. */
 sealed interface LeaseMessage {
@@ -44,9 +45,51 @@ sealed interface LeaseMessage {
      * @param voters the digest of the sender's voters
      * @param sent the sender's monotonic clock, which names the round
      * @param term how many nanoseconds the vote must last
+     * @param place null in a renewal, and from a member of 0.9.0
      */
-    record Propose(boolean renews, int voters, String name, long attempt, long token, long sent, long term)
-            implements OfLeases {}
+    record Propose(
+            boolean renews,
+            int voters,
+            String name,
+            long attempt,
+            long token,
+            long sent,
+            long term,
+            @Nullable Place place)
+            implements OfLeases {
+        /** Returns whether the sender asks again after a refusal. A member of 0.9.0 does not say, and may. */
+        boolean waits() {
+            return !renews && !Place.NONE.equals(place);
+        }
+    }
+
+    /**
+     * A candidate's place among those that wait for a lease.
+     *
+     * @param ticket when its request was made, on the scale of the voters' ceilings
+     * @param graceMillis how long the lease should be kept for it when its turn has come
+     */
+    record Place(long ticket, int graceMillis) {
+        /** The ticket of a candidate that has not heard the voters yet. */
+        static final long UNKNOWN = 0;
+
+        /** The place of a request that does not wait. */
+        static final Place NONE = new Place(UNKNOWN, 0);
+
+        /** A guess at what a busy member needs beyond its round trips. It covers the random pause of 0.9.0. */
+        private static final long MIN_GRACE = 50 * Time.MILLISECOND;
+
+        private static final long MAX_GRACE = Time.SECOND;
+
+        static Place of(long ticket, long roundTripNanos) {
+            return new Place(ticket, (int) (Math.min(MAX_GRACE, MIN_GRACE + 3 * roundTripNanos) / Time.MILLISECOND));
+        }
+
+        /** Returns how long a waiter gets that has asked for so much. */
+        static long graceNanos(int graceMillis) {
+            return Math.min(MAX_GRACE, graceMillis * Time.MILLISECOND);
+        }
+    }
 
     /**
      * Answers {@link Propose}.
@@ -56,10 +99,16 @@ sealed interface LeaseMessage {
     record Vote(long attempt, long sent, Verdict verdict, long waitNanos, Tokens tokens) implements OfLeases {}
 
     /** Gives back the votes of an attempt, which is never used again. */
-    record Release(String name, long attempt) implements OfLeases {}
+    record Release(String name, long attempt) implements OfLeases {
+        /** In place of an attempt: declines a {@link Turn}. */
+        static final long DECLINES = 0;
+    }
 
     /** Tells a refused candidate that the holder has released the lease. */
     record Freed(String name) implements OfLeases {}
+
+    /** Tells a waiting candidate that the voter keeps a released lease for it, and which tokens it accepts now. */
+    record Turn(String name, Tokens tokens) implements OfLeases {}
 
     /** Asks a voter for the holder of a lease, or of all leases if the name is empty. */
     record Survey(long id, int voters, String name) implements OfLeases {}
@@ -76,10 +125,18 @@ sealed interface LeaseMessage {
     /** Says that the sender holds a claim. */
     record Held(long attempt, long token, int agreed, List<String> names) implements OfClaims {}
 
-    /** Ends a claim, or an attempt at one. */
+    /**
+     * Says that the sender waits for a claim, until it drops the id.
+     *
+     * @param ticket above all tickets and tokens that the sender had seen when the request was made
+     * @param graceMillis how long later waiters should leave the free names to it
+     */
+    record Want(long id, long ticket, int graceMillis, List<String> names) implements OfClaims {}
+
+    /** Ends a claim, an attempt at one, or a {@link Want}. */
     record Drop(long attempt) implements OfClaims {}
 
-    /** Replaces all that the receiver knows of the sender's claims. */
+    /** Replaces all that the receiver knows of the sender's claims and wishes. */
     record Sync(boolean wantsReply, List<Held> claims) implements OfClaims {}
 
     /** A message with its sender's mark behind it. */

@@ -8,6 +8,7 @@ interface LeaseOutbox {
     record Timer(Kind kind, long request, long at) {
         enum Kind {
             LEASE,
+            OFFER,
             SURVEY,
             LIST,
             CLAIM,

@@ -17,7 +17,7 @@ final class LeaseProtocol {
     LeaseProtocol(String self, Voters voters, ClaimTable table, Claimant.MemberDetails details, long seed, Time start) {
         Prng random = new Prng(seed);
         this.voter = new Voter(self, voters, start);
-        this.candidate = new Candidate(voters, random);
+        this.candidate = new Candidate(voters, details::takesTurns, random);
         this.guard = new ListGuard(self, voters, voter);
         this.surveys = new Surveys(voters, guard.dissenters());
         this.claimant = new Claimant(self, table, details, random);
@@ -35,9 +35,11 @@ final class LeaseProtocol {
         } else if (message instanceof LeaseMessage.Vote vote) {
             candidate.onVote(from, vote, now, out);
         } else if (message instanceof LeaseMessage.Release release) {
-            voter.onRelease(from, release, out);
+            voter.onRelease(from, release, now, out);
         } else if (message instanceof LeaseMessage.Freed freed) {
             candidate.onFreed(freed.name(), now, out);
+        } else if (message instanceof LeaseMessage.Turn turn) {
+            candidate.onTurn(from, turn, now, out);
         } else if (message instanceof LeaseMessage.Survey survey) {
             voter.onSurvey(from, survey, candidate.holdsAny(), now, out);
         } else if (message instanceof LeaseMessage.Report report) {
@@ -51,6 +53,7 @@ final class LeaseProtocol {
     void onTimer(Timer timer, Time now, LeaseOutbox out) {
         switch (timer.kind()) {
             case LEASE -> candidate.onTimer(timer, now, out);
+            case OFFER -> voter.onTimer(now, out);
             case SURVEY -> surveys.end(timer.request(), out);
             case LIST -> guard.onTimer(now, out);
             case CLAIM -> claimant.onTimer(timer, now, out);

@@ -15,6 +15,7 @@ import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.callback.AwaitedFuture;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
@@ -254,6 +255,9 @@ public final class NodeLeases implements Leases, HandsOver {
                 loop.command(() -> driver.release(id));
             }
         });
+        if (result instanceof AwaitedFuture<T> awaited) {
+            awaited.cancelWhenAbandoned();
+        }
         Requester requester = new Requester() {
             @Override
             public void onGranted(Handle handle) {
@@ -262,7 +266,7 @@ public final class NodeLeases implements Leases, HandsOver {
                 // The application may have completed the future itself, as completeOnTimeout does.
                 result.thenAccept(delivered -> {
                     if (!granted.equals(delivered)) {
-                        handle.close();
+                        handle.release();
                     }
                 });
             }
@@ -284,13 +288,11 @@ public final class NodeLeases implements Leases, HandsOver {
                 if (waits && timeout == FOREVER) {
                     driver.nestedHolds().onWaiting(names, lease, result);
                 }
-                driver.beginAfter(waits ? driver.nanosUntilTurn(names) : 0, id, () -> {
-                    begin.accept(id);
-                    if (timeout != FOREVER) {
-                        Runnable cancel = loop.schedule(() -> driver.giveUp(id), timeout);
-                        result.whenComplete((value, failure) -> loop.command(cancel));
-                    }
-                });
+                begin.accept(id);
+                if (timeout != FOREVER) {
+                    Runnable cancel = loop.schedule(() -> driver.giveUp(id), timeout);
+                    result.whenComplete((value, failure) -> loop.command(cancel));
+                }
             }
         });
         return result;

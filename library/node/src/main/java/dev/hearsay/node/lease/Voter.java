@@ -3,7 +3,6 @@ package dev.hearsay.node.lease;
 import dev.hearsay.api.lease.Holder;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.node.feature.Voters;
-import dev.hearsay.node.lease.LeaseMessage.Freed;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
 import dev.hearsay.node.lease.LeaseMessage.Report;
@@ -15,10 +14,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Votes for one attempt at each lease, for one term at a time: the acceptor of PaxosLease (Trencséni, Gazsó and
@@ -34,9 +31,6 @@ final class Voter {
     /** The most votes at a time. Further names are refused. */
     static final int MAX_VOTES = 10_000;
 
-    /** The most candidates that hear of a release. The others ask again when the vote would have expired. */
-    private static final int MAX_WAITERS = 32;
-
     /** Names share floors by hash. With one floor, proposals for different names would overtake each other. */
     private static final int FLOORS = 256;
 
@@ -44,13 +38,14 @@ final class Voter {
     private final boolean named;
     private final long readyAt;
     private final long[] floors = new long[FLOORS];
+    private final Lines lines = new Lines();
     private long highestFloor;
     private Standing standing = Standing.ADMITTED;
 
     /** In the order of their last renewal. An expired vote may stand behind one with a longer term. */
     private final Map<String, Running> votes = new LinkedHashMap<>();
 
-    private record Running(String member, long attempt, long token, boolean held, long until, Set<String> waiters) {
+    private record Running(String member, long attempt, long token, boolean held, long until) {
         boolean isFor(String candidate, long itsAttempt) {
             return member.equals(candidate) && attempt == itsAttempt;
         }
@@ -87,13 +82,15 @@ final class Voter {
             agree(from, proposal, now);
         } else if (verdict == Verdict.HELD && running != null) {
             wait = running.until - now.nanos();
-            if (running.waiters.size() < MAX_WAITERS) {
-                running.waiters.add(from);
-            }
+        } else if (verdict == Verdict.CONTENDED) {
+            wait = lines.keptFromNanos(from, proposal, now);
         } else if (verdict == Verdict.STARTING) {
             wait = startingNanos(now);
         } else if (verdict == Verdict.DISAGREES || verdict == Verdict.FULL) {
             wait = Time.SECOND;
+        }
+        if (proposal.waits() && (verdict == Verdict.HELD || verdict == Verdict.CONTENDED)) {
+            lines.onRefused(from, proposal, verdict == Verdict.HELD, ceiling(now), now);
         }
         out.send(from, new Vote(proposal.attempt(), proposal.sent(), verdict, wait, tokens(now)));
     }
@@ -107,6 +104,8 @@ final class Voter {
             return Verdict.DISAGREES;
         } else if (running != null && !running.isFor(from, proposal.attempt())) {
             return running.held ? Verdict.HELD : Verdict.CONTENDED;
+        } else if (lines.keptFromNanos(from, proposal, now) > 0) {
+            return Verdict.CONTENDED;
         } else if (running == null && votes.size() >= MAX_VOTES) {
             return Verdict.FULL;
         }
@@ -115,29 +114,32 @@ final class Voter {
     }
 
     private void agree(String from, Propose proposal, Time now) {
-        Running before = votes.remove(proposal.name());
-        Set<String> waiters = before == null ? new LinkedHashSet<>() : before.waiters;
-        votes.put(
-                proposal.name(),
-                new Running(
-                        from,
-                        proposal.attempt(),
-                        proposal.token(),
-                        proposal.renews(),
-                        now.nanos() + proposal.term(),
-                        waiters));
+        long until = now.nanos() + proposal.term();
+        votes.remove(proposal.name());
+        votes.put(proposal.name(), new Running(from, proposal.attempt(), proposal.token(), proposal.renews(), until));
+        lines.onAgreed(from, proposal);
         if (!proposal.renews()) {
             floors[slot(proposal.name())] = proposal.token();
             highestFloor = Math.max(highestFloor, proposal.token());
         }
     }
 
-    void onRelease(String from, Release release, LeaseOutbox out) {
+    void onRelease(String from, Release release, Time now, LeaseOutbox out) {
         Running running = votes.get(release.name());
         if (running != null && running.isFor(from, release.attempt())) {
             votes.remove(release.name());
-            running.waiters.forEach(waiter -> out.send(waiter, new Freed(release.name())));
+            if (running.held) {
+                lines.offer(release.name(), tokens(now), now, out);
+            } else {
+                lines.openRace(release.name(), out);
+            }
+        } else if (release.attempt() == Release.DECLINES) {
+            lines.onDeclined(from, release.name(), tokens(now), now, out);
         }
+    }
+
+    void onTimer(Time now, LeaseOutbox out) {
+        lines.onTimer(now, out);
     }
 
     /** A member that holds a lease does not stand aside for rival voters, who may wait out a shorter term than its own. */

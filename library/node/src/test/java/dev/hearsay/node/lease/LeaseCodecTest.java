@@ -33,10 +33,11 @@ class LeaseCodecTest {
         Tokens tokens = new Tokens(4, 5);
         return Stream.of(
                 Arguments.of(
-                        new LeaseMessage.Propose(true, 7, "é", 1, 2, 3, Voter.TERM),
+                        new LeaseMessage.Propose(true, 7, "é", 1, 2, 3, Voter.TERM, null),
                         "00 01 00000007 0002c3a9 .01 .02 .03"),
                 Arguments.of(
-                        new LeaseMessage.Propose(true, 7, "a", 1, 2, 3, 4), "0b 01 00000007 000161 .01 .02 .03 .04"),
+                        new LeaseMessage.Propose(true, 7, "a", 1, 2, 3, 4, null),
+                        "0b 01 00000007 000161 .01 .02 .03 .04"),
                 Arguments.of(new LeaseMessage.Vote(1, 2, Verdict.STARTING, 3, tokens), "01 .01 .02 05 .03 .04 .05"),
                 Arguments.of(new LeaseMessage.Release("a", 1), "02 000161 .01"),
                 Arguments.of(new LeaseMessage.Freed("a"), "03 000161"),
@@ -55,6 +56,8 @@ class LeaseCodecTest {
                 Arguments.of(
                         new LeaseMessage.Fetched(new Reply(1, 2, new Page(List.of(), null))),
                         "0e .01 00000002 01 0000 00"),
+                Arguments.of(new LeaseMessage.Turn("a", tokens), "0f 000161 .04 .05"),
+                Arguments.of(new LeaseMessage.Want(1, 2, 3, List.of("a")), "10 .01 .02 0003 0001 000161"),
                 Arguments.of(new LeaseMessage.Drop(1), "09 .01"),
                 Arguments.of(new LeaseMessage.Sync(true, List.of(HELD)), "0a 01 0001 .01 .02 00000003 0001 000161"));
     }
@@ -70,6 +73,18 @@ class LeaseCodecTest {
         for (int length = 0; length < bytes.length; length++) {
             assertNull(LeaseCodec.decode(Arrays.copyOf(bytes, length)));
         }
+    }
+
+    @Test
+    void aPlaceFollowsAProposalAndIsTooShortForAMark() {
+        LeaseMessage placed =
+                new LeaseMessage.Propose(false, 7, "a", 1, 2, 3, Voter.TERM, new LeaseMessage.Place(4, 5));
+        byte[] bytes = LeaseCodec.encode(placed);
+        byte[] plain = LeaseCodec.encode(new LeaseMessage.Propose(false, 7, "a", 1, 2, 3, Voter.TERM, null));
+        assertEquals(
+                HexFormat.of().formatHex(plain) + "0000000000000004" + "0005",
+                HexFormat.of().formatHex(bytes));
+        assertEquals(placed, LeaseCodec.decode(bytes));
     }
 
     @Test
@@ -91,6 +106,6 @@ class LeaseCodecTest {
 
     @Test
     void anUnknownTypeIsDropped() {
-        assertNull(LeaseCodec.decode(new byte[] {15, 0, 0}));
+        assertNull(LeaseCodec.decode(new byte[] {17, 0, 0}));
     }
 }

@@ -8,6 +8,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
+import dev.hearsay.node.lease.LeaseMessage.Turn;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
 import java.time.Duration;
@@ -53,6 +54,8 @@ final class LeaseWorld {
     /** A machine that is suspended while its wall clock is set back has no clock left, so a run has only one of them. */
     private final boolean suspends;
 
+    private final boolean mixed;
+
     private long now;
     private long order;
     private int lossPercent;
@@ -74,6 +77,7 @@ final class LeaseWorld {
                         IntStream.range(0, count).mapToObj(i -> "" + i).toList())
                 .withMaxTerm(Duration.ofSeconds(seed % 4 == 0 ? 9 : 5));
         this.latency = random.below(4) == 0 ? 40 * MILLISECOND : MILLISECOND;
+        this.mixed = seed % 3 == 0;
         this.suspends = random.below(3) == 0;
         for (int i = count + random.below(3); i > 0; i--) {
             machines.add(new Machine(machines.size()));
@@ -146,6 +150,10 @@ final class LeaseWorld {
         steps.add(new Step(now + delay, order++, action));
     }
 
+    private static Propose withoutPlace(Propose m) {
+        return new Propose(m.renews(), m.voters(), m.name(), m.attempt(), m.token(), m.sent(), m.term(), null);
+    }
+
     private void check(boolean holds, String otherwise) {
         if (!holds) {
             throw new AssertionError(otherwise + ", at " + now / MILLISECOND + " ms");
@@ -159,6 +167,9 @@ final class LeaseWorld {
         final long origin = random.nextLong();
         final long skew = random.delayBelow(2 * SECOND) - SECOND;
         long wallError = skew;
+
+        /** Whether it acts as a member of 0.9.0, which neither sends nor reads a place in the line. */
+        final boolean old = mixed && random.below(2) == 0;
 
         /** The latest reading of the wall clock at a vote. The protocol assumes that a start is not before it. */
         long votedAt = Long.MIN_VALUE / 2;
@@ -232,7 +243,7 @@ final class LeaseWorld {
 
         void freeVoteOf(Machine holder) {
             if (process != null && holder.process != null && holder.side != side) {
-                process.voter.onRelease(holder.name, new Release(NAME, holder.process.attempt), process);
+                process.voter.onRelease(holder.name, new Release(NAME, holder.process.attempt), time(), process);
             }
         }
     }
@@ -249,7 +260,8 @@ final class LeaseWorld {
         Node(Machine machine) {
             Time start = machine.time();
             this.machine = machine;
-            this.candidate = new Candidate(voters, new Prng(random.nextLong()));
+            this.candidate = new Candidate(
+                    voters, voter -> !machines.get(Integer.parseInt(voter)).old, new Prng(random.nextLong()));
             this.voter = new Voter(
                     machine.name,
                     voters,
@@ -274,7 +286,7 @@ final class LeaseWorld {
 
         void compete() {
             until = null;
-            candidate.release(request, this);
+            candidate.release(request, machine.time(), this);
             candidate.request(
                     ++request,
                     NAME,
@@ -347,11 +359,14 @@ final class LeaseWorld {
         void receive(String from, LeaseMessage message) {
             if (message instanceof Propose proposal) {
                 machine.votedAt = Math.max(machine.votedAt, now + machine.wallError);
-                voter.onPropose(from, proposal, machine.time(), this);
+                boolean placed = !machine.old && !machines.get(Integer.parseInt(from)).old;
+                voter.onPropose(from, placed ? proposal : withoutPlace(proposal), machine.time(), this);
             } else if (message instanceof Vote vote) {
                 candidate.onVote(from, vote, machine.time(), this);
             } else if (message instanceof Release release) {
-                voter.onRelease(from, release, this);
+                voter.onRelease(from, release, machine.time(), this);
+            } else if (message instanceof Turn turn) {
+                candidate.onTurn(from, turn, machine.time(), this);
             } else {
                 candidate.onFreed(NAME, machine.time(), this);
             }
@@ -362,6 +377,8 @@ final class LeaseWorld {
             later(Math.max(0, (long) ((timer.at() - machine.time().nanos()) / machine.rate) + 2), () -> {
                 if (timer.at() - machine.time().nanos() > 0) {
                     schedule(timer);
+                } else if (timer.kind() == Timer.Kind.OFFER) {
+                    voter.onTimer(machine.time(), this);
                 } else {
                     candidate.onTimer(timer, machine.time(), this);
                 }

@@ -111,6 +111,6 @@ final class LockedIncrements {
                         ledger.onIncremented(read + 1);
                     }
                 })
-                .whenComplete((done, failure) -> grant.close());
+                .whenComplete((done, failure) -> grant.release());
     }
 }

@@ -169,7 +169,7 @@ public final class LeasesWorkload implements WorkloadType {
                     }));
             Runnable release = () -> {
                 if (stage.working()) {
-                    grant.close();
+                    grant.release();
                 }
             };
             long millis = stage.dice().spread(1, Math.max(1, settings.hold.toMillis()));
@@ -212,7 +212,7 @@ public final class LeasesWorkload implements WorkloadType {
         @Override
         public void probe() {
             checkHeld();
-            leases.stream().filter(Holding::lasts).toList().forEach(holding -> holding.grant.close());
+            leases.stream().filter(Holding::lasts).toList().forEach(holding -> holding.grant.release());
             stage.after(NEXT_GRANT, this::checkHeld);
         }
 

@@ -1,5 +1,6 @@
 package dev.hearsay.sim.cluster;
 
+import dev.hearsay.node.callback.AwaitedFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -8,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A future that completes in virtual time. Waiting for the future lets that time pass. Internal. */
-public final class VirtualFuture<T> extends CompletableFuture<T> {
+public final class VirtualFuture<T> extends AwaitedFuture<T> {
     private final @Nullable Waits waits;
     private final BooleanSupplier canComplete;
 
@@ -29,21 +30,24 @@ public final class VirtualFuture<T> extends CompletableFuture<T> {
     }
 
     @Override
-    public T get() throws InterruptedException, ExecutionException {
+    protected T await() throws InterruptedException, ExecutionException {
         if (!isDone()) {
             waits().untilDone(this, canComplete, /* interruptible= */ true);
             checkInterrupt();
         }
-        return super.get();
+        return result();
     }
 
     @Override
-    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+    protected T await(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
         if (!isDone()) {
             waits().atMost(this, unit.toNanos(timeout));
             checkInterrupt();
         }
-        return super.get(0, unit);
+        if (!isDone()) {
+            throw new TimeoutException();
+        }
+        return result();
     }
 
     @Override

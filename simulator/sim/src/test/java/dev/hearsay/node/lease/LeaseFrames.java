@@ -23,6 +23,10 @@ public final class LeaseFrames {
             return "RELEASE " + m.name() + attempt(m.attempt());
         } else if (message instanceof LeaseMessage.Freed m) {
             return "FREED " + m.name();
+        } else if (message instanceof LeaseMessage.Turn m) {
+            return "TURN " + m.name();
+        } else if (message instanceof LeaseMessage.Want m) {
+            return "WANTS " + m.names() + attempt(m.id());
         } else if (message instanceof LeaseMessage.Survey) {
             return "SURVEY";
         } else if (message instanceof LeaseMessage.Report m) {
