@@ -169,7 +169,7 @@ class EveryCallTest {
             return new ByteArrayInputStream(Files.readAllBytes(backup));
         }
         if (type.isPrimitive()) {
-            return type == long.class ? (Object) 1L : (Object) false;
+            return Map.of(long.class, 1L, int.class, 1, boolean.class, false).get(type);
         }
         return type == Object.class
                 ? NAME

@@ -101,8 +101,17 @@ class PartitionDefaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {16_000_000, 16_000_001, 20 << 20})
-    void aStateOfAnySizeMoves(int size) {
+    @ValueSource(ints = {16_000_000, 16_000_001})
+    void aStateAtTheLargestReplyMoves(int size) {
+        assertMoves(size);
+    }
+
+    @Test
+    void aStateAboveTheLargestReplyMoves() {
+        assertMoves(20 << 20);
+    }
+
+    private void assertMoves(int size) {
         byte[] state = new byte[size];
         new Random(1).nextBytes(state);
         List<byte[]> received = new ArrayList<>();
