@@ -49,6 +49,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -552,19 +553,16 @@ public final class SharedState {
 
     /** Answers a request about shared state that came over a stream. */
     public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
-        StateExchange reply = answer(frame, now, out);
-        if (reply != null) {
-            out.reply(stream, reply);
-        }
+        answer(frame, reply -> out.reply(stream, reply), now, out);
     }
 
-    /** Returns the reply to a request, however it has come; null if this node gives none. */
-    public @Nullable StateExchange answer(StateFrame request, long now, Outbox out) {
+    /** Gives the asker the reply to a request, however it has come. Returns false if this node gives none. */
+    public boolean answer(StateFrame request, Consumer<StateExchange> asker, long now, Outbox out) {
         if (!config.enabled() || merging.oldFile().hasDoubts()) {
             counters.count(config.enabled() ? Counter.STATE_WITHHELD : Counter.STATE_STRANGERS);
-            return null;
+            return false;
         }
-        return responder.answer(request, now, out);
+        return responder.answer(request, asker, now, out);
     }
 
     /** Lets the carrier take this node's requests to live members. */

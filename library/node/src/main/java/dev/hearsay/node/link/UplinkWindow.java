@@ -16,8 +16,8 @@ final class UplinkWindow {
     /** Requests, receipts and other frames up to this size neither wait nor count. */
     static final int SMALL_FRAME_BYTES = 4 << 10;
 
-    /** A quarter of a second at 1 Mbit/s. */
-    static final int MIN_BYTES = 32 << 10;
+    /** A value of the default maximum size leaves at once. That takes 0.6 s at 1 Mbit/s. */
+    static final int MIN_BYTES = 72 << 10;
 
     /** How much a full window may add to a round trip. A guess, well below the time that a renewal has. */
     private static final long MAX_DELAY_NANOS = 200_000_000;

@@ -164,7 +164,7 @@ class StateOnLinksTest {
         pool.network(Network.fixed(ofMillis(300)));
         join(1);
 
-        // The first window would need 100 round trips, or a minute.
+        // The first window would need 43 round trips, or 26 s.
         pool.await(() -> allHave(200), ofSeconds(18));
     }
 

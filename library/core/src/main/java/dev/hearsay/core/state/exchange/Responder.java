@@ -12,7 +12,7 @@ import dev.hearsay.core.state.merge.Chunks;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.List;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /** Answers the comparisons, fetches and offers of other members. It keeps nothing between their requests. */
 public final class Responder {
@@ -81,13 +81,13 @@ public final class Responder {
                 .packet(from.address(), cells(request.number(), Math.min(request.count(), packetCells()), now), out));
     }
 
-    /** Returns the reply to a request that came over a stream; null if it is no request. */
-    public @Nullable StateExchange answer(StateFrame frame, long now, Outbox out) {
+    /** Answers a request that came over a stream. Returns false if it is none. */
+    public boolean answer(StateFrame frame, Consumer<StateExchange> asker, long now, Outbox out) {
         if (frame instanceof StateFrame.Want want) {
             List<Entry> found = table.findAll(want.hashes());
             List<Entry> first = chunk(found, now, out);
             handoff.onFetched(now);
-            return reply(first, first.size() < found.size(), want.packed(), now);
+            asker.accept(reply(first, first.size() < found.size(), want.packed(), now));
         } else if (frame instanceof StateFrame.FetchAll all) {
             NavigableMap<EntryId, Entry> rest =
                     all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);
@@ -95,18 +95,21 @@ public final class Responder {
             boolean more = !chunk.isEmpty()
                     && table.entries().higherKey(chunk.get(chunk.size() - 1).id()) != null;
             handoff.onFetched(now);
-            return reply(chunk, more, false, now);
+            asker.accept(reply(chunk, more, false, now));
         } else if (frame instanceof StateFrame.Offer offer) {
-            return onOffer(offer.entries(), StateFrame.Pushed.OLD - 1, now, out);
+            asker.accept(onOffer(offer.entries(), StateFrame.Pushed.OLD - 1, now, out));
         } else if (frame instanceof StateFrame.Relayed batch) {
-            StateExchange receipt = onOffer(batch.entries(), StateFrame.Pushed.OLD, now, out);
+            // The receipt must not wait in the uplink behind the batch.
+            asker.accept(onOffer(batch.entries(), StateFrame.Pushed.OLD, now, out));
             context.spreading().passOn(batch, now, out);
-            return receipt;
         } else if (frame instanceof StateFrame.MoreCells more) {
-            return context.sending().reply(cells(more.number(), Math.min(more.count(), StateTable.MAX_CELLS), now), 0);
+            StateFrame.Cells cells = cells(more.number(), Math.min(more.count(), StateTable.MAX_CELLS), now);
+            asker.accept(context.sending().reply(cells, 0));
+        } else {
+            context.state().counters().count(Counter.STATE_STRANGERS);
+            return false;
         }
-        context.state().counters().count(Counter.STATE_STRANGERS);
-        return null;
+        return true;
     }
 
     private List<Entry> chunk(Iterable<Entry> entries, long now, Outbox out) {

@@ -64,26 +64,24 @@ final class StateAnswers {
 
     private void answer(Link link, long number, StateFrame request) {
         links.loop.turn((node, now, out) -> {
-            StateExchange reply = node.state().answer(request, now, out);
-            if (reply == null) {
+            if (!node.state().answer(request, reply -> send(link, number, reply), now, out)) {
                 decline(link, Purpose.NO_ANSWER, number);
-            } else if (!send(link, number, reply)) {
-                decline(link, Purpose.NO_ROOM, number);
             }
         });
     }
 
-    private boolean send(Link link, long number, StateExchange reply) {
+    private void send(Link link, long number, StateExchange reply) {
         Frame frame = TransferCodec.encode(
                 new Head(Purpose.REPLY, number), reply, links.loop.wire().compress());
-        if (frame == null) {
-            return false;
+        if (frame != null) {
+            int bytes = frame.body().length;
+            frame.whenDequeued(() -> onSent(bytes));
+            if (link.send(frame)) {
+                replyBytes += bytes;
+                return;
+            }
         }
-        int bytes = frame.body().length;
-        frame.whenDequeued(() -> onSent(bytes));
-        boolean queued = link.send(frame);
-        replyBytes += queued ? bytes : 0;
-        return queued;
+        decline(link, Purpose.NO_ROOM, number);
     }
 
     private void onSent(int bytes) {
