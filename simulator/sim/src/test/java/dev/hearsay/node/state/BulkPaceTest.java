@@ -14,6 +14,7 @@ import dev.hearsay.api.lease.Lease;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,16 +22,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With the default settings, the link paces a load. The last member writes values of 64 kB, and awaits each. */
+/** The link paces a load that waits for no copies. The last member writes values of 64 kB, and awaits each. */
 @Tag("slow")
 class BulkPaceTest {
-    private static final byte[] VALUE = new byte[64_000];
+    private static final int VALUE_BYTES = 64_000;
+
+    /** Each member has its own copy of a value. A longer load reuses its keys, so that it fits into the heap. */
+    private static final int MAX_COPIES = 6_000;
 
     /** The last column limits the time until all have the load, as a multiple of the time for one copy. */
     @ParameterizedTest
@@ -48,7 +53,7 @@ class BulkPaceTest {
 
         assertTrue(lease.isHeld());
         assertEquals(List.of(), events);
-        long linkMillis = (long) values * VALUE.length / (megabits * 125L);
+        long linkMillis = (long) values * VALUE_BYTES / (megabits * 125L);
         assertTrue(millis < factor * linkMillis, millis + " ms, and one copy takes " + linkMillis);
     }
 
@@ -100,17 +105,26 @@ class BulkPaceTest {
 
     private static Duration load(SimulatedClusters pool, int values) {
         Duration start = pool.now();
+        int keys = Math.min(values, MAX_COPIES / pool.size());
         for (int i = 0; i < values; i++) {
-            pool.await(map(pool.cluster(pool.size() - 1)).put("k" + i, VALUE), ofMinutes(1));
+            byte[] value = ByteBuffer.allocate(VALUE_BYTES).putInt(i).array();
+            pool.await(map(pool.cluster(pool.size() - 1)).put("k" + i % keys, value), ofMinutes(1));
         }
         for (Cluster each : pool.clusters()) {
             State.SharedMap<byte[]> map = map(each);
-            pool.await(() -> map.size() == values, ofMinutes(1));
+            for (int i = values - keys; i < values; i++) {
+                int last = i;
+                pool.await(() -> startsWith(map.get("k" + last % keys), last), ofMinutes(1));
+            }
         }
         return pool.now().minus(start);
     }
 
+    private static boolean startsWith(byte @Nullable [] value, int number) {
+        return value != null && ByteBuffer.wrap(value).getInt() == number;
+    }
+
     private static State.SharedMap<byte[]> map(Cluster member) {
-        return member.state().map("m", Codec.BYTES);
+        return member.state().confirmedBy(0).map("m", Codec.BYTES);
     }
 }
