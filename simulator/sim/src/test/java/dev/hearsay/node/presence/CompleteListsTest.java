@@ -28,7 +28,11 @@ class CompleteListsTest {
     @ValueSource(longs = {1, 2, 3, 4})
     void dropsEveryMemberThatHasStoppedAndNoneThatRuns(long seed) {
         running.addAll(PODS);
-        clusters = SimulatedClusters.of(6).seed(seed).start().powerOff(OTHER_CLUSTER).dns(name -> List.copyOf(answer));
+        clusters = SimulatedClusters.of(6)
+                .seed(seed)
+                .start()
+                .powerOff(OTHER_CLUSTER)
+                .dns(name -> List.copyOf(answer));
         PODS.forEach(pod -> clusters.cluster(pod).seeds(Seeds.of("ready=ready/pods")));
         Random random = new Random(seed);
         run(ofMinutes(1));

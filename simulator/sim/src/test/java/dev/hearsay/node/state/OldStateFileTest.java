@@ -58,12 +58,12 @@ class OldStateFileTest {
             deleteWhileOff(pool.run(ofSeconds(1)), LONG, 4).restart(4);
         }),
         RESTARTED_AT_THE_END_OF_A_SPLIT(Set.of("kept", "early", "late"), List.of(4), pool -> {
-            pool.run(ofMinutes(1)).isolate(4).await(keys(pool, 4).put("early", ""), ofSeconds(1));
-            deleteWhileOff(pool, LONG).await(keys(pool, 4).put("late", ""), ofSeconds(1));
+            putAlone(pool.run(ofMinutes(1)).isolate(4), 4, "early");
+            putAlone(deleteWhileOff(pool, LONG), 4, "late");
             restart(off(pool, 4), 4).run(ofMinutes(1)).heal();
         }),
         OLD_FILE_FILLS_NEWCOMERS_FIRST(Set.of("kept", "unshared", "after"), List.of(1, 2, 3, 4), pool -> {
-            pool.run(ofMinutes(1)).isolate(2).await(keys(pool, 2).put("unshared", ""), ofSeconds(1));
+            putAlone(pool.run(ofMinutes(1)).isolate(2), 2, "unshared");
             off(deleteWhileOff(pool, LONG, 2).heal(), 0, 1, 3, 4);
             restart(empty(pool, 1, 3, 4), 2, 1, 3, 4).run(ofMinutes(1));
             pool.await(keys(pool, 1).put("after", ""), ofSeconds(1));
@@ -108,7 +108,7 @@ class OldStateFileTest {
             deleteWhileOff(pool, LONG).restart(4);
         }),
         WRITTEN_WHILE_CUT_OFF(Set.of("kept", "unshared"), List.of(4), pool -> {
-            pool.isolate(4).run(ofMinutes(3)).await(keys(pool, 4).put("unshared", ""), ofSeconds(1));
+            putAlone(pool.isolate(4).run(ofMinutes(3)), 4, "unshared");
             deleteWhileOff(pool, LONG, 4).heal().restart(4);
         }),
         WHOLE_CLUSTER_WAS_OFF(Set.of("kept", "former"), List.of(), pool -> {
@@ -179,6 +179,12 @@ class OldStateFileTest {
 
     private static SharedMap<String> keys(SimulatedClusters pool, int member) {
         return pool.cluster(member).state().map("keys", Codec.TEXT);
+    }
+
+    /** The write reaches the member's file, but does not complete. */
+    private static void putAlone(SimulatedClusters pool, int member, String key) {
+        var unused = keys(pool, member).put(key, "");
+        pool.await(() -> pool.hasSaved(member, "keys", key), ofSeconds(1));
     }
 
     private static SimulatedClusters off(SimulatedClusters pool, int... members) {
