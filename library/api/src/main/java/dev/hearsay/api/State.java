@@ -96,7 +96,8 @@ public interface State {
     /**
      * Like {@link #confirmedBy(int, Duration)}, but waits for all live members that share state, so that a later read at
      * any of them sees the write. A member that does not answer delays the write until it is declared failed. A flapping
-     * member counts as live while it is {@linkplain ClusterMember#damped damped}.
+     * member counts as live while it is {@linkplain ClusterMember#damped damped}. A member that has never been ready
+     * cannot fail the write for lack of room: it catches up before its first read.
      *
      * <p>If no other member is live, the write completes only where one of the default view would.
      */

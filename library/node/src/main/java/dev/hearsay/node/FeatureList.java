@@ -117,7 +117,8 @@ record FeatureList(
 
     /** Registers the requests that every member answers, even one that does not use the feature itself. */
     private Requests requests() {
-        Requests requests = new Requests(context);
+        Requests requests = new Requests(
+                context, member -> context.feature(NodeSharedState.class).caughtUp(member));
         context.feature(NodePresence.class).answer(requests::register);
         NodeSharedState.answer(context, requests);
         NodePartitions.assist(context, requests);

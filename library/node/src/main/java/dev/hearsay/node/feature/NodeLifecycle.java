@@ -73,6 +73,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private Bootstrap mode = Bootstrap.AUTO;
     private volatile Remembered remembered = Remembered.NOTHING;
     private int holds;
+    private @Nullable BooleanSupplier lastStep;
     private boolean bootstrappedUnasked;
 
     /** Completes when this voter may vote. Null until {@link #ready} is called on a voter. */
@@ -364,12 +365,23 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
 
     /** Ends the search, because the member has caught up with a ready one. */
     public synchronized void onJoined() {
-        endSearch(Outcome.JOINED);
+        if (mayArrive()) {
+            endSearch(Outcome.JOINED);
+        }
+    }
+
+    /** On the loop: makes the end of a search wait for a last step, which the test begins. Call {@link #advance} after it. */
+    public void arriveOnlyIf(BooleanSupplier test) {
+        lastStep = test;
+    }
+
+    private boolean mayArrive() {
+        return lastStep == null || lastStep.getAsBoolean();
     }
 
     /** Ends the search with a new cluster, unless another thread has just taken a hold. */
     public synchronized void onBootstrapped() {
-        if (holds == 0) {
+        if (holds == 0 && mayArrive()) {
             bootstrappedUnasked |= mode != Bootstrap.ALWAYS;
             endSearch(Outcome.BOOTSTRAPPED);
         }

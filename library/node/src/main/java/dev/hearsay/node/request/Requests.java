@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** A node's requests and one-way messages: encodes the application's calls, and routes frames to the two directions. */
 public final class Requests implements HandsOver, Links.Receiver {
@@ -45,12 +46,16 @@ public final class Requests implements HandsOver, Links.Receiver {
     private final HandlerFailures failures;
     private final Reunions reunions;
 
-    /** Starts nothing. Any thread. */
-    public Requests(FeatureContext context) {
+    /**
+     * Starts nothing. Any thread.
+     *
+     * @param catchUp compares shared state with a member. Unlike the application's call, overload does not refuse it
+     */
+    public Requests(FeatureContext context, Function<String, CompletableFuture<Void>> catchUp) {
         this.links = context.links();
         this.promises = context.promises();
         this.interception = context.feature(Interception.class);
-        this.reunions = new Reunions(context, this::onCaughtUp);
+        this.reunions = new Reunions(context, catchUp, this::onCaughtUp);
         this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this, reunions);
         this.failures = new HandlerFailures(links);
         this.incoming = new IncomingCalls(

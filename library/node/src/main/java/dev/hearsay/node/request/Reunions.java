@@ -1,6 +1,5 @@
 package dev.hearsay.node.request;
 
-import dev.hearsay.api.State;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
@@ -16,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * <b>If either of two members has given the other up, one answers the other's application only after it has caught up with
@@ -30,6 +30,7 @@ final class Reunions {
     static final String MISSED = "hearsay.missed";
 
     private final FeatureContext context;
+    private final Function<String, CompletableFuture<Void>> catchUp;
     private final Consumer<String> onCaughtUp;
 
     /** Whose shared state this member may lack. Like the other two, bounded by the member list. */
@@ -41,7 +42,8 @@ final class Reunions {
     /** Who may lack this member's state, and has not been told. */
     private final Set<String> untold = new TreeSet<>();
 
-    Reunions(FeatureContext context, Consumer<String> onCaughtUp) {
+    Reunions(FeatureContext context, Function<String, CompletableFuture<Void>> catchUp, Consumer<String> onCaughtUp) {
+        this.catchUp = catchUp;
         this.context = context;
         this.onCaughtUp = onCaughtUp;
     }
@@ -93,7 +95,7 @@ final class Reunions {
             return false;
         }
         if (isBack(caller) && !comparisons.containsKey(caller)) {
-            CompletableFuture<Void> comparison = context.feature(State.class).caughtUp(caller);
+            CompletableFuture<Void> comparison = catchUp.apply(caller);
             comparisons.put(caller, comparison);
             context.whenDone(comparison, (none, failure) -> {
                 // A live member has nothing more to give after a failure: this one is full, and has a condition.

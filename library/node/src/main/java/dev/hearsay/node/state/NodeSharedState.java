@@ -461,6 +461,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     }
 
     /** See {@link State#caughtUp(String)}. */
+    @Override
     public CompletableFuture<Void> caughtUp(String member) {
         return sync.caughtUp(requireNonNull(member, "member is null"));
     }

@@ -60,7 +60,8 @@ public final class Confirmations {
     /** Lets the member confirm the entries of other members. */
     public static void answer(Requests requests, Supplier<Confirmations> confirmations) {
         requests.register(
-                EntryExchange.REQUEST, request -> confirmations.get().exchange.onRequest(request.payload()));
+                EntryExchange.REQUEST,
+                request -> confirmations.get().exchange.onRequest(request.from(), request.payload()));
     }
 
     /**

@@ -27,12 +27,14 @@ final class EntryExchange {
     private final FeatureContext context;
     private final LocalReplica state;
     private final @Nullable StateStore store;
+    private final SkippedWrites skipped;
     private @Nullable Confirmers confirmers;
 
     EntryExchange(FeatureContext context, LocalReplica state, @Nullable StateStore store) {
         this.context = context;
         this.state = state;
         this.store = store;
+        this.skipped = new SkippedWrites(context, state);
     }
 
     Confirmers confirmers() {
@@ -72,14 +74,22 @@ final class EntryExchange {
     }
 
     /** Answers or forwards a member's request. */
-    CompletableFuture<byte[]> onRequest(byte[] bytes) {
+    CompletableFuture<byte[]> onRequest(String from, byte[] bytes) {
         ConfirmRequest request = ConfirmCodec.decodeRequest(bytes);
         if (request == null) {
             throw new IllegalArgumentException("the payload is not a request to confirm entries");
         }
         CompletableFuture<byte[]> result = new CompletableFuture<>();
-        ask(request.member(), request, reply -> result.complete(ConfirmCodec.encode(reply)));
+        ask(request.member(), request, reply -> result.complete(ConfirmCodec.encode(orSkipped(from, request, reply))));
         return result;
+    }
+
+    /** Like a leaving member's, such a reply satisfies a write for all members, but is no copy. */
+    private ConfirmReply orSkipped(String from, ConfirmRequest request, ConfirmReply reply) {
+        boolean forAll = request.confirmers() != 0 && request.member().equals(context.name());
+        return forAll && reply.standing() == Standing.REFUSED && skipped.skip(from)
+                ? ConfirmReply.of(Standing.LEAVING)
+                : reply;
     }
 
     /** The reply may come on the store's thread. */

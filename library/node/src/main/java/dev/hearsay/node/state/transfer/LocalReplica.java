@@ -6,6 +6,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** What an exchange with another member needs of this member's copy of the state. On the loop, unless said otherwise. */
@@ -35,4 +36,7 @@ public interface LocalReplica {
 
     /** Returns whether no fetch is under way, and no chunk has arrived for so long. */
     boolean isFetchIdleFor(long nanos);
+
+    /** See {@link dev.hearsay.api.State#caughtUp(String)}. Unlike that, it does not wait until the member may read. */
+    CompletableFuture<Void> caughtUp(String member);
 }
