@@ -191,7 +191,13 @@ class AlertsFireTest {
         var nodes = pool.simulation().nodes();
         pool.simulation().cuts().connections(nodes, nodes);
         pool.dropConnections(0)
-                .await(pool.cluster(0).state().map("m", Codec.TEXT).put("k", "x".repeat(3000)), MINUTE);
+                .await(
+                        pool.cluster(0)
+                                .state()
+                                .confirmedBy(0)
+                                .map("m", Codec.TEXT)
+                                .put("k", "x".repeat(3000)),
+                        MINUTE);
     }
 
     private static void shard(Cluster node) {

@@ -125,7 +125,8 @@ class EndingTest {
     }
 
     private int put(String key) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + HOST + ":7474/v1/state/maps/m/" + key))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://" + HOST + ":7474/v1/state/maps/m/" + key + "?confirm=0"))
                 .header("Content-Type", "text/plain")
                 .PUT(HttpRequest.BodyPublishers.ofString("paid"))
                 .timeout(BOUND)

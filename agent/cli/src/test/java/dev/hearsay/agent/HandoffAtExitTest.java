@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.remote.Confirm;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.net.Await;
 import java.time.Duration;
@@ -38,7 +39,7 @@ class HandoffAtExitTest {
                 RpcClient reader = RpcClient.connect(other.rpcAddress(), "")) {
             other.pause();
             for (int i = 0; i < KEYS; i++) {
-                writer.state().put("m", "k" + i, new byte[5000], Duration.ZERO);
+                writer.state().with(Confirm.parse("0")).put("m", "k" + i, new byte[5000], Duration.ZERO);
             }
             agent.signal("TERM");
             Await.until("it waits", Duration.ofSeconds(30), () -> agent.log().contains("Still handing over"));
@@ -58,7 +59,7 @@ class HandoffAtExitTest {
                         AgentProcess.startHearsay("writer", "127.0.74.8", "-join=127.0.74.9", "-shutdown-timeout=1s");
                 RpcClient writer = RpcClient.connect(agent.rpcAddress(), "")) {
             other.pause();
-            writer.state().put("m", "k", new byte[5000], Duration.ZERO);
+            writer.state().with(Confirm.parse("0")).put("m", "k", new byte[5000], Duration.ZERO);
 
             Process leave = new ProcessBuilder(AgentProcess.hearsay("leave", "-rpc-addr=" + agent.rpc()))
                     .redirectErrorStream(true)

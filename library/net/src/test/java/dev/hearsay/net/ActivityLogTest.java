@@ -146,7 +146,7 @@ class ActivityLogTest {
                 Cluster b = member("b").start()) {
             a.join(address(b)).join().orThrow();
             a.ready().join();
-            var map = a.state().map("m", Codec.TEXT);
+            var map = a.state().confirmedBy(0).map("m", Codec.TEXT);
             String value = "x".repeat(1000);
             var writes = IntStream.range(0, 10_000)
                     .mapToObj(i -> map.put("k" + i, value))

@@ -50,6 +50,7 @@ class LossReportTest {
                         0, new ProcessBuilder("nft", rule).inheritIO().start().waitFor());
                 // The value does not fit into a packet.
                 leaver.state()
+                        .confirmedBy(0)
                         .map("rows", Codec.BYTES)
                         .put("k", new byte[20_000])
                         .get();

@@ -283,8 +283,11 @@ class StateRpcTest {
             Await.until("a write to be refused", BOUND, () -> {
                 // Another writer fills the backlog. The client's write changes nothing, and so is never held.
                 for (int i = 0; i < 200; i++) {
-                    var unused =
-                            slow.cluster().state().map("other", Codec.BYTES).put("k" + i, new byte[65_000]);
+                    var unused = slow.cluster()
+                            .state()
+                            .confirmedBy(0)
+                            .map("other", Codec.BYTES)
+                            .put("k" + i, new byte[65_000]);
                 }
 
                 try (RpcClient client = slow.connect()) {

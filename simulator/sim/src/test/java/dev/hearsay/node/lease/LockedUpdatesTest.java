@@ -68,7 +68,7 @@ class LockedUpdatesTest {
     }
 
     private State.SharedMap<String> map(int node) {
-        return pool.cluster(node).state().map("stock", Codec.TEXT);
+        return pool.cluster(node).state().confirmedBy(0).map("stock", Codec.TEXT);
     }
 
     /** Returns the number that it has written. */

@@ -268,7 +268,13 @@ class LastMemberTest {
 
     /** Writes a key, stops the members in turn, and returns whether any of them reports a loss. */
     private boolean reportsLoss(int millisApart, int... nodes) {
-        pool.await(pool.cluster(nodes[0]).state().map("flags", Codec.TEXT).put("k", "v"), MINUTE);
+        pool.await(
+                pool.cluster(nodes[0])
+                        .state()
+                        .confirmedBy(0)
+                        .map("flags", Codec.TEXT)
+                        .put("k", "v"),
+                MINUTE);
         List<CompletableFuture<ShutdownReport>> reports = new ArrayList<>();
         for (int node : nodes) {
             reports.add(pool.cluster(node).shutdown());

@@ -57,7 +57,12 @@ class SilentMemberTest {
             case "a write" -> put(0, "new");
             case "a deletion" ->
                 clusters.await(
-                        clusters.cluster(0).state().map("flags", Codec.TEXT).remove("k"), MINUTE);
+                        clusters.cluster(0)
+                                .state()
+                                .confirmedBy(0)
+                                .map("flags", Codec.TEXT)
+                                .remove("k"),
+                        MINUTE);
             case "another's write" -> {
                 seed(2, "n0");
                 clusters.run(ofSeconds(5));
@@ -183,7 +188,13 @@ class SilentMemberTest {
     }
 
     private void put(int node, String value) {
-        clusters.await(clusters.cluster(node).state().map("flags", Codec.TEXT).put("k", value), MINUTE);
+        clusters.await(
+                clusters.cluster(node)
+                        .state()
+                        .confirmedBy(0)
+                        .map("flags", Codec.TEXT)
+                        .put("k", value),
+                MINUTE);
     }
 
     private ShutdownReport stop(int node) {

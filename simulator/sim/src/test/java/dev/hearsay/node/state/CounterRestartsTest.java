@@ -386,6 +386,6 @@ class CounterRestartsTest {
     }
 
     private State state(int node) {
-        return sim.cluster(node).state();
+        return sim.cluster(node).state().confirmedBy(0);
     }
 }

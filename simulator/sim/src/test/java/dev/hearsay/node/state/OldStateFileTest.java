@@ -178,7 +178,7 @@ class OldStateFileTest {
     }
 
     private static SharedMap<String> keys(SimulatedClusters pool, int member) {
-        return pool.cluster(member).state().map("keys", Codec.TEXT);
+        return pool.cluster(member).state().confirmedBy(0).map("keys", Codec.TEXT);
     }
 
     /** The write reaches the member's file, but does not complete. */

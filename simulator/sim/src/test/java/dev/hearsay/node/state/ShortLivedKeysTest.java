@@ -248,7 +248,7 @@ class ShortLivedKeysTest {
     }
 
     private State.SharedMap<String> map(int node) {
-        return pool.cluster(node).state().map("m", Codec.TEXT);
+        return pool.cluster(node).state().confirmedBy(0).map("m", Codec.TEXT);
     }
 
     private long figure(int node, String name) {

@@ -333,7 +333,7 @@ class StateMemoryTest {
     }
 
     private State.SharedMap<String> map(int node) {
-        return pool.cluster(node).state().map("m", Codec.TEXT);
+        return pool.cluster(node).state().confirmedBy(0).map("m", Codec.TEXT);
     }
 
     private long figure(int node, String name) {
