@@ -25,6 +25,7 @@ import java.util.List;
  *
  * @param origin where the counted seeds come from
  * @param alone whether the member knows no other
+ * @param inFirstRound whether the seeds are being asked for the first time
  * @param searchNanos the time since the member's first search began
  * @param seedsNanos the time since the member first got seeds to retry
  * @param majorityNanos for how long most seeds have answered
@@ -36,6 +37,7 @@ record BootstrapRule(
         Origin origin,
         SeedCount seeds,
         boolean alone,
+        boolean inFirstRound,
         long searchNanos,
         long seedsNanos,
         long majorityNanos,
@@ -113,6 +115,9 @@ record BootstrapRule(
                     ", and may not start a new one because a silent pod may have the data",
                     ": " + some(seeds.silent()),
                     "First " + SilentMembers.ifStopped("delete that pod"));
+        }
+        if (inFirstRound && seeds.hosts() == 0) {
+            return new Row(FOREVER, ", and waits for the first answers of its seeds");
         }
         String counted = origin == Origin.SNAPSHOT ? "the members that it remembers" : "its seeds";
         return new Row(

@@ -28,7 +28,7 @@ record Evidence(
      *
      * @param status null before the first answer
      * @param timedOut whether the last request has timed out, so that the member may be ready
-     * @param leads whether it is an elder that only needs time, while this member is a latecomer
+     * @param leads whether this member leaves the bootstrap to it, because its answer is due or says that it only needs time
      */
     record Answer(String name, Status.@Nullable Kind status, boolean timedOut, boolean leads) {
         boolean isStarting() {

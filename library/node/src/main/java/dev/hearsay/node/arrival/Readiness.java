@@ -137,7 +137,7 @@ record Readiness(
 
     private static boolean awaitsOthers(Evidence known) {
         boolean isLed = known.rule().mode() != Bootstrap.ALWAYS
-                && known.members().stream().anyMatch(answer -> answer.leads() && answer.isStarting());
+                && known.members().stream().anyMatch(Evidence.Answer::leads);
         return isLed || (known.sinceAskingNanos() < PATIENCE_NANOS && (known.has(null) || known.has(Kind.JOINING)));
     }
 

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members whose status and state a bootstrap needs. In a large pool, those are the seeds and the <em>elders</em>: the
- * oldest processes, which are the most likely to be ready, and which later arrivals do not change. A member that is younger
- * than all elders is a <em>latecomer</em>.
+ * The members whose status and state a bootstrap needs. In a large pool, those are the seeds and the oldest processes, which
+ * are the most likely to be ready, and which later arrivals do not change. Those of the oldest that are older than this
+ * member are its <em>elders</em>.
  *
  * <p>A young member may be the only one that is ready. So each member also has a <em>neighbor</em>, the next member on a
  * ring of hashes, and readiness travels around that ring until it reaches an elder. On the loop.
@@ -55,7 +55,7 @@ final class Sample {
     private List<Member> members = List.of();
     private List<Member> elders = List.of();
     private @Nullable Member neighbor;
-    private boolean latecomer;
+    private int older;
 
     Sample(FeatureContext context) {
         this.context = context;
@@ -123,7 +123,7 @@ final class Sample {
         Comparator<Candidate> byPlace = thenByName(Comparator.comparingLong(Candidate::place));
 
         List<Candidate> oldest = least(MAX_MEMBERS, candidates, byAge);
-        latecomer = oldest.size() == MAX_MEMBERS && byAge.compare(oldest.get(MAX_MEMBERS - 1), self) < 0;
+        older = (int) oldest.stream().filter(each -> byAge.compare(each, self) < 0).count();
         oldest.sort(byRank);
         List<Candidate> seeds = candidates.stream()
                 .filter(each -> answering.contains(each.address))
@@ -138,8 +138,11 @@ final class Sample {
                 .filter(member -> taken.add(member.name()))
                 .limit(MAX_MEMBERS)
                 .toList();
-        elders =
-                oldest.stream().map(Candidate::member).filter(members::contains).toList();
+        elders = oldest.stream()
+                .filter(each -> byAge.compare(each, self) < 0)
+                .map(Candidate::member)
+                .filter(members::contains)
+                .toList();
         neighbor = candidates.stream()
                 .filter(each -> byPlace.compare(each, self) > 0)
                 .min(byPlace)
@@ -179,8 +182,9 @@ final class Sample {
         return neighbor;
     }
 
-    boolean isLatecomer() {
-        return latecomer;
+    /** Returns how many members are older than this one, up to {@link #MAX_MEMBERS}. */
+    int older() {
+        return older;
     }
 
     boolean hasJoinedAny() {

@@ -42,6 +42,7 @@ final class Search {
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final long USUAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LATECOMER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final Logger log = LoggerFactory.getLogger(Search.class);
@@ -116,10 +117,10 @@ final class Search {
         return over;
     }
 
-    /** A mass start brings a latecomer a thousand members, none of which it waits for. Its next tick follows the list. */
+    /** A mass start brings a latecomer thousands of events. Its answers and its ticks are enough to follow the list. */
     void onEvents(List<Event> events) {
         refusedCalls.onEvents(events);
-        if (!survey.waitsAsLatecomer() || !events.stream().allMatch(Event.MemberJoined.class::isInstance)) {
+        if (!survey.waitsAsLatecomer() || events.stream().anyMatch(Event.SeedJoined.class::isInstance)) {
             stepSoon();
         }
     }
@@ -157,7 +158,8 @@ final class Search {
                     TimeUnit.NANOSECONDS.toSeconds(age),
                     readiness.reason().replaceAll("\\p{Cc}+", " "));
         }
-        long pause = Math.max(Math.min(age, USUAL_PAUSE_NANOS), Math.min(age / 64, MAX_PAUSE_NANOS));
+        long usual = survey.waitsAsLatecomer() ? LATECOMER_PAUSE_NANOS : USUAL_PAUSE_NANOS;
+        long pause = Math.max(Math.min(age, usual), Math.min(age / 64, MAX_PAUSE_NANOS));
         if (remainingNanos > 0) {
             joins.askBetweenRounds();
             pause = Math.min(pause, remainingNanos);
@@ -193,7 +195,7 @@ final class Search {
 
     private Evidence gather() {
         List<SeedOutcome> seeds = recentRefusals.update(joins.outcomes(), loop.nanoTime());
-        survey.update(seeds);
+        survey.update(seeds, blocked);
         BootstrapRule rule = rule();
         // Single joins may follow each other without end, as through a snapshot's members, so a wait bounds them.
         boolean asking = rule.minimumWait() == Wait.OVER ? joins.inFirstRound() : joins.underWay();
@@ -204,7 +206,7 @@ final class Search {
                 asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),
                 fromReady.furthest(),
-                merged == Fetch.RUNNING && isIdleFor(STALLED_NANOS) ? Fetch.STALLED : merged,
+                merged == Fetch.RUNNING && hasStalled() ? Fetch.STALLED : merged,
                 merge.running(survey.members()),
                 loop.nanoTime() - askingAt);
     }
@@ -227,6 +229,7 @@ final class Search {
                 origin,
                 seeds,
                 loop.snapshot().live() <= 1,
+                joins.inFirstRound(),
                 now - firstBegan,
                 joins.nanosWithSeeds(),
                 now - since,
@@ -301,6 +304,12 @@ final class Search {
                         ConditionKind.JOIN_REFUSED,
                         "it is not ready, because " + reason,
                         remedy + ". To start without all of the cluster's data, set bootstrap to always");
+    }
+
+    /** An attempt that is under way is no progress. */
+    private boolean hasStalled() {
+        return loop.nanoTime() - idleSince >= STALLED_NANOS
+                && context.feature(NodeSharedState.class).isFetchQuietFor(STALLED_NANOS);
     }
 
     private boolean isIdleFor(long nanos) {

@@ -23,7 +23,7 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
 
     /** A question that is answered at once. A shorter timeout would have members that start together repeat theirs. */
     static final RequestType<byte[], byte[]> REQUEST =
-            RequestType.of("hearsay.lifecycle").withTimeout(Duration.ofSeconds(5));
+            RequestType.of("hearsay.lifecycle").withTimeout(Duration.ofSeconds(8));
 
     static final RequestType<byte[], byte[]> HELD_REQUEST = REQUEST.withTimeout(HOLD.plusSeconds(15));
 

@@ -1,7 +1,6 @@
 package dev.hearsay.node.arrival;
 
-import static java.util.Objects.requireNonNull;
-
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.UnsupportedMemberException;
@@ -29,11 +28,14 @@ import org.jspecify.annotations.Nullable;
  * cluster. Each later question to a member names its last answer, and is {@linkplain HeldQuestions held} there until that
  * answer changes.
  *
- * <p>A member that may bootstrap needs the answers of its whole sample. A latecomer leaves the bootstrap to the elders, and
- * holds its question only at one of them and at its neighbor. It asks another elder if the first fails, restarts, is
- * silent or is stuck. On the loop.
+ * <p>A bootstrap needs the answers of the whole sample, and one member that gathers them is enough. So all but the oldest few
+ * are <em>latecomers</em>: they leave the bootstrap to their elders, and hold their question only at one of them and at their
+ * neighbor. A latecomer asks another elder if the first fails, restarts, is silent or is stuck. On the loop.
  */
 final class Survey {
+    /** So many of the oldest members gather the answers for a bootstrap. One would do without faults. */
+    private static final int FOUNDERS = 3;
+
     /** How often one more question may be open. Each costs a link, so haste would overload members that start together. */
     private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -68,6 +70,13 @@ final class Survey {
             return status == null ? null : status.kind();
         }
 
+        /** Returns whether it has no objection to a bootstrap, but may not make one itself. */
+        boolean agreesWithoutLeading() {
+            return answer != null
+                    && answer.outlook() != Outlook.ADVANCING
+                    && (answer.kind() == Kind.FOUNDING || answer.kind() == Kind.WAITING);
+        }
+
         /** Returns whether waiting for it is useless: it is silent or leaves, or has found a cluster that it cannot join. */
         boolean isLost() {
             return status != null
@@ -88,8 +97,10 @@ final class Survey {
     /** How many elders a latecomer waits for. */
     private int awaited = 1;
 
-    /** Whether this member has begun a merge, and so needs all answers even as a latecomer. */
+    /** Whether this member has begun a merge, and so needs all answers for good. */
     private boolean merging;
+
+    private boolean latecomer;
 
     Survey(FeatureContext context, Runnable onAnswer) {
         this.context = context;
@@ -98,8 +109,12 @@ final class Survey {
         this.sample = new Sample(context);
     }
 
-    /** Follows the member list. */
-    void update(List<SeedOutcome> seeds) {
+    /**
+     * Follows the member list.
+     *
+     * @param blocked whether this member waits for something that may never happen
+     */
+    void update(List<SeedOutcome> seeds, boolean blocked) {
         metAt = sample.members().isEmpty() ? loop.nanoTime() : metAt;
         if (sample.update(seeds)) {
             Set<String> kept = withNeighbor(sample.members()).map(Member::name).collect(Collectors.toSet());
@@ -107,6 +122,17 @@ final class Survey {
                     .filter(contact -> !kept.contains(contact.process.name()) || hasRestarted(contact.process))
                     .forEach(this::drop);
         }
+        latecomer = !merging
+                && sample.older() >= FOUNDERS
+                && (sample.older() == Sample.MAX_MEMBERS || blocked || !mayOvertakeElders());
+    }
+
+    /** The oldest members do so at once. The many others first wait out their patience, or they would all do so together. */
+    private boolean mayOvertakeElders() {
+        return context.lifecycle().bootstrap() == Bootstrap.ALWAYS
+                || sample.elders().stream()
+                        .map(elder -> contacts.get(elder.name()))
+                        .anyMatch(contact -> contact != null && contact.agreesWithoutLeading());
     }
 
     /** Withdraws all questions. */
@@ -127,7 +153,7 @@ final class Survey {
 
     /** Returns whether this member leaves the bootstrap to the elders, and has asked somebody. */
     boolean waitsAsLatecomer() {
-        return sample.isLatecomer() && !merging && !contacts.isEmpty();
+        return latecomer && !contacts.isEmpty();
     }
 
     /** See {@link Sample#hasJoined}. */
@@ -155,27 +181,35 @@ final class Survey {
 
     /** Returns the answers of the sample. A neighbor beyond it counts only if it is ready, because neighbors change often. */
     List<Evidence.Answer> answers() {
+        List<Member> awaitedElders = latecomer ? awaitedElders() : List.of();
         List<Evidence.Answer> answers = new ArrayList<>();
-        sample.members().forEach(member -> answers.add(answerOf(member)));
+        sample.members().forEach(member -> answers.add(answerOf(member, awaitedElders.contains(member))));
         Member neighbor = sample.neighbor();
         if (neighbor != null
-                && answerOf(neighbor).status() == Kind.READY
+                && answerOf(neighbor, false).status() == Kind.READY
                 && !sample.members().contains(neighbor)) {
-            answers.add(answerOf(neighbor));
+            answers.add(answerOf(neighbor, false));
         }
         return answers;
     }
 
-    private Evidence.Answer answerOf(Member member) {
+    private Evidence.Answer answerOf(Member member, boolean isAwaited) {
         Contact contact = contacts.get(member.name());
-        if (contact == null) {
-            return new Evidence.Answer(member.name(), null, false, false);
+        if (contact == null || contact.status == null) {
+            return new Evidence.Answer(member.name(), null, false, isAwaited);
         }
-        boolean leads = sample.isLatecomer()
-                && contact.answer != null
-                && contact.answer.outlook() == Outlook.ADVANCING
-                && sample.elders().contains(member);
+        boolean leads = isAwaited && contact.status.outlook() == Outlook.ADVANCING;
         return new Evidence.Answer(member.name(), contact.kind(), contact.timedOut, leads);
+    }
+
+    private List<Member> awaitedElders() {
+        return sample.elders().stream()
+                .filter(elder -> {
+                    Contact contact = contacts.get(elder.name());
+                    return contact == null || !contact.isLost();
+                })
+                .limit(awaited)
+                .toList();
     }
 
     /** Returns whether the member may hold more shared state than this one. */
@@ -207,6 +241,7 @@ final class Survey {
     /** Keeps a question open at the whole sample, from now on. */
     void askAll() {
         merging = true;
+        latecomer = false;
         wanted().forEach(this::ask);
     }
 
@@ -216,25 +251,19 @@ final class Survey {
     }
 
     private List<Member> wanted() {
-        if (!sample.isLatecomer() || merging) {
+        if (!latecomer) {
             return withNeighbor(sample.members()).toList();
         }
         List<Member> wanted = new ArrayList<>();
         if (contacts.isEmpty()) {
             wanted.add(sample.members().get(0));
         }
-        // Only an answer takes back a sign of a cluster, or ends a silence.
+        // Only an answer takes back a sign of a cluster.
         sample.members().stream()
-                .filter(member -> {
-                    Contact contact = contacts.get(member.name());
-                    return contact != null && (contact.isLost() || Kind.isSign(contact.kind()));
-                })
+                .filter(member -> Kind.isSign(answerOf(member, false).status()))
                 .forEach(wanted::add);
-        sample.elders().stream()
-                .filter(elder -> !contacts.containsKey(elder.name())
-                        || !requireNonNull(contacts.get(elder.name())).isLost())
-                .limit(awaited)
-                .forEach(wanted::add);
+        List<Member> elders = awaitedElders();
+        wanted.addAll(elders.isEmpty() ? sample.members() : elders);
         return withNeighbor(wanted).toList();
     }
 

@@ -259,7 +259,12 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     @Override
     public boolean isFetchIdleFor(long nanos) {
-        return !core.vitals().fetching() && sync.isQuietFor(nanos);
+        return !core.vitals().fetching() && isFetchQuietFor(nanos);
+    }
+
+    /** On the loop: returns whether no chunk of a fetch has arrived for that time. */
+    public boolean isFetchQuietFor(long nanos) {
+        return sync.isQuietFor(nanos);
     }
 
     @Override

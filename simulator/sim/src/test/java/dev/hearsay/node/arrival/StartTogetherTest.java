@@ -107,6 +107,12 @@ class StartTogetherTest {
         assertTrue(questions(latecomer) < Sample.MAX_MEMBERS, "the latecomer has asked " + questions(latecomer));
     }
 
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void mergeEndsAlthoughEachAnswerTakesSeconds(SimulatedClustersBuilder builder) {
+        Deployment pool = new Deployment(builder.network(Network.fixed(ofMillis(1200))), Bootstrap.AUTO);
+        assertEquals(Outcome.READY, pool.start(0, "n0,n1").start(1, "n0,n1").outcome());
+    }
+
     /** 0.9.0 sends no payload, and reads the first 17 bytes of the answer. */
     @SimulatedTest(nodes = 2, seeds = 1)
     void questionOfTheLastReleaseIsNeverHeld(SimulatedClustersBuilder builder) {

@@ -38,6 +38,9 @@ public final class Exchange {
     /** For so long after a probe that only a stream has answered, packets are in doubt. A guess. */
     private static final long STREAM_ACK_NANOS = 10_000_000_000L;
 
+    /** With the default pace, this many let an exchange wait for 8 s. */
+    private static final int MAX_LATE_ANSWERS = 4;
+
     /** Receives the result of {@link #inspect}. */
     interface Inspection {
         /**
@@ -58,6 +61,10 @@ public final class Exchange {
     private final OldFile oldFile;
     /** Members to catch up with, each with the number of the last exchange that began too early to count. */
     private final Map<String, Integer> awaited = new LinkedHashMap<>();
+
+    /** Answers of awaited members that came after their exchange was given up. Each doubles the wait, or a slow member would never catch up. */
+    private int lateAnswers;
+
 
     /** The comparison of the exchange that is under way, and the fetch that has followed it. */
     private @Nullable Comparison open;
@@ -117,7 +124,8 @@ public final class Exchange {
 
         boolean yields = pace.yields(context.spreading().mailed(), open != null, now);
         // A packet may be lost, so the wait for one is short. The driver times out a silent stream.
-        if (open != null && (stream() != 0 || now - begunAt < config.exchangeNanos() / 2)) {
+        lateAnswers = awaited.isEmpty() ? 0 : lateAnswers;
+        if (open != null && (stream() != 0 || now - begunAt < (config.exchangeNanos() / 2) << lateAnswers)) {
             return;
         }
         if (fetch != null) {
@@ -279,6 +287,9 @@ public final class Exchange {
     /** Notes a member's summary. If it answers the open exchange, there is no difference. */
     public void onSummary(Member from, StateFrame.Summary summary, long now, Outbox out) {
         pace.onSummary(summary);
+        if (summary.answer()) {
+            noteIfLate(from, summary.number());
+        }
         Comparison running = open;
         if (!summary.answer()
                 || running == null
@@ -300,8 +311,15 @@ public final class Exchange {
         }
     }
 
+    private void noteIfLate(Member from, int number) {
+        if (number < lastNumber && awaited.containsKey(from.name())) {
+            lateAnswers = Math.min(lateAnswers + 1, MAX_LATE_ANSWERS);
+        }
+    }
+
     /** Takes cells from a packet, if the open exchange is waiting for that member. */
     public void onCells(Member from, StateFrame.Cells cells, long now, Outbox out) {
+        noteIfLate(from, cells.number());
         if (open != null
                 && fetch == null
                 && open.stream == 0
