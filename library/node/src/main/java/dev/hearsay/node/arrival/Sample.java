@@ -123,7 +123,8 @@ final class Sample {
         Comparator<Candidate> byPlace = thenByName(Comparator.comparingLong(Candidate::place));
 
         List<Candidate> oldest = least(MAX_MEMBERS, candidates, byAge);
-        older = (int) oldest.stream().filter(each -> byAge.compare(each, self) < 0).count();
+        older = (int)
+                oldest.stream().filter(each -> byAge.compare(each, self) < 0).count();
         oldest.sort(byRank);
         List<Candidate> seeds = candidates.stream()
                 .filter(each -> answering.contains(each.address))

@@ -240,9 +240,9 @@ class ArrivalTest {
         IntStream.range(0, 2000).forEach(key -> write(0, "k" + key));
         seeds(1, "n0");
         pool.await(() -> life(1).phase() == Phase.FETCHING, BOUND);
-        // Each attempt breaks before its first chunk is complete.
+        // The moments with a network are too short for the whole transfer.
         for (int attempt = 0; attempt < 15; attempt++) {
-            pool.isolate(0).run(ofSeconds(40)).heal().run(ofSeconds(2));
+            pool.isolate(0).run(ofSeconds(40)).heal().run(ofMillis(500));
         }
         assertEquals(Phase.FETCHING, life(1).phase(), () -> "it has " + map(1).size() + " keys");
         assertEquals(2000, pool.await(keysWhenReady(1), BOUND));

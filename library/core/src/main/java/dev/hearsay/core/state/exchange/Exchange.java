@@ -65,7 +65,6 @@ public final class Exchange {
     /** Answers of awaited members that came after their exchange was given up. Each doubles the wait, or a slow member would never catch up. */
     private int lateAnswers;
 
-
     /** The comparison of the exchange that is under way, and the fetch that has followed it. */
     private @Nullable Comparison open;
 
