@@ -230,9 +230,12 @@ public final class Heartbeats {
             PhiAccrual arrivals = state.arrivals();
             long silence = now - state.last();
             if (arrivals == null
-                    || state.accused()
                     || silence / slowness < rate().limit(arrivals)
                     || restarts(state, now)) {
+                continue;
+            }
+            if (state.accused()) {
+                insist(state, now, out);
                 continue;
             }
             if (away) {
@@ -255,6 +258,14 @@ public final class Heartbeats {
     private boolean restarts(HeartbeatState state, long now) {
         Member known = table.find(state.name());
         return known != null && membership.restarts().awaited(known, now);
+    }
+
+    /** The accusation may have been ignored, and no further heartbeat of a dead member would prompt another. */
+    private void insist(HeartbeatState state, long now, Outbox out) {
+        Member known = table.find(state.name());
+        if (known != null) {
+            suspicions.onLastingSilence(known, now, out);
+        }
     }
 
     private void accuse(HeartbeatState state, long now, Outbox out) {

@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What this node holds against other members, in one record for each. The record goes when the member refutes, is listed as
- * dead or left, or is forgotten. Its three parts are independent:
+ * dead or left, or is forgotten. Its parts are independent:
  *
  * <pre>
  *   part           begins with                                  also ends
  *   suspicion      an accusation
  *   held verdict   a verdict on a member that may be alive      when a probe fails, or after 10 s
  *   challenge      a sign that the member has failed            when the member answers
+ *   silences       an own accusation that is not trusted        when the member answers
  * </pre>
  */
 final class OpenCases {
@@ -27,6 +28,8 @@ final class OpenCases {
         Message.@Nullable Dead verdict;
         long verdictAt;
         boolean challenged;
+        int silences;
+        long answersAtSilence;
 
         boolean holdsVerdict(long incarnation, long now) {
             return verdict != null && verdict.incarnation() == incarnation && now - verdictAt < HOLD_NANOS;
@@ -37,6 +40,7 @@ final class OpenCases {
     private final Map<String, PossibleSplit> doubts = new LinkedHashMap<>();
 
     private int suspects;
+    private long answers;
 
     // ---- suspicions
 
@@ -115,10 +119,23 @@ final class OpenCases {
         open(member).challenged = true;
     }
 
-    void endChallenge(String member) {
+    /**
+     * Counts a silence of the member, and returns how many have followed each other. Returns 0 without counting if nobody has
+     * answered since the last one, because this node may be deaf.
+     */
+    int countSilence(String member) {
+        PossibleSplit doubt = open(member);
+        boolean heardOthers = doubt.answersAtSilence != answers;
+        doubt.answersAtSilence = answers;
+        return heardOthers ? ++doubt.silences : 0;
+    }
+
+    void onAnswer(String member) {
+        answers++;
         PossibleSplit doubt = doubts.get(member);
         if (doubt != null) {
             doubt.challenged = false;
+            doubt.silences = 0;
         }
     }
 

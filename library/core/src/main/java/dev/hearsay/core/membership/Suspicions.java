@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each row calls only those below it. They share the {@link OpenCases}, which has one record for each member.
  */
 public final class Suspicions {
+    /** A guess. */
+    private static final int SILENCES_AS_EVIDENCE = 3;
+
     private final NodeContext node;
     private final Membership membership;
     private final OpenCases doubts = new OpenCases();
@@ -134,7 +137,7 @@ public final class Suspicions {
 
     /** Handles an answer or a heartbeat. That gives a suspect more time, but only a refutation ends the suspicion. */
     public void onAnswer(String member, long now, Outbox out) {
-        doubts.endChallenge(member);
+        doubts.onAnswer(member);
         Suspicion suspicion = doubts.suspicion(member);
         if (suspicion != null) {
             suspicion.answered(now);
@@ -146,6 +149,10 @@ public final class Suspicions {
      * Handles an unanswered probe, or missing heartbeats. Silence confirms a verdict that was held for a member listed as
      * alive. In any other case this node accuses the member.
      *
+     * <p>A node with a bad {@link Reputation} ignores even its own accusations, and eager settings give all nodes one. So it
+     * probes again instead, and trusts itself after {@value #SILENCES_AS_EVIDENCE} silences in a row, between
+     * which others have answered.
+     *
      * @param waited how long the probe has waited for this incarnation, in nanoseconds; 0 without a probe
      */
     public void onSilence(Member member, long waited, long now, Outbox out) {
@@ -155,11 +162,30 @@ public final class Suspicions {
             verdicts.acceptHeld(member, held, now, out);
             return;
         }
+        if (!trustsItself(member, now)) {
+            int silences = doubts.countSilence(member.name());
+            if (silences >= SILENCES_AS_EVIDENCE) {
+                doubts.challenge(member.name());
+            } else if (silences > 0) {
+                probe(member, now, out);
+            }
+        }
         accusations.onSuspect(new Message.Suspect(member.name(), member.incarnation(), node.name()), waited, now, out);
         Suspicion suspicion = doubts.suspicion(member.name());
         if (suspicion != null && doubts.isChallenged(member.name())) {
             countdown.waiveConfirmations(suspicion, now, out);
         }
+    }
+
+    /** Handles heartbeats that are still missing. Probes the member unless a suspicion is running towards a verdict. */
+    public void onLastingSilence(Member member, long now, Outbox out) {
+        if (member.claimed() == MemberState.ALIVE || !trustsItself(member, now)) {
+            probe(member, now, out);
+        }
+    }
+
+    private boolean trustsItself(Member accused, long now) {
+        return membership.trusts(node.name(), doubts.isChallenged(accused.name()), now);
     }
 
     /**

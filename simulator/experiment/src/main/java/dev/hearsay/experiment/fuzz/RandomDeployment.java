@@ -57,6 +57,9 @@ final class RandomDeployment {
         List<Object> faults = tempo == Tempo.SECONDS
                 ? DenseFaults.make(dice, members)
                 : new RandomOperations(dice, members, stores, tempo, avoided).make(favored, thin);
+        if (!avoided.contains(Disturbance.Kind.SLOW)) {
+            RandomOverload.draw(number, members, faults, true);
+        }
         RandomTransport.draw(number, root, faults, !avoided.contains(Disturbance.Kind.CUT));
         if (!faults.isEmpty()) {
             root.put("faults", faults);

@@ -51,7 +51,7 @@ public final class RandomScenario {
         if (most < FEWEST || most > MOST) {
             throw new IllegalArgumentException("members " + most + ": must be " + FEWEST + " to " + MOST);
         }
-        return new RandomScenario(number, most).make(number);
+        return RandomDetector.isDrawn(number) ? RandomDetector.text(number, most) : new RandomScenario(number, most).make(number);
     }
 
     /** Returns the names that the fuzzer chooses from: {@value #PROTOCOL}, and the workloads of the library. */
@@ -105,6 +105,7 @@ public final class RandomScenario {
         }
         putUnlessEmpty(root, "network", network);
         List<Object> faults = new RandomFaults(dice, members, zones).make();
+        RandomOverload.draw(number, members, faults, false);
         RandomTransport.draw(number, root, faults, true);
         if (!faults.isEmpty()) {
             root.put("faults", faults);

@@ -175,6 +175,13 @@ final class FaultInjector {
                     Kind.SLOW_TASKS,
                     index -> fixture.delayTasks(index, delay.by()),
                     index -> fixture.delayTasks(index, Duration.ZERO));
+        } else if (action instanceof Fault.Flood flood) {
+            BitSet who = choose(flood.who(), random);
+            return until -> {
+                Runnable end = slow(who, flood.input()).begin(until);
+                new CallFlood(cluster.library(), who).run(cluster.now(), until);
+                return end;
+            };
         } else if (action instanceof Fault.DropConnections drop) {
             BitSet who = choose(drop.who(), random);
             return once(until -> cluster.processes
@@ -228,12 +235,7 @@ final class FaultInjector {
                     index -> cluster.sim.degrade(index, degrade.in(), degrade.out()),
                     index -> cluster.sim.degrade(index, 0, 0));
         } else if (action instanceof Fault.Slow slow) {
-            return onEach(
-                    choose(slow.who(), random),
-                    Kind.SLOW,
-                    "was slow",
-                    index -> cluster.sim.slow(index, slow.input()),
-                    index -> cluster.sim.slow(index, Duration.ZERO));
+            return slow(choose(slow.who(), random), slow.input());
         } else if (action instanceof Fault.Drift drift) {
             return onEach(
                     choose(drift.who(), random),
@@ -245,6 +247,15 @@ final class FaultInjector {
             return until -> changeNetwork(network.change());
         }
         throw new IllegalStateException("nobody knows how to do " + action);
+    }
+
+    private Injection slow(BitSet who, Duration input) {
+        return onEach(
+                who,
+                Kind.SLOW,
+                "was slow",
+                index -> cluster.sim.slow(index, input),
+                index -> cluster.sim.slow(index, Duration.ZERO));
     }
 
     /** Returns a fault that has no end, or that ends by itself. */

@@ -191,6 +191,9 @@ public record Fault(int line, When when, Action action, String text) {
     /** The applications' executors reject tasks. */
     public record RejectTasks(MemberSelector who) implements LibraryAction, Disruptive {}
 
+    /** Machines need that time for each input and each call, and their applications make more calls than they can take. */
+    public record Flood(MemberSelector who, Duration input) implements LibraryAction, Disruptive {}
+
     /** The applications' executors run tasks late. */
     public record DelayTasks(MemberSelector who, Duration by) implements LibraryAction {}
 }

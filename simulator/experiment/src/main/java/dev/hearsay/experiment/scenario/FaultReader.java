@@ -125,6 +125,7 @@ final class FaultReader {
         actions.put("set-clock", mapping(FaultReader::setClock));
         actions.put("drop-connections", (at, key) -> new Fault.DropConnections(at.who(key)));
         actions.put("reject-tasks", (at, key) -> new Fault.RejectTasks(at.who(key)));
+        actions.put("flood", withEnd(mapping(FaultReader::flood)));
         actions.put("delay-tasks", mapping(FaultReader::delayTasks));
         return actions;
     }
@@ -270,6 +271,11 @@ final class FaultReader {
         MemberSelector who = MemberSelector.one(section, "who", members);
         Duration by = section.required("by", Duration.ZERO, Quantity.OFFSET);
         return new Fault.SetClock(who, by);
+    }
+
+    private Action flood(Section section) {
+        MemberSelector who = MemberSelector.one(section, "who", members);
+        return new Fault.Flood(who, section.required("by", Duration.ofMillis(1), Quantity.SOME_TIME));
     }
 
     private Action delayTasks(Section section) {
