@@ -371,6 +371,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         return setup.name() + " at " + driver.snapshot().self().address() + (closed.isDone() ? " (closed)" : "");
     }
 
+    /** Runs the action on the loop, right after the calls that this thread has made. For checkers that need that moment. */
+    public final void afterOwnCalls(Runnable action) {
+        driver.execute(action);
+    }
+
     /** See {@link NodeLoop#command}. */
     protected final void command(Runnable action) {
         driver.command(action);

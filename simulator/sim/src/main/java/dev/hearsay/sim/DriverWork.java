@@ -2,12 +2,16 @@ package dev.hearsay.sim;
 
 import dev.hearsay.sim.digest.Digest;
 
-/** Work that takes a slow machine as long as an input does, but is for the layers above the core. */
+/** Work for the layers above the core, which waits among the inputs of a slow machine. */
 final class DriverWork extends OwnInput {
+    /** Whether it takes as long as an input, or no time. */
+    final boolean charged;
+
     private final Runnable work;
 
-    DriverWork(long time, SimProcess process, Runnable work) {
+    DriverWork(long time, SimProcess process, boolean charged, Runnable work) {
         super(time, process, process.node().nextSequence(), Digest.COMMAND, 0);
+        this.charged = charged;
         this.work = work;
     }
 

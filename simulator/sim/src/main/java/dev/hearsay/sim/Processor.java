@@ -69,9 +69,13 @@ final class Processor {
         }
         if (next != null) {
             long late = next instanceof TimerDue ? now - next.time : 0;
-            turn = new Turn(now + perInput, next, Math.max(late, overdue));
+            turn = new Turn(isFree(next) ? now : now + perInput, next, Math.max(late, overdue));
             engine.add(turn);
         }
+    }
+
+    private static boolean isFree(Input input) {
+        return input instanceof DriverWork work && !work.charged;
     }
 
     private @Nullable Input next() {
@@ -79,7 +83,7 @@ final class Processor {
         boolean timersFirst = node.isBlocked() || packetsInRow >= SimNode.PACKETS_BEFORE_TIMERS;
         Input message = timersFirst ? null : inbox.next(false);
         if (message != null) {
-            packetsInRow++;
+            packetsInRow += isFree(message) ? 0 : 1;
             return message;
         }
         lookedAtTimers = engine.now();

@@ -172,7 +172,17 @@ public final class Timeline {
         if (process == null || !node.isSlow()) {
             work.run();
         } else {
-            engine().input(new DriverWork(now(), process, work));
+            engine().input(new DriverWork(now(), process, true, work));
+        }
+    }
+
+    /** Runs a timer of the machine's driver. As on an event loop, it waits for the inputs that a slow machine has yet to read. */
+    public void afterReading(SimNode node, Runnable work) {
+        SimProcess process = node.process();
+        if (process == null || !node.isSlow() || node.isBlocked()) {
+            work.run();
+        } else {
+            engine().input(new DriverWork(now(), process, false, work));
         }
     }
 

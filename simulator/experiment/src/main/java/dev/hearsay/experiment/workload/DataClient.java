@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.workload;
 
+import dev.hearsay.node.NodeCluster;
 import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
@@ -90,11 +91,11 @@ final class DataClient {
         DataOperation operation = model.begin(process, cell, deletes, ttl);
         cell.busy = true;
         operations(process).add(operation);
-        // A pause may begin between the call and the node's turn.
-        process.scheduler().execute(() -> operation.at = stage.now().toMillis());
         State state = writerOf(process);
         CompletableFuture<?> result =
                 deletes ? cell.delete(state) : cell.write(state, operation.number, Duration.ofMillis(ttl));
+        // A pause or other calls may come between the call and the node's turn.
+        ((NodeCluster<?>) process.cluster()).afterOwnCalls(() -> operation.at = stage.now().toMillis());
         // On the scheduler, because a future would swallow what the model throws.
         return result.handle((done, failure) -> {
             process.scheduler().execute(() -> completed(process, operation, failure));

@@ -162,9 +162,14 @@ final class VirtualLoop implements NodeLoop {
     @Override
     public Runnable schedule(Runnable action, long delayNanos) {
         boolean[] cancelled = new boolean[1];
-        process.later(delayNanos, () -> {
+        Runnable unlessCancelled = () -> {
             if (!cancelled[0]) {
                 process.onLoop(action);
+            }
+        };
+        process.later(delayNanos, () -> {
+            if (!cancelled[0]) {
+                process.timeline().afterReading(process.node(), () -> process.run(unlessCancelled));
             }
         });
         return () -> cancelled[0] = true;
