@@ -229,9 +229,7 @@ public final class Heartbeats {
             HeartbeatState state = turns.get(i);
             PhiAccrual arrivals = state.arrivals();
             long silence = now - state.last();
-            if (arrivals == null
-                    || silence / slowness < rate().limit(arrivals)
-                    || restarts(state, now)) {
+            if (arrivals == null || silence / slowness < rate().limit(arrivals) || restarts(state, now)) {
                 continue;
             }
             if (state.accused()) {

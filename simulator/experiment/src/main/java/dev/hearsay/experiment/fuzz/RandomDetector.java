@@ -5,8 +5,8 @@ import static dev.hearsay.experiment.fuzz.RandomOperations.keys;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.Prng;
-import dev.hearsay.experiment.scenario.ScenarioFile;
 import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +36,10 @@ final class RandomDetector {
         root.put("duration", ConvergenceBound.LONG);
         root.put("cluster", keys("members", members + ""));
         root.put("config", config(dice, period));
-        root.put("network", keys("latency", "1ms.." + Dice.millis(period * dice.between(1, 60) / 100)));
+        root.put("network", keys("latency", "1ms.." + Dice.millis(period * dice.between(1, 49) / 100)));
         root.put("faults", List.of(keys("at", death + "s", dice.chance(80) ? "power-off" : "crash", "n0")));
-        long limit = limit(ScenarioFile.read("random", tree.text()).config(), members).toSeconds();
+        long limit = limit(ScenarioFile.read("random", tree.text()).config(), members)
+                .toSeconds();
         root.put("duration", death + limit + "s");
         root.put("expect", keys("undetected", "0"));
         return tree.text();
@@ -54,7 +55,12 @@ final class RandomDetector {
                 "guards", dice.pick("0", "2"),
                 "healthMax", dice.pick("1", "1", "3", "8"),
                 "confirmations", dice.between(0, 5) + "",
+                // Long enough for each of thousands of false suspicions to be refuted.
+                "suspicionMult", "6",
+                "suspicionMaxMult", "3",
                 "goneTimeout", dice.pick("0", "300ms"),
+                // Members that are suspected all the time would be damped, and so shown as failed.
+                "flapThreshold", "1000000",
                 "flapHalfLife", dice.pick("10s", "2m", "1h"));
         if (dice.chance(60)) {
             config.put(

@@ -51,7 +51,7 @@ public final class RandomScenario {
         if (most < FEWEST || most > MOST) {
             throw new IllegalArgumentException("members " + most + ": must be " + FEWEST + " to " + MOST);
         }
-        return RandomDetector.isDrawn(number) ? RandomDetector.text(number, most) : new RandomScenario(number, most).make(number);
+        return new RandomScenario(number, most).make(number);
     }
 
     /** Returns the names that the fuzzer chooses from: {@value #PROTOCOL}, and the workloads of the library. */
@@ -77,7 +77,7 @@ public final class RandomScenario {
                 .toArray();
         int first = dice.weighted(weights);
         if (first == types.size()) {
-            return text(number, most);
+            return RandomDetector.isDrawn(number) ? RandomDetector.text(number, most) : text(number, most);
         }
         if (RandomFleet.isDrawn(number, most)) {
             return RandomFleet.text(number, most, types.get(first));

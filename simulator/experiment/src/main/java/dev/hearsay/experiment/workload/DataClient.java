@@ -1,6 +1,5 @@
 package dev.hearsay.experiment.workload;
 
-import dev.hearsay.node.NodeCluster;
 import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
@@ -8,6 +7,7 @@ import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.node.NodeCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,7 +95,8 @@ final class DataClient {
         CompletableFuture<?> result =
                 deletes ? cell.delete(state) : cell.write(state, operation.number, Duration.ofMillis(ttl));
         // A pause or other calls may come between the call and the node's turn.
-        ((NodeCluster<?>) process.cluster()).afterOwnCalls(() -> operation.at = stage.now().toMillis());
+        ((NodeCluster<?>) process.cluster())
+                .afterOwnCalls(() -> operation.at = stage.now().toMillis());
         // On the scheduler, because a future would swallow what the model throws.
         return result.handle((done, failure) -> {
             process.scheduler().execute(() -> completed(process, operation, failure));
