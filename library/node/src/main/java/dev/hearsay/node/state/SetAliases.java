@@ -123,7 +123,7 @@ final class SetAliases {
             long published = entries.additions();
             EntriesView now = view.get();
             // Later than the view, which may already have more than was published a moment ago.
-            List<EntryId> added = tried < 0 ? null : entries.addedAfter(tried);
+            List<EntryId> added = entries.addedAfter(tried);
             boolean mostlyGone = !aliases.isEmpty() && aliases.size() / 2 > now.size(StateKind.SET, reader.set);
             if (added == null || mostlyGone) {
                 aliases.clear();

@@ -142,6 +142,11 @@ public final class CollectionSizes {
         return sizes.getOrDefault(EntryId.first(kind, name), Size.EMPTY).at(wallMillis);
     }
 
+    /** Returns the number of keys in all collections, expired or not. */
+    int keys() {
+        return keys;
+    }
+
     /** Returns the number of keys in all collections at that time. */
     int total(long wallMillis) {
         int total = keys;

@@ -27,6 +27,9 @@ public final class PublishedEntries {
 
     private long additions;
 
+    /** Whether any reader has asked for additions. Until then, none is kept. */
+    private boolean followed;
+
     private record Version(
             NavigableMap<EntryId, Entry> entries,
             NavigableMap<EntryId, Entry> undeleted,
@@ -48,7 +51,8 @@ public final class PublishedEntries {
             synchronized (added) {
                 additions++;
                 added.add(after.id());
-                if (added.size() > ADDITIONS_KEPT) {
+                // Looking at all keys again costs no more than following as many additions.
+                while (added.size() > (followed ? Math.min(ADDITIONS_KEPT, sizes.keys()) : 0)) {
                     added.remove();
                 }
             }
@@ -60,10 +64,11 @@ public final class PublishedEntries {
         return published.additions;
     }
 
-    /** Returns the additions to sets after the first so many, the latest first; null if some are forgotten. */
+    /** Returns the additions to sets after the first so many, the latest first; null if some are forgotten, or for -1. */
     public @Nullable List<EntryId> addedAfter(long known) {
         synchronized (added) {
-            if (additions - known > added.size()) {
+            followed = true;
+            if (known < 0 || additions - known > added.size()) {
                 return null;
             }
             List<EntryId> ids = new ArrayList<>();
