@@ -65,6 +65,8 @@ final class WarmUpCommand implements Callable<Integer> {
                 client.monitor("info");
             }
             agent.probe();
+            // Last, because it takes over the signals.
+            cli.run("lock", at, "-claim", "-timeout=2s", "warm-up", "--", "true");
             try (RpcClient client = RpcClient.connect(rpc, "")) {
                 client.leave();
             }

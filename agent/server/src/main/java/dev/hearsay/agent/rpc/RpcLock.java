@@ -174,9 +174,11 @@ final class RpcLock implements AutoCloseable {
 
     private void giveBackAfter(long nanos) {
         request.cancel(false);
+        long delay = Math.max(nanos, spreadUntil - System.nanoTime());
         var unused = outcome.thenAcceptAsync(
                 grant -> grant.ifPresent(Grant::release),
-                CompletableFuture.delayedExecutor(
-                        Math.max(nanos, spreadUntil - System.nanoTime()), TimeUnit.NANOSECONDS, Runnable::run));
+                delay <= 0
+                        ? Runnable::run
+                        : CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS, Runnable::run));
     }
 }

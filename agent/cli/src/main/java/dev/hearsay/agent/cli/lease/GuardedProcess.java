@@ -4,14 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.hearsay.net.host.UserLocale;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +43,11 @@ final class GuardedProcess implements AutoCloseable {
 
     private final String id = ProcessHandle.current().pid() + "-" + System.currentTimeMillis() + ".";
     private final String entry = MARK + "=" + id;
+    private final MarkedProcesses marked = new MarkedProcesses(entry);
     private final Set<ProcessHandle> family = new LinkedHashSet<>();
     private @Nullable Process watchdog;
     private @Nullable Process process;
-    private long lookedAt = System.nanoTime() - LOOK_EVERY_NANOS;
+    private long lookedAt;
     private boolean signalled;
     private boolean terminatedAny;
     private final SignalRelay relay = new SignalRelay();
@@ -80,19 +78,36 @@ final class GuardedProcess implements AutoCloseable {
         }
     }
 
+    /** Does what can be done before the grant. A new JVM is slow at each first call, so this also rehearses the start and the end. */
+    synchronized void prepare(List<String> command) {
+        relay.prepare();
+        builder(command, 0);
+        marked.ignoreRunning();
+        findAll();
+        var unused = anyRuns();
+    }
+
     /** Starts the command, which may run for so long unless {@link #allow} follows. It must be at least a second. */
     synchronized void start(List<String> command, long token, long nanos) throws IOException {
+        long began = System.nanoTime();
         tell(Long.toString(TimeUnit.NANOSECONDS.toSeconds(nanos)));
-        ProcessBuilder builder = new ProcessBuilder(inheritance.wrap(command)).inheritIO();
-        UserLocale.restore(builder.environment());
-        builder.environment().put("HEARSAY_LEASE_TOKEN", Long.toString(token));
-        builder.environment().put(MARK, id);
         relay.prepare();
-        process = builder.start();
+        marked.ignoreRunning();
+        process = builder(command, token).start();
         family.add(process.toHandle());
         if (signalled) {
             process.destroy();
         }
+        lookedAt = began;
+        tellFamily(nanos - (System.nanoTime() - began));
+    }
+
+    private ProcessBuilder builder(List<String> command, long token) {
+        ProcessBuilder builder = new ProcessBuilder(inheritance.wrap(command)).inheritIO();
+        UserLocale.restore(builder.environment());
+        builder.environment().put("HEARSAY_LEASE_TOKEN", Long.toString(token));
+        builder.environment().put(MARK, id);
+        return builder;
     }
 
     /** Passes a signal on to the command by its name. A second INT or TERM becomes KILL. Any thread. */
@@ -116,11 +131,19 @@ final class GuardedProcess implements AutoCloseable {
         if (now - lookedAt >= LOOK_EVERY_NANOS) {
             lookedAt = now;
             findDescendants();
-            long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos - (System.nanoTime() - now));
-            if (seconds > 0) {
-                tell(seconds + " "
-                        + family.stream().map(each -> "" + each.pid()).collect(Collectors.joining(" ")));
+            marked.refresh();
+            tellFamily(nanos - (System.nanoTime() - now));
+        }
+    }
+
+    private void tellFamily(long nanos) {
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos);
+        if (seconds > 0) {
+            StringBuilder line = new StringBuilder().append(seconds);
+            for (ProcessHandle each : family) {
+                line.append(' ').append(each.pid());
             }
+            tell(line.toString());
         }
     }
 
@@ -179,28 +202,19 @@ final class GuardedProcess implements AutoCloseable {
 
     private void findAll() {
         findDescendants();
-        ProcessHandle.allProcesses()
-                .filter(each -> read(each, "environ").contains(entry))
-                .forEach(family::add);
+        family.addAll(marked.find());
     }
 
     /** The JDK takes a zombie for alive, and in a container nobody may reap it. */
     private static boolean runs(ProcessHandle process) {
-        return process.isAlive() && !read(process, "status").contains("\nState:\tZ");
-    }
-
-    private static String read(ProcessHandle process, String file) {
-        try {
-            return Files.readString(Path.of("/proc/" + process.pid(), file), ISO_8859_1);
-        } catch (IOException goneOrNotLinux) {
-            return "";
-        }
+        return process.isAlive()
+                && !MarkedProcesses.read(Long.toString(process.pid()), "status").contains("\nState:\tZ");
     }
 
     private void tell(String line) {
         try {
             if (watchdog != null) {
-                watchdog.getOutputStream().write((line + "\n").getBytes(ISO_8859_1));
+                watchdog.getOutputStream().write(line.concat("\n").getBytes(ISO_8859_1));
                 watchdog.getOutputStream().flush();
             }
         } catch (IOException gone) {

@@ -133,6 +133,7 @@ public final class LockCommand extends ClientCommand {
     private volatile @Nullable Promise promise;
     private volatile @Nullable String problem;
     private volatile boolean taken;
+    private boolean released;
     private volatile String whyWaiting = "";
 
     /** Until when the agent holds the name. The monotonic clock may stop while the machine sleeps. */
@@ -191,6 +192,7 @@ public final class LockCommand extends ClientCommand {
                 decided.complete(code);
             }));
             process.startWatchdog();
+            process.prepare(words.subList(1, words.size()));
             Integer signalled = decided.join();
             Promise granted = promise;
             if (signalled != null) {
@@ -198,14 +200,19 @@ public final class LockCommand extends ClientCommand {
             }
             return granted == null ? giveUp() : supervise(process, granted);
         } finally {
-            try {
-                LeaseClient leases = connection;
-                if (leases != null) {
-                    leases.release();
-                }
-            } catch (IOException gone) {
-                // The lease runs out by itself.
+            release();
+        }
+    }
+
+    private void release() {
+        try {
+            LeaseClient leases = connection;
+            if (leases != null && !released) {
+                released = true;
+                leases.release();
             }
+        } catch (IOException gone) {
+            // The lease runs out by itself.
         }
     }
 
@@ -325,6 +332,8 @@ public final class LockCommand extends ClientCommand {
             LockSupport.parkNanos(10_000_000);
         }
         int code = process.kill();
+        // The next holder need not wait for the watchdog's dismissal.
+        release();
         return lost ? LOST : code;
     }
 
