@@ -6,7 +6,8 @@
  *
  * Attempts, renewals and restarts are unlimited. The model allows more than the code does:
  *
- * - A message that was once sent may be taken at any later time, any number of times, or never. A refusal is a loss.
+ * - A message that was once sent may be taken at any later time, any number of times, or never. A refusal is a loss,
+ *   also one of Lines.java.
  * - A candidate gives up at any moment, as in a release or a crash. All its earlier attempts are one, OLD, whose
  *   proposals and releases stay in the network for ever.
  * - A candidate proposes any token, and each voter's wall clock jumps forward on its own.
