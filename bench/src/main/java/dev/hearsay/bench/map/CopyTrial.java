@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -89,17 +88,18 @@ public final class CopyTrial {
         others.forEach(Process::destroyForcibly);
     }
 
-    private static void add(String label, State state) {
+    private static void add(String label, State state) throws InterruptedException {
         State.SharedCounter counter = state.counter(label);
         LongAdder failed = new LongAdder();
-        CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+        LongAdder ended = new LongAdder();
         long calls = 0;
         long longest = 0;
         long began = System.nanoTime();
         for (long before = began; before - began < TimeUnit.SECONDS.toNanos(SECONDS); calls++) {
-            last = counter.add(1).exceptionally(failure -> {
-                failed.increment();
-                return 0L;
+            var unused = counter.add(1).handle((total, failure) -> {
+                failed.add(failure == null ? 0 : 1);
+                ended.increment();
+                return null;
             });
             long now = System.nanoTime();
             longest = Math.max(longest, now - before);
@@ -108,7 +108,9 @@ public final class CopyTrial {
         // Writes apply in the order of their calls.
         state.confirmedBy(0).counter(label).add(0).join();
         double seconds = (System.nanoTime() - began) / 1e9;
-        last.join();
+        while (ended.sum() < calls) {
+            Thread.sleep(10);
+        }
         System.out.printf(
                 Locale.ROOT,
                 "%-24s %,9.0f adds/s, longest call %,5d ms, %,d of %,d applied, %,d failed%n",

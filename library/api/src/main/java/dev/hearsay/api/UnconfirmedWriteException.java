@@ -18,7 +18,8 @@ public final class UnconfirmedWriteException extends RuntimeException implements
 
     /** Creates the exception. Its message is "applied here, not confirmed: " and the reason. */
     public UnconfirmedWriteException(String reason, boolean retryMayHelp) {
-        super("applied here, not confirmed: " + reason);
+        // The stack would be the event loop's, and a member that is cut off makes very many of these.
+        super("applied here, not confirmed: " + reason, null, true, false);
         this.retryMayHelp = retryMayHelp;
     }
 
