@@ -1,5 +1,6 @@
 package dev.hearsay.node.state.confirm;
 
+import dev.hearsay.node.presence.SilentMembers;
 import java.util.Set;
 
 /** A rule that says which members have to confirm. It is consulted at each step, because members come and go. */
@@ -58,7 +59,8 @@ public interface Quorum {
         @Override
         public String describe(Demand demand) {
             return demand.members().isEmpty()
-                    ? "it needs a copy at another member, and all others are silent. If they are gone for good, force-leave them"
+                    ? "it needs a copy at another member, and all others are silent: "
+                            + SilentMembers.ifStopped("force-leave it")
                     : "it needs a copy at another member";
         }
     }
