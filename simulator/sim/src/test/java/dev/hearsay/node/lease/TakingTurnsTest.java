@@ -25,13 +25,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TakingTurnsTest {
     private static final Duration HOLD = ofMillis(2);
 
-    private final SimulatedClusters clusters =
-            SimulatedClusters.of(5).together().voters(0, 1, 2).start().run(ofSeconds(6));
+    private SimulatedClusters clusters = start(1);
 
     /** The callers in the order of their grants. */
     private final List<Integer> served = new ArrayList<>();
 
     private boolean held;
+
+    private static SimulatedClusters start(long seed) {
+        return SimulatedClusters.of(5)
+                .seed(seed)
+                .together()
+                .voters(0, 1, 2)
+                .start()
+                .run(ofSeconds(6));
+    }
 
     @AfterEach
     void close() {
@@ -60,7 +68,7 @@ class TakingTurnsTest {
             held = true;
             clusters.after(HOLD, () -> {
                 held = false;
-                grant.close();
+                grant.release();
                 if (loops) {
                     take(caller, member, claim, true);
                 }
@@ -95,11 +103,18 @@ class TakingTurnsTest {
         }
     }
 
-    @ParameterizedTest(name = "claim: {0}")
-    @ValueSource(booleans = {false, true})
-    void waitersAreServedInTheOrderOfTheirCallsWhateverTheirClocksSay(boolean claim) {
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void waitersAreServedInTheOrderOfTheirCallsWhateverTheirClocksSay(long seed) {
+        clusters.close();
+        clusters = start(seed).setClock(3, Duration.ofHours(-1));
+        assertServedInOrder(false);
+        assertServedInOrder(true);
+    }
+
+    private void assertServedInOrder(boolean claim) {
         everyMemberHoldsOnce(claim);
-        clusters.setClock(3, Duration.ofHours(-1));
+        served.clear();
         Grant first = clusters.await(lock(0, claim), ofSeconds(1));
         List<Integer> members = List.of(4, 1, 3, 0, 2);
         for (int member : members) {
@@ -136,6 +151,26 @@ class TakingTurnsTest {
         holder.close();
 
         clusters.await(second, ofMillis(millis));
+    }
+
+    /** The crowd keeps the lines full, so that offers go to members that are gone or cut off. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void aCrowdedLeaseHasAHolderTenSecondsAfterAFault(long seed) {
+        clusters.close();
+        clusters = start(seed).network(Network.fixed(ofMillis(20)));
+        for (int caller = 0; caller < 20; caller++) {
+            take(caller, caller % 5, false, true);
+        }
+        clusters.run(ofMillis(1000 + 17 * seed))
+                .loss(0.3)
+                .isolate((int) seed % 5)
+                .run(ofSeconds(seed));
+        clusters.loss(0).heal().powerOff((int) (seed + 2) % 5);
+        served.clear();
+        clusters.run(ofSeconds(10));
+
+        assertFalse(served.isEmpty());
     }
 
     @Test
