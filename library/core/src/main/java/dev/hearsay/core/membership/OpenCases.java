@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class OpenCases {
     private static final long HOLD_NANOS = 10_000_000_000L;
 
-    private static final class PossibleSplit {
+    private static final class Case {
         @Nullable Suspicion suspicion;
 
         Message.@Nullable Dead verdict;
@@ -37,7 +37,7 @@ final class OpenCases {
     }
 
     /** By name, with the suspects in the order of their suspicions. The member table bounds it. */
-    private final Map<String, PossibleSplit> doubts = new LinkedHashMap<>();
+    private final Map<String, Case> cases = new LinkedHashMap<>();
 
     private int suspects;
     private long answers;
@@ -51,17 +51,17 @@ final class OpenCases {
     /** Returns a copy of all suspicions, the oldest first. */
     List<Suspicion> suspicions() {
         List<Suspicion> all = new ArrayList<>(suspects);
-        for (PossibleSplit doubt : doubts.values()) {
-            if (doubt.suspicion != null) {
-                all.add(doubt.suspicion);
+        for (Case open : cases.values()) {
+            if (open.suspicion != null) {
+                all.add(open.suspicion);
             }
         }
         return all;
     }
 
     @Nullable Suspicion suspicion(String member) {
-        PossibleSplit doubt = doubts.get(member);
-        return doubt == null ? null : doubt.suspicion;
+        Case open = cases.get(member);
+        return open == null ? null : open.suspicion;
     }
 
     /** Returns whether the member is a suspect that {@link Suspicion#wasRefused}. */
@@ -72,51 +72,51 @@ final class OpenCases {
 
     /** Adds a suspicion, or replaces that of an earlier incarnation. */
     void suspect(Suspicion suspicion) {
-        PossibleSplit doubt = open(suspicion.member());
-        if (doubt.suspicion == null) {
+        Case open = caseOf(suspicion.member());
+        if (open.suspicion == null) {
             suspects++;
             // Moves the record to the end.
-            doubts.remove(suspicion.member());
-            doubts.put(suspicion.member(), doubt);
+            cases.remove(suspicion.member());
+            cases.put(suspicion.member(), open);
         }
-        doubt.suspicion = suspicion;
+        open.suspicion = suspicion;
     }
 
     // ---- held verdicts
 
     /** Returns the held verdict on the member's listed incarnation; null if there is none. */
     Message.@Nullable Dead heldVerdict(Member member, long now) {
-        PossibleSplit doubt = doubts.get(member.name());
-        return doubt != null && doubt.holdsVerdict(member.incarnation(), now) ? doubt.verdict : null;
+        Case open = cases.get(member.name());
+        return open != null && open.holdsVerdict(member.incarnation(), now) ? open.verdict : null;
     }
 
     /** Holds a verdict. Returns false, and changes nothing, if one on the same incarnation is held already. */
     boolean holdVerdict(Message.Dead verdict, long now) {
-        PossibleSplit doubt = open(verdict.node());
-        if (doubt.holdsVerdict(verdict.incarnation(), now)) {
+        Case open = caseOf(verdict.node());
+        if (open.holdsVerdict(verdict.incarnation(), now)) {
             return false;
         }
-        doubt.verdict = verdict;
-        doubt.verdictAt = now;
+        open.verdict = verdict;
+        open.verdictAt = now;
         return true;
     }
 
     void dropHeldVerdict(String member) {
-        PossibleSplit doubt = doubts.get(member);
-        if (doubt != null) {
-            doubt.verdict = null;
+        Case open = cases.get(member);
+        if (open != null) {
+            open.verdict = null;
         }
     }
 
     // ---- challenges
 
     boolean isChallenged(String member) {
-        PossibleSplit doubt = doubts.get(member);
-        return doubt != null && doubt.challenged;
+        Case open = cases.get(member);
+        return open != null && open.challenged;
     }
 
     void challenge(String member) {
-        open(member).challenged = true;
+        caseOf(member).challenged = true;
     }
 
     /**
@@ -124,31 +124,31 @@ final class OpenCases {
      * answered since the last one, because this node may be deaf.
      */
     int countSilence(String member) {
-        PossibleSplit doubt = open(member);
-        boolean heardOthers = doubt.answersAtSilence != answers;
-        doubt.answersAtSilence = answers;
-        return heardOthers ? ++doubt.silences : 0;
+        Case open = caseOf(member);
+        boolean heardOthers = open.answersAtSilence != answers;
+        open.answersAtSilence = answers;
+        return heardOthers ? ++open.silences : 0;
     }
 
     void onAnswer(String member) {
         answers++;
-        PossibleSplit doubt = doubts.get(member);
-        if (doubt != null) {
-            doubt.challenged = false;
-            doubt.silences = 0;
+        Case open = cases.get(member);
+        if (open != null) {
+            open.challenged = false;
+            open.silences = 0;
         }
     }
 
     // ---- the whole record
 
     void forget(String member) {
-        PossibleSplit doubt = doubts.remove(member);
-        if (doubt != null && doubt.suspicion != null) {
+        Case open = cases.remove(member);
+        if (open != null && open.suspicion != null) {
             suspects--;
         }
     }
 
-    private PossibleSplit open(String member) {
-        return doubts.computeIfAbsent(member, name -> new PossibleSplit());
+    private Case caseOf(String member) {
+        return cases.computeIfAbsent(member, name -> new Case());
     }
 }

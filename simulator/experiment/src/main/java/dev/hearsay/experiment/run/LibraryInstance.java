@@ -25,12 +25,14 @@ final class LibraryInstance implements Instance {
     private final int machine;
     private final int id;
     private final boolean keptStore;
+    private final boolean lostUnsavedChanges;
     private final Duration startedAt;
     private final Cluster cluster;
     private final ScheduledExecutorService scheduler;
 
     /** Stands for the process that has just started on that machine. */
-    LibraryInstance(SimulatedClusters fixture, int machine, int id, boolean keptStore) {
+    LibraryInstance(SimulatedClusters fixture, int machine, int id, boolean keptStore, boolean lostUnsavedChanges) {
+        this.lostUnsavedChanges = lostUnsavedChanges;
         this.keptStore = keptStore;
         this.fixture = fixture;
         this.machine = machine;
@@ -66,6 +68,11 @@ final class LibraryInstance implements Instance {
     @Override
     public boolean keptStore() {
         return keptStore;
+    }
+
+    @Override
+    public boolean lostUnsavedChanges() {
+        return lostUnsavedChanges;
     }
 
     @Override

@@ -114,7 +114,7 @@ final class LibraryProcesses implements Processes {
             workloads.add(plan.begin(new LibraryStage(scenario, this, until, dice, coverage)));
         });
         for (int machine = 0; machine < fixture.size(); machine++) {
-            latest.add(new LibraryInstance(fixture, machine, starts++, false));
+            latest.add(new LibraryInstance(fixture, machine, starts++, false, false));
         }
         latest.forEach(instance -> workloads.forEach(workload -> workload.started(instance)));
         latest.forEach(this::arrive);
@@ -165,13 +165,14 @@ final class LibraryProcesses implements Processes {
     public void start(int member, boolean elsewhere) {
         // Its node may have closed at this very moment.
         end(latest.get(member), Phase.LEFT);
+        boolean keptStore = stores.get(member) && !replacedStores.get(member);
+        boolean lostChanges = keptStore && fixture.hasUnsavedChanges(member);
         if (elsewhere) {
             fixture.restartElsewhere(member);
         } else {
             fixture.restart(member);
         }
-        LibraryInstance instance =
-                new LibraryInstance(fixture, member, starts++, stores.get(member) && !replacedStores.get(member));
+        LibraryInstance instance = new LibraryInstance(fixture, member, starts++, keptStore, lostChanges);
         replacedStores.clear(member);
         latest.set(member, instance);
         happened(Disturbance.Kind.START, member);

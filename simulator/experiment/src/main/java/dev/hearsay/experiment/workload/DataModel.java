@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Judges shared state by what processes read through the public API. It follows each copy of the state, which is a process and
- * the later ones that keep its store:
+ * the later ones that keep its store. If a kill has cost unsaved changes, the copy owes only its own acknowledged operations:
  *
  * <ol>
  *   <li>An acknowledged write leaves a copy only for an operation that may replace it, or for its expiry.
@@ -41,6 +41,20 @@ final class DataModel {
         final Set<DataOperation> replaced = new HashSet<>();
         final Map<DataCell, BitSet> pasts = new HashMap<>();
 
+        /** The operations that its own processes have acknowledged, and so have saved. */
+        final List<DataOperation> own = new ArrayList<>();
+
+        void acknowledged(DataOperation operation) {
+            Set<DataOperation> writes = held.computeIfAbsent(operation.cell, cell -> new LinkedHashSet<>());
+            own.add(operation);
+            hasHeld(operation);
+            writes.removeAll(operation.observed);
+            replaced.addAll(operation.observed);
+            if (!operation.deletes) {
+                writes.add(operation);
+            }
+        }
+
         BitSet past(DataCell cell) {
             return pasts.computeIfAbsent(cell, any -> new BitSet());
         }
@@ -63,6 +77,10 @@ final class DataModel {
         epoch = epoch == 0 ? process.clock().millis() - now() : epoch;
         if (!process.keptStore()) {
             copies.put(process.machine(), new Copy());
+        } else if (process.lostUnsavedChanges()) {
+            Copy saved = new Copy();
+            copy(process).own.forEach(saved::acknowledged);
+            copies.put(process.machine(), saved);
         }
         checkClock(process);
     }
@@ -87,14 +105,7 @@ final class DataModel {
     /** An operation has completed, so its process must read its effect. */
     void acknowledged(Instance process, DataOperation operation) {
         operation.acknowledged = true;
-        Copy copy = copy(process);
-        Set<DataOperation> held = copy.held.computeIfAbsent(operation.cell, cell -> new LinkedHashSet<>());
-        copy.hasHeld(operation);
-        held.removeAll(operation.observed);
-        copy.replaced.addAll(operation.observed);
-        if (!operation.deletes) {
-            held.add(operation);
-        }
+        copy(process).acknowledged(operation);
         observe(process, operation.cell);
     }
 

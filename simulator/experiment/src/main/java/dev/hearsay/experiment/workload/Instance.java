@@ -34,6 +34,9 @@ public interface Instance {
     /** Returns whether it started with a state store just as the machine's previous process left it. */
     boolean keptStore();
 
+    /** Returns whether the machine's previous process was killed before its store had saved all its changes. */
+    boolean lostUnsavedChanges();
+
     /** Returns its stage. */
     Phase phase();
 

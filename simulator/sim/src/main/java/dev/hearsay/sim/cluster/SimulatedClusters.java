@@ -396,6 +396,15 @@ public final class SimulatedClusters implements AutoCloseable {
     }
 
     /**
+     * Returns whether a kill of the machine's process would lose changes that its store has not saved, or has just done so.
+     *
+     * @throws IllegalStateException if it has no store
+     */
+    public boolean hasUnsavedChanges(int node) {
+        return store(node).hasUnsavedChanges();
+    }
+
+    /**
      * Replaces the machine's state store with a copy, or with {@link StoreCopy#EMPTY}.
      *
      * @throws IllegalStateException if it has none, or its node runs

@@ -40,6 +40,9 @@ final class VirtualStore implements StateStore {
     private Marks latest;
     private long savedAt;
 
+    /** Whether a kill has dropped changes since the store was last opened. */
+    private boolean lostChanges;
+
     /** What a power loss would leave; null if that is all that is saved. */
     private @Nullable StoreCopy onDisk;
 
@@ -75,6 +78,7 @@ final class VirtualStore implements StateStore {
     /** Gives the store to a process that is starting. */
     VirtualStore openedBy(VirtualProcess process) {
         user = process;
+        lostChanges = false;
         latest = saved;
         savedAt = process.nanos();
         onDisk = null;
@@ -125,6 +129,14 @@ final class VirtualStore implements StateStore {
     @Override
     public void changed(EntryId id, @Nullable Entry after) {
         nextBatch(requireNonNull(user)).changes.put(id, Optional.ofNullable(after));
+    }
+
+    boolean hasUnsavedChanges() {
+        return lostChanges || hasChanges(gathering) || hasChanges(saving);
+    }
+
+    private static boolean hasChanges(@Nullable Batch batch) {
+        return batch != null && !batch.changes.isEmpty();
     }
 
     private boolean isIdle() {
@@ -216,6 +228,8 @@ final class VirtualStore implements StateStore {
             }
             save(gathering == null ? new Batch() : gathering, latest, user);
             onDisk = null;
+        } else {
+            lostChanges = hasUnsavedChanges();
         }
         saving = null;
         gathering = null;
