@@ -86,6 +86,31 @@ class StateOnLinksTest {
         assertEquals(0, sum("links_failed"));
     }
 
+    @Test
+    void clusterAtRestSendsNoMoreThanWithStreams() {
+        long withStreams = bytesAtRest(LinkAccess.withoutStateLinks(SimulatedClusters.of(30), i -> true));
+        long withLinks = bytesAtRest(SimulatedClusters.of(30));
+
+        // The two runs draw other partners.
+        assertTrue(withLinks <= withStreams + withStreams / 100, withLinks + " bytes, against " + withStreams);
+    }
+
+    private long bytesAtRest(SimulatedClustersBuilder builder) {
+        pool = builder.together().countStreams().start();
+        fill(5);
+        long before = bytesSent();
+        pool.run(ofMinutes(2));
+        assertEquals(0, sum("links"));
+        return bytesSent() - before;
+    }
+
+    private long bytesSent() {
+        return IntStream.range(0, pool.size())
+                .mapToObj(pool.simulation()::node)
+                .mapToLong(machine -> machine.bytesSent() + machine.streamBytesSent())
+                .sum();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void linkLastsOnceARequestHasUsedIt(int caller) {
