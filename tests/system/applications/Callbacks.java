@@ -1,5 +1,6 @@
 package system;
 
+import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
@@ -133,7 +134,7 @@ final class Callbacks {
         while (!leases.voters().isEmpty()) {
             try (Lease lease = leases.hold("leader").join()) {
                 use(lease);
-            } catch (CompletionException | IllegalStateException e) {
+            } catch (CompletionException | IllegalStateException | LeaseException e) {
                 History.record("no_lease", Map.of("error", e.toString()));
             }
             Thread.sleep(300);

@@ -47,11 +47,12 @@ public class Tickets {
         var numbers = state.map("numbers", Codec.TEXT);
         long next;
         boolean held;
-        try (lock) {
+        try {
             String last = numbers.get(key);
             next = last == null ? 1 : Long.parseLong(last) + 1;
             numbers.put(key, String.valueOf(next)).join();
-            held = lock.isHeld();
+        } finally {
+            held = lock.release();
         }
         reply(call, held ? 200 : 503, next);
     }

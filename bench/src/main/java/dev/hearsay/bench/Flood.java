@@ -170,8 +170,7 @@ public final class Flood {
         flood(kind, () -> System.nanoTime() - end >= 0);
         long rate = succeeded.sum() / seconds;
         Seen seen = Seen.by(watchers);
-        boolean kept = lease.isHeld();
-        lease.close();
+        boolean kept = lease.release();
         long began = System.nanoTime();
         var shutdown = cluster.shutdown();
         flood(kind, shutdown::isDone);
