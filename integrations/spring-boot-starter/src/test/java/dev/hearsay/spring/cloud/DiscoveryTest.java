@@ -70,7 +70,10 @@ class DiscoveryTest {
             LoadBalancerCacheAutoConfiguration.class);
 
     private static Services services(ApplicationContext context) {
-        return context.getBean(Cluster.class).services();
+        Cluster cluster = context.getBean(Cluster.class);
+        // Without SpringApplication, nothing makes the context ready, and its services would stay critical.
+        cluster.lifecycle().acceptTraffic(true);
+        return cluster.services();
     }
 
     private static List<Integer> ports(ApplicationContext context) {
