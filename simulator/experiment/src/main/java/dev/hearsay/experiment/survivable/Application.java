@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The program of one process, as the manual teaches it. Apart from the partitions and bootstrap, all settings are the defaults. */
@@ -292,17 +293,18 @@ final class Application {
     /** Keeps a writer busy for the last milliseconds of its process. */
     void beforeKill() {
         if (isServing()) {
-            writeAtFullSpeed(Math.max(1, KEYS_BEFORE_KILL / script.burst()));
+            int batches = Math.max(1, KEYS_BEFORE_KILL / script.burst());
+            writeAtFullSpeed(() -> write(newValues(script.burst())), batches);
+            if (script.has(Trait.CONFIRMS_WRITES)) {
+                writeAtFullSpeed(() -> confirmed.writeWithOneCopy(script.burst()), batches);
+            }
         }
     }
 
     /** Writes one batch after the other, until a write fails or the process ends. */
-    private void writeAtFullSpeed(int batches) {
+    private static void writeAtFullSpeed(Supplier<CompletableFuture<Void>> batch, int batches) {
         if (batches > 0) {
-            CompletableFuture<Void> written = script.has(Trait.CONFIRMS_WRITES)
-                    ? confirmed.writeWithOneCopy(script.burst())
-                    : write(newValues(script.burst()));
-            written.thenRun(() -> writeAtFullSpeed(batches - 1));
+            var unused = batch.get().thenRun(() -> writeAtFullSpeed(batch, batches - 1));
         }
     }
 
