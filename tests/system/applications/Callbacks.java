@@ -1,8 +1,8 @@
 package system;
 
-import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.lease.Lease;
+import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.Partitions;
