@@ -3,7 +3,6 @@ package dev.hearsay.lab;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -22,16 +21,20 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
 
     /** The kinds of actions. */
     enum Deed {
-        CRASH,
-        RESTART,
-        PAUSE,
-        RESUME,
-        PARTITION,
-        HEAL,
-        LOSS;
+        CRASH("crash"),
+        RESTART("restart"),
+        PAUSE("pause"),
+        RESUME("resume"),
+        PARTITION("partition"),
+        HEAL("heal"),
+        LOSS("loss");
 
-        /** Its name in links and in JSON. */
-        final String text = name().toLowerCase(Locale.ROOT);
+        /** Its name in links and in JSON. Spelled out, because {@code toLowerCase} would put Unicode's tables into the script. */
+        final String text;
+
+        Deed(String text) {
+            this.text = text;
+        }
 
         /** Returns whether it applies to particular nodes. */
         boolean meansNodes() {

@@ -1,10 +1,11 @@
 package dev.hearsay.lab;
 
-import java.util.EnumSet;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A numeric setting, with its range and the protocols that use it.
@@ -66,7 +67,7 @@ record LabField(
 
     /** Makes a whole-number setting that is the same for all protocols. */
     private static LabField field(String name, String label, String unit, double least, double most, double usual) {
-        Set<Protocol> all = EnumSet.allOf(Protocol.class);
+        Set<Protocol> all = new TreeSet<>(Arrays.asList(Protocol.values()));
         return new LabField(name, label, true, least, most, most, usual, usual, unit, all, "");
     }
 
@@ -79,7 +80,8 @@ record LabField(
     }
 
     private LabField only(Protocol first, Protocol... others) {
-        Set<Protocol> some = EnumSet.of(first, others);
+        Set<Protocol> some = new TreeSet<>(Arrays.asList(others));
+        some.add(first);
         return new LabField(name, label, whole, least, most, mostSwim, usual, usualSwim, unit, some, help);
     }
 

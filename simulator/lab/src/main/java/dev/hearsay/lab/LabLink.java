@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeSet;
 
 /**
  * Reads and writes the part of a link after the {@code #}: {@code
@@ -183,7 +184,7 @@ final class LabLink {
 
     /** Formats the numbers in ascending order, with consecutive ones as a range. */
     static String ranges(List<Integer> nodes, String to, String between) {
-        List<Integer> sorted = nodes.stream().sorted().distinct().toList();
+        List<Integer> sorted = new ArrayList<>(new TreeSet<>(nodes));
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < sorted.size(); i++) {
             int first = i;
