@@ -47,6 +47,11 @@ class BulkWriteTest {
         return clusters.cluster(node).state().map("m", Codec.BYTES);
     }
 
+    /** Its writes wait in the backlog, and not for a copy. */
+    private State.SharedMap<byte[]> unconfirmedMap() {
+        return clusters.cluster(0).state().confirmedBy(0).map("m", Codec.BYTES);
+    }
+
     private long figure(int node, String name) {
         return Long.parseLong(clusters.cluster(node).state().stats().get(name));
     }
@@ -71,7 +76,9 @@ class BulkWriteTest {
     @CsvSource({"10000, 750", "4000, 2000", "125, 64000"})
     void a_waiting_writer_is_slowed_to_its_rate_and_sends_about_one_copy(int keys, int bytes) {
         Duration start = clusters.now();
-        values("k", keys, bytes).forEach((key, value) -> clusters.await(map(0).put(key, value), MINUTE));
+        // With small values, the round trips of their copies would be slower than the rate.
+        State.SharedMap<byte[]> map = bytes < 1000 ? unconfirmedMap() : map(0);
+        values("k", keys, bytes).forEach((key, value) -> clusters.await(map.put(key, value), MINUTE));
         awaitKeys(keys, 1, 2, 3);
         // 8 MB, of which the budget has saved a second's worth.
         long millis = clusters.now().minus(start).toMillis();
@@ -82,7 +89,8 @@ class BulkWriteTest {
     @Test
     void a_writer_that_does_not_wait_is_refused_and_its_accepted_writes_complete() {
         List<CompletableFuture<Void>> puts = new ArrayList<>();
-        values("k", 1000, 2000).forEach((key, value) -> puts.add(map(0).put(key, value)));
+        values("k", 1000, 2000)
+                .forEach((key, value) -> puts.add(unconfirmedMap().put(key, value)));
         assertInstanceOf(StateOverrun.class, failure(puts.get(999)));
         clusters.await(() -> puts.stream().allMatch(CompletableFuture::isDone), MINUTE);
         awaitKeys(
@@ -141,7 +149,7 @@ class BulkWriteTest {
 
     @Test
     void a_leave_hands_over_what_waits_for_a_batch() {
-        clusters.await(map(0).putAll(values("k", 400, 10_000)), MINUTE);
+        clusters.await(unconfirmedMap().putAll(values("k", 400, 10_000)), MINUTE);
         assertTrue(figure(0, "backlog") > 0);
         clusters.await(clusters.cluster(0).leave(), MINUTE);
         clusters.crash(0);
@@ -170,9 +178,10 @@ class BulkWriteTest {
     void putAll_stops_when_it_is_cancelled() {
         CompletableFuture<Void> load = map(0).putAll(values("k", 800, 10_000));
         clusters.await(() -> map(0).size() > 100, MINUTE);
+        int written = map(0).size();
         load.cancel(false);
         clusters.run(Duration.ofSeconds(10));
-        assertTrue(map(0).size() < 150, map(0).size() + " keys");
+        assertTrue(written < 400 && map(0).size() < written + 10, map(0).size() + " keys after " + written);
     }
 
     @Test

@@ -278,9 +278,13 @@ class SecondCopyTest {
         }
     }
 
-    @Test
-    void burstThatOutlastsTheTimeoutOnASlowLinkFailsNoWrite() {
-        start(members(3));
+    /** Exchanges repeat values that still wait, so the default has the bound of {@code BulkPaceTest}: twice one copy's time. */
+    @ParameterizedTest
+    @CsvSource({"1, 48", "3600, 30"})
+    void burstThatOutlastsTheTimeoutOnASlowLinkFailsNoWrite(int exchangeSeconds, int mostSeconds) {
+        start(members(3)
+                .state(StateConfig.DEFAULTS.with(config ->
+                        config.exchangeNanos = ofSeconds(exchangeSeconds).toNanos())));
         pool.network(Network.lan().withBandwidth(125_000));
         Duration began = pool.now();
         CompletableFuture<?>[] puts = values(50, 60_000).entrySet().stream()
@@ -290,7 +294,7 @@ class SecondCopyTest {
         pool.await(CompletableFuture.allOf(puts), ofMinutes(2));
 
         long seconds = pool.now().minus(began).toSeconds();
-        assertTrue(seconds >= 24 && seconds < 36, seconds + " s, and one copy takes 24");
+        assertTrue(seconds >= 24 && seconds < mostSeconds, seconds + " s, and one copy takes 24");
     }
 
     @Test
