@@ -93,6 +93,7 @@ final class Nodes implements AutoCloseable {
             }
         }
         awaitAlive(nodes, size);
+        Await.until("all know that all serve", () -> nodes.stream().flatMap(node -> node.liveMembers().stream()).allMatch(ClusterMember::serving));
         return nodes;
     }
 

@@ -135,6 +135,9 @@ public abstract class ClusterFacade implements Cluster {
     @Override
     public <Q, R> CompletableFuture<Map<String, R>> request(
             Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
+        requireNonNull(members, "members is null");
+        requireNonNull(type, "type is null");
+        requireNonNull(payload, "payload is null");
         return requests().request(members, needed, type, payload);
     }
 

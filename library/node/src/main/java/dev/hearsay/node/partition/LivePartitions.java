@@ -414,6 +414,8 @@ final class LivePartitions implements Partitions {
     public <Q, R> CompletableFuture<Map<String, R>> requestReplicas(
             String key, int needed, RequestType<Q, R> type, Q payload) {
         requireNonNull(key, "key is null");
+        requireNonNull(type, "type is null");
+        requireNonNull(payload, "payload is null");
         if (closed) {
             return CompletableFuture.failedFuture(
                     new HearsayStateException(Verdict.REFUSED, new Subject(name) + " are closed"));

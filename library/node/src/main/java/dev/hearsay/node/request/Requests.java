@@ -102,13 +102,12 @@ public final class Requests implements HandsOver, Links.Receiver {
     /** See {@link Cluster#request(Collection, int, RequestType, Object)}. Any thread. */
     public <Q, R> CompletableFuture<Map<String, R>> request(
             Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
-        Set<String> distinct = new LinkedHashSet<>(requireNonNull(members, "members is null"));
+        Set<String> distinct = new LinkedHashSet<>(members);
         distinct.forEach(member -> requireNonNull(member, "a name in members is null"));
         if (needed < 1) {
             throw new IllegalArgumentException("needed is " + needed + ": must be at least 1");
         }
-        byte[] body = encode(
-                "payload", requireNonNull(type, "type is null").request(), requireNonNull(payload, "payload is null"));
+        byte[] body = encode("payload", type.request(), payload);
         return new QuorumCall<R>(promises, type.name(), distinct, needed)
                 .start(member -> interception.send(
                         type.name(),
