@@ -93,7 +93,11 @@ final class Nodes implements AutoCloseable {
             }
         }
         awaitAlive(nodes, size);
-        Await.until("all know that all serve", () -> nodes.stream().flatMap(node -> node.liveMembers().stream()).allMatch(ClusterMember::serving));
+        Await.until(
+                "all know that all serve",
+                () -> nodes.stream()
+                        .flatMap(node -> node.liveMembers().stream())
+                        .allMatch(ClusterMember::serving));
         return nodes;
     }
 

@@ -80,6 +80,12 @@ public final class TcpModel {
         return () -> sender != null && sender.hasLost(now, leaves);
     }
 
+    /** Returns how long these bytes take from the first to the last; 0 without a limit on the bandwidth. */
+    public long transferNanos(SimNode from, SimNode to, int bytes) {
+        Path path = engine.links().path(from.index(), to.index());
+        return path.limited() ? path.nanos(bytes) : 0;
+    }
+
     /** Returns whether the sender's own machine rejects a dial at once. */
     public boolean lacksRoute(SimNode from, SimNode to) {
         return engine.links().refuses(from.index(), to.index());

@@ -27,6 +27,9 @@ final class VirtualConnection implements Connection {
 
     private static final int MAX_DOUBLINGS = 9;
 
+    /** How often the receiver of a slow chunk hears that a part of it has arrived. */
+    private static final long TRICKLE_NANOS = 1_000_000_000;
+
     private final VirtualProcess process;
     private final TcpModel tcp;
     private final SimNode remote;
@@ -203,9 +206,21 @@ final class VirtualConnection implements Connection {
                 retry(retries);
                 return;
             }
-            travelling.add(unsent.remove());
+            Data data = unsent.remove();
+            travelling.add(data);
             lastArrival = Math.max(lastArrival, timeline.now() + delay);
-            timeline.schedule(remote, lastArrival - timeline.now(), this::arrive);
+            long untilArrival = lastArrival - timeline.now();
+            long transfer = Math.min(untilArrival, tcp.transferNanos(process.node(), remote, data.bytes()));
+            for (long ahead = TRICKLE_NANOS; ahead < transfer; ahead += TRICKLE_NANOS) {
+                timeline.schedule(remote, untilArrival - ahead, this::trickle);
+            }
+            timeline.schedule(remote, untilArrival, this::arrive);
+        }
+    }
+
+    private void trickle() {
+        if (peer != null && process.alive() && !isSevered()) {
+            peer.tell(Listener::onBytes);
         }
     }
 

@@ -82,7 +82,8 @@ class WaitsTest {
     }
 
     private void getAndJoin() {
-        var door = claim(1);
+        // An interrupted wait for the claim itself would withdraw it.
+        var door = claim(1).thenApply(granted -> granted);
         assertThrows(InterruptedException.class, door::get);
         seen.add(clusters.now().toSeconds() + " " + Thread.interrupted());
         door.join();
