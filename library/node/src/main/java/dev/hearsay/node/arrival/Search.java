@@ -181,7 +181,9 @@ final class Search {
                 readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
             }
             remainingNanos = known.rule().remainingNanos();
-            blocked = readiness.isBlocked(known);
+            // Those that wait for this member may well reach a ready member that this one does not.
+            blocked =
+                    readiness.isBlocked(known) || (readiness.step() == Step.FETCH_FROM_READY && isIdleFor(SLOW_NANOS));
             report(readiness.obstacle(), known.rule().decide());
             act(known);
             onStep.accept(known, readiness);

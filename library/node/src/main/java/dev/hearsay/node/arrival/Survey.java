@@ -36,6 +36,9 @@ final class Survey {
     /** So many of the oldest members gather the answers for a bootstrap. One would do without faults. */
     private static final int FOUNDERS = 3;
 
+    /** Asking so many members costs little, and is quicker than waiting for an elder that has a fault. */
+    private static final int FEW = 8;
+
     /** How often one more question may be open. Each costs a link, so haste would overload members that start together. */
     private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -123,6 +126,7 @@ final class Survey {
                     .forEach(this::drop);
         }
         latecomer = !merging
+                && sample.members().size() > FEW
                 && sample.older() >= FOUNDERS
                 && (sample.older() == Sample.MAX_MEMBERS || blocked || !mayOvertakeElders());
     }
@@ -263,7 +267,8 @@ final class Survey {
                 .filter(member -> Kind.isSign(answerOf(member, false).status()))
                 .forEach(wanted::add);
         List<Member> elders = awaitedElders();
-        wanted.addAll(elders.isEmpty() ? sample.members() : elders);
+        // A younger member may be the only ready one that this member can fetch from.
+        wanted.addAll(elders.size() < awaited ? sample.members() : elders);
         return withNeighbor(wanted).toList();
     }
 
