@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -237,7 +238,9 @@ class DiscoveryTest {
                 .withBean(SeedSource.class, () -> self -> {
                     throw new IOException("down");
                 })
-                .run(context -> assertThatThrownBy(() -> ports(context)).hasMessageContaining("still looking"));
+                // The thread that has started the context would wait instead.
+                .run(context -> assertThatThrownBy(CompletableFuture.supplyAsync(() -> ports(context))::join)
+                        .hasMessageContaining("still looking"));
     }
 
     static class EarlyCaller {
