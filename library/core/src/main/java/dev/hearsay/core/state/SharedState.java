@@ -420,6 +420,11 @@ public final class SharedState {
         return spreading.isBulk(now);
     }
 
+    /** See {@link Spreading#entrusted}. */
+    public Set<Long> entrusted() {
+        return spreading.entrusted();
+    }
+
     /** Returns the account to which the copies of withheld entries are charged. */
     public Sending sending() {
         return sending;
@@ -553,16 +558,16 @@ public final class SharedState {
 
     /** Answers a request about shared state that came over a stream. */
     public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
-        answer(frame, reply -> out.reply(stream, reply), now, out);
+        answer(frame, false, reply -> out.reply(stream, reply), now, out);
     }
 
     /** Gives the asker the reply to a request, however it has come. Returns false if this node gives none. */
-    public boolean answer(StateFrame request, Consumer<StateExchange> asker, long now, Outbox out) {
+    public boolean answer(StateFrame request, boolean overLink, Consumer<StateExchange> asker, long now, Outbox out) {
         if (!config.enabled() || merging.oldFile().hasDoubts()) {
             counters.count(config.enabled() ? Counter.STATE_WITHHELD : Counter.STATE_STRANGERS);
             return false;
         }
-        return responder.answer(request, asker, now, out);
+        return responder.answer(request, overLink, asker, now, out);
     }
 
     /** Lets the carrier take this node's requests to live members. */

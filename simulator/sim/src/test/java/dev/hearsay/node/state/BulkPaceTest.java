@@ -16,7 +16,9 @@ import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The link paces a load that waits for no copies. The last member writes values of 64 kB, and awaits each. */
+/** The link paces a load. The last member writes values of 64 kB. */
 @Tag("slow")
 class BulkPaceTest {
     private static final int VALUE_BYTES = 64_000;
@@ -37,10 +39,21 @@ class BulkPaceTest {
     /** Each member has its own copy of a value. A longer load reuses its keys, so that it fits into the heap. */
     private static final int MAX_COPIES = 6_000;
 
-    /** The last column limits the time until all have the load, as a multiple of the time for one copy. */
+    /** A lone writer that awaits each copy is paced by the round trips of a fast link, and not by its bandwidth. */
+    private static final int CONFIRMED_WRITERS = 4;
+
+    /** The factor limits the time until all have the load, as a multiple of the time for one copy. */
     @ParameterizedTest
-    @CsvSource({"3, 1000, 1000, 2", "40, 100, 400, 2.5", "5, 2, 60, 2"})
-    void loadFollowsTheLinkCostsNoLeaseAndRaisesNoSuspicion(int members, int megabits, int values, double factor) {
+    @CsvSource({
+        "3, 1000, 1000, 2, false",
+        "40, 100, 400, 2.5, false",
+        "5, 2, 60, 2, false",
+        "3, 1000, 1000, 2, true",
+        "40, 100, 400, 2.5, true",
+        "5, 2, 60, 2, true"
+    })
+    void loadFollowsTheLinkCostsNoLeaseAndRaisesNoSuspicion(
+            int members, int megabits, int values, double factor, boolean confirmed) {
         SimulatedClusters pool =
                 SimulatedClusters.of(members).voters(0, 1, 2).together().start();
         pool.run(ofSeconds(10)).network(Network.lan().withBandwidth(megabits * 125_000L));
@@ -48,7 +61,7 @@ class BulkPaceTest {
         List<MemberEvent> events = new ArrayList<>();
         pool.clusters().forEach(each -> each.listen(events::add));
 
-        long millis = load(pool, values).toMillis();
+        long millis = load(pool, values, confirmed).toMillis();
         pool.run(ofSeconds(10));
 
         assertTrue(lease.isHeld());
@@ -92,24 +105,32 @@ class BulkPaceTest {
         return values;
     }
 
-    @Test
-    void rateCapsIfItIsSet() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rateCapsIfItIsSet(boolean confirmed) {
         SimulatedClusters pool = SimulatedClusters.of(3)
                 .state(StateConfig.DEFAULTS.withRate(8 << 20))
                 .together()
                 .start();
         // 24 MB, of which the budget has saved a second's worth.
-        long millis = load(pool, 375).toMillis();
+        long millis = load(pool, 375, confirmed).toMillis();
         assertTrue(millis > 1_800, millis + " ms");
     }
 
-    private static Duration load(SimulatedClusters pool, int values) {
+    private static Duration load(SimulatedClusters pool, int values, boolean confirmed) {
         Duration start = pool.now();
         int keys = Math.min(values, MAX_COPIES / pool.size());
+        Cluster writer = pool.cluster(pool.size() - 1);
+        State.SharedMap<byte[]> target = confirmed ? writer.state().map("m", Codec.BYTES) : map(writer);
+        Deque<CompletableFuture<Void>> open = new ArrayDeque<>();
         for (int i = 0; i < values; i++) {
             byte[] value = ByteBuffer.allocate(VALUE_BYTES).putInt(i).array();
-            pool.await(map(pool.cluster(pool.size() - 1)).put("k" + i % keys, value), ofMinutes(1));
+            open.add(target.put("k" + i % keys, value));
+            if (open.size() == (confirmed ? CONFIRMED_WRITERS : 1)) {
+                pool.await(open.remove(), ofMinutes(1));
+            }
         }
+        open.forEach(write -> pool.await(write, ofMinutes(1)));
         for (Cluster each : pool.clusters()) {
             State.SharedMap<byte[]> map = map(each);
             for (int i = values - keys; i < values; i++) {

@@ -278,13 +278,9 @@ class SecondCopyTest {
         }
     }
 
-    /** Exchanges repeat values that still wait, so the default has the bound of {@code BulkPaceTest}: twice one copy's time. */
-    @ParameterizedTest
-    @CsvSource({"1, 48", "3600, 30"})
-    void burstThatOutlastsTheTimeoutOnASlowLinkFailsNoWrite(int exchangeSeconds, int mostSeconds) {
-        start(members(3)
-                .state(StateConfig.DEFAULTS.with(config ->
-                        config.exchangeNanos = ofSeconds(exchangeSeconds).toNanos())));
+    @Test
+    void burstThatOutlastsTheTimeoutOnASlowLinkFailsNoWriteAndIsNotRepeatedByExchanges() {
+        start(members(3));
         pool.network(Network.lan().withBandwidth(125_000));
         Duration began = pool.now();
         CompletableFuture<?>[] puts = values(50, 60_000).entrySet().stream()
@@ -294,7 +290,19 @@ class SecondCopyTest {
         pool.await(CompletableFuture.allOf(puts), ofMinutes(2));
 
         long seconds = pool.now().minus(began).toSeconds();
-        assertTrue(seconds >= 24 && seconds < mostSeconds, seconds + " s, and one copy takes 24");
+        assertTrue(seconds >= 24 && seconds < 30, seconds + " s, and one copy takes 24");
+    }
+
+    @Test
+    void newcomerWaitsForValuesThatReplaceOthersAndStillAwaitTheirCopy() {
+        start(members(3));
+        pool.await(map(at(0)).putAll(values(20, 1)), ofSeconds(1));
+        pool.network(Network.lan().withBandwidth(125_000));
+        values(20, 60_000).forEach(map(at(0))::put);
+
+        pool.await(pool.crash(2).restart(2).state().caughtUp(), ofMinutes(2));
+
+        assertEquals(20, map(at(2)).size());
     }
 
     @Test

@@ -183,6 +183,9 @@ final class Pull {
             }
             last = chunk.entries().get(count - 1).id();
             reportProgress(out);
+        } else if (count == 0 && chunk.more() && !page.isEmpty()) {
+            // The entries are on their way through the member that confirms them. The next tick asks again.
+            return;
         } else {
             endPage(chunk, out);
         }

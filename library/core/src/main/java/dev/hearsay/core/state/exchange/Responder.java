@@ -81,13 +81,19 @@ public final class Responder {
                 .packet(from.address(), cells(request.number(), Math.min(request.count(), packetCells()), now), out));
     }
 
-    /** Answers a request that came over a stream. Returns false if it is none. */
-    public boolean answer(StateFrame frame, Consumer<StateExchange> asker, long now, Outbox out) {
+    /**
+     * Answers a request that came over a stream or a link. Returns false if it is none.
+     *
+     * @param asksAgain whether the asker understands an empty chunk with more to come, as all that use links do
+     */
+    public boolean answer(StateFrame frame, boolean asksAgain, Consumer<StateExchange> asker, long now, Outbox out) {
         if (frame instanceof StateFrame.Want want) {
             List<Entry> found = table.findAll(want.hashes());
+            int all = found.size();
+            found.removeIf(entry -> asksAgain && context.spreading().entrusted().contains(entry.hash()));
             List<Entry> first = chunk(found, now, out);
             handoff.onFetched(now);
-            asker.accept(reply(first, first.size() < found.size(), want.packed(), now));
+            asker.accept(reply(first, first.size() < all, want.packed(), now));
         } else if (frame instanceof StateFrame.FetchAll all) {
             NavigableMap<EntryId, Entry> rest =
                     all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);

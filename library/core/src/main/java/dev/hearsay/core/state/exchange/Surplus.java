@@ -6,6 +6,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.merge.Chunks;
+import dev.hearsay.core.state.spread.Spreading;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,8 @@ final class Surplus {
         this.table = context.state().table();
         this.to = to;
         this.entries = context.state().config().mode() == StateConfig.Mode.PULL ? new ArrayList<>() : onlyHere;
-        entries.removeIf(context.spreading()::tells);
+        Spreading spreading = context.spreading();
+        entries.removeIf(entry -> spreading.tells(entry) || spreading.entrusted().contains(entry.hash()));
     }
 
     /** Returns whether a pull of so many entries should begin with a sample. */

@@ -20,7 +20,9 @@ import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.spread.HotQueue.HotEntry;
 import dev.hearsay.core.state.spread.RoundPace.Round;
 import dev.hearsay.core.state.table.StateTable;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Spreads new entries to random members. A young entry is pushed whole. Later only its hash is announced, and a member
@@ -77,6 +79,9 @@ public final class Spreading {
     private long leastReceipt;
 
     private final RecentMail recentMail = new RecentMail();
+
+    /** The hashes of the large {@linkplain #withhold withheld} writes that are on their way through a confirming member. */
+    private final Set<Long> entrusted = new LinkedHashSet<>();
 
     /** The number of the current timer. Timers with other numbers are stale. */
     private int number;
@@ -198,6 +203,11 @@ public final class Spreading {
         }
         write.forEach(relay::onWithheld);
         return true;
+    }
+
+    /** Returns the hashes of the entries that exchanges leave to a confirming member. The driver adds and removes them. */
+    public Set<Long> entrusted() {
+        return entrusted;
     }
 
     /** Returns whether this node's writes are a bulk load. */

@@ -38,6 +38,9 @@ public final class ConfirmQueue {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** How long exchanges leave a confirmed part of a load to the relay. A guess. */
+    private static final long RELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final FeatureContext context;
     private final NodeLoop loop;
     private final SharedState core;
@@ -55,6 +58,10 @@ public final class ConfirmQueue {
         final Map<EntryId, Entry> entries = new LinkedHashMap<>();
 
         final List<Confirmations.Outcome> writes = new ArrayList<>();
+
+        /** The hashes that the batch has added to {@link SharedState#entrusted}. */
+        final List<Long> entrusted = new ArrayList<>();
+
         final RunningWork.Task work;
         final long firstAt;
         long lastAt;
@@ -108,6 +115,11 @@ public final class ConfirmQueue {
         entries.forEach(batch::add);
         batch.writes.add(outcome);
         batch.withheld |= withheld;
+        for (Entry entry : entries) {
+            if (withheld && entry.bytes() > core.sending().room() && core.entrusted().add(entry.hash())) {
+                batch.entrusted.add(entry.hash());
+            }
+        }
         unconfirmed.add(batch.heapBytes() - before);
     }
 
@@ -118,6 +130,15 @@ public final class ConfirmQueue {
         core.sending().payCopy((int) batch.bytes);
         loadBytes += batch.bytes;
         return loadBytes > LOAD_BYTES || core.isBulk(now) ? Onward.RELAY : Onward.ANNOUNCE;
+    }
+
+    private void giveToExchanges(List<Long> hashes, boolean relayed) {
+        Runnable release = () -> hashes.forEach(core.entrusted()::remove);
+        if (relayed && !hashes.isEmpty()) {
+            loop.schedule(release, RELAY_NANOS);
+        } else {
+            release.run();
+        }
     }
 
     private final class Lane {
@@ -176,12 +197,16 @@ public final class ConfirmQueue {
             long since = confirmation.isDefault() && progressAt - batch.lastAt > 0 ? progressAt : batch.lastAt;
             running++;
             runningBytes += batch.bytes;
+            Onward onward = onward(batch, now);
             confirmations.startWrites(
                     confirmation.quorum(),
                     List.copyOf(batch.entries.values()),
-                    onward(batch, now),
+                    onward,
                     since + confirmation.timeout().toNanos(),
-                    problem -> end(batch, now, problem));
+                    problem -> {
+                        giveToExchanges(batch.entrusted, problem == null && onward == Onward.RELAY);
+                        end(batch, now, problem);
+                    });
         }
 
         private void end(Batch batch, long startedAt, @Nullable String problem) {

@@ -64,7 +64,7 @@ final class StateAnswers {
 
     private void answer(Link link, long number, StateFrame request) {
         links.loop.turn((node, now, out) -> {
-            if (!node.state().answer(request, reply -> send(link, number, reply), now, out)) {
+            if (!node.state().answer(request, true, reply -> send(link, number, reply), now, out)) {
                 decline(link, Purpose.NO_ANSWER, number);
             }
         });
