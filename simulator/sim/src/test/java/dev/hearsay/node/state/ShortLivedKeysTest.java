@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
+import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -202,7 +203,8 @@ class ShortLivedKeysTest {
                 .restart(0);
 
         pool.run(ofMinutes(5)).setClock(0, Duration.ZERO).crash(1).run(ofMinutes(2));
-        pool.crash(0).restart(0);
+        // Its seed is down, so it never becomes ready.
+        pool.crash(0).restart(0).feature(DeferredJoin.class).allowEarlyReads();
 
         assertEquals(Map.of("session", "v"), map(0).all());
     }
