@@ -152,6 +152,11 @@ public final class Waves implements Rumors {
         return adapts(members) && mails(newcomer);
     }
 
+    /** Returns whether this node's mail would open connections, and still reach only a part of the cluster. */
+    public boolean mailIsTooCostly(Member self) {
+        return node.peers().can(self, Ability.WAVES) && !mails(self) && !dissemination.mailReachesAll();
+    }
+
     private boolean mails(Member member) {
         return node.peers().can(member, Ability.WAVES) && node.peers().can(member, Ability.DATAGRAMS);
     }
