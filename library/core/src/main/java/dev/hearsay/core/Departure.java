@@ -87,7 +87,9 @@ final class Departure {
         if (!membership.restarts().announced(meta)) {
             membership.updateMeta(meta, out);
             Member self = membership.self();
-            if (!membership.leaving() && !waves.mailIsTooCostly(self) && !waves.mailInWave(self, self.toAlive(), now, out)) {
+            if (!membership.leaving()
+                    && !waves.mailIsTooCostly(self)
+                    && !waves.mailInWave(self, self.toAlive(), now, out)) {
                 forwarding.mailIfQuiet(self.toAlive(), now, out);
             }
             return;

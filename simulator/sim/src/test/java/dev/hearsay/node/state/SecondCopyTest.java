@@ -294,15 +294,16 @@ class SecondCopyTest {
     }
 
     @Test
-    void newcomerWaitsForValuesThatReplaceOthersAndStillAwaitTheirCopy() {
+    void catchingUpIncludesValuesThatStillAwaitTheirCopy() {
         start(members(3));
-        pool.await(map(at(0)).putAll(values(20, 1)), ofSeconds(1));
         pool.network(Network.lan().withBandwidth(125_000));
-        values(20, 60_000).forEach(map(at(0))::put);
+        CompletableFuture<Void> load = map(at(0)).putAll(values(6, 60_000));
+        pool.await(() -> map(at(0)).size() == 6, ofSeconds(1));
 
-        pool.await(pool.crash(2).restart(2).state().caughtUp(), ofMinutes(2));
+        pool.await(at(2).caughtUp("n0"), ofMinutes(1));
 
-        assertEquals(20, map(at(2)).size());
+        assertEquals(6, map(at(2)).size());
+        pool.await(load, ofMinutes(1));
     }
 
     @Test

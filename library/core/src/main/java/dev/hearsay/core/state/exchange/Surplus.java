@@ -33,7 +33,8 @@ final class Surplus {
         this.to = to;
         this.entries = context.state().config().mode() == StateConfig.Mode.PULL ? new ArrayList<>() : onlyHere;
         Spreading spreading = context.spreading();
-        entries.removeIf(entry -> spreading.tells(entry) || spreading.entrusted().contains(entry.hash()));
+        entries.removeIf(
+                entry -> spreading.tells(entry) || spreading.entrusted().contains(entry.hash()));
     }
 
     /** Returns whether a pull of so many entries should begin with a sample. */

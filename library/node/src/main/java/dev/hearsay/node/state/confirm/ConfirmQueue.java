@@ -116,7 +116,9 @@ public final class ConfirmQueue {
         batch.writes.add(outcome);
         batch.withheld |= withheld;
         for (Entry entry : entries) {
-            if (withheld && entry.bytes() > core.sending().room() && core.entrusted().add(entry.hash())) {
+            if (withheld
+                    && entry.bytes() > core.sending().room()
+                    && core.entrusted().add(entry.hash())) {
                 batch.entrusted.add(entry.hash());
             }
         }
