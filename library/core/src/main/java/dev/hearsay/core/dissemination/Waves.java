@@ -32,7 +32,7 @@ public final class Waves implements Rumors {
     /** Says that the rest of its packet has gone to all members. */
     public static final Message.Extension MARK = new Message.Extension(1, 6, Bytes.EMPTY);
 
-    /** The level above which changes make a wave. Replacing a single member takes four. */
+    /** The level above which changes make a wave. Replacing a single member takes five, but rarely in one period. */
     private static final int WAVE = 4;
 
     /** Comparisons end four periods after the last change at the latest. */

@@ -23,6 +23,9 @@ class QuickUpdateTest {
     /** A member hears of each replacement in two records of 500 bytes and two short messages, and a newcomer gets one list. */
     private static final int FLOOR_BYTES = 1600;
 
+    /** A third record says that the newcomer serves. It may be sent only once. */
+    private static final int SERVING_BYTES = 500;
+
     enum Others {
         NONE,
         SERF
@@ -36,7 +39,7 @@ class QuickUpdateTest {
 
         String costs = small + " bytes among 48 members, and " + large + " among 96";
         assertTrue(large <= small * 11 / 10, costs);
-        assertTrue(large <= 2 * FLOOR_BYTES, costs);
+        assertTrue(large <= 2 * FLOOR_BYTES + SERVING_BYTES, costs);
     }
 
     private static long bytes(int members) {
