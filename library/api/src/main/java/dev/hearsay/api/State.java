@@ -285,7 +285,10 @@ public interface State {
         /** Returns the sum of what all members have counted, as far as this member knows. */
         long value();
 
-        /** Adds an amount, which may be negative. Completes with the new value on this member. */
+        /**
+         * Adds an amount, which may be negative. Completes with the new value on this member. A member that lacks its cluster's
+         * data counts the amount too, but waits for that data, and fails with {@link UnconfirmedWriteException} after 10 s.
+         */
         default CompletableFuture<Long> add(long amount) {
             return add(amount, Duration.ZERO);
         }
@@ -295,7 +298,8 @@ public interface State {
          * with a time to live expire together, when no member has renewed the counter. If several processes have added,
          * that can be up to a sixteenth later.
          *
-         * <p>A member renews the counts that it has received. Those beyond a split can expire earlier.
+         * <p>A member renews only the counts that it has received. So if a process adds while it is cut off, and the counter
+         * expires on its side, all of that process's counts until then are lost, even if the other side has renewed them.
          */
         CompletableFuture<Long> add(long amount, Duration timeToLive);
 

@@ -9,6 +9,7 @@ import dev.hearsay.api.Propagation;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
@@ -455,9 +456,27 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         return result;
     }
 
-    /** Like the other, for a write. If the member closes first, the failure says that the write may have been applied. */
+    /**
+     * Like the other, for a write, which waits for the data no longer than for a copy. If the member closes first, the
+     * failure says that the write may have been applied.
+     */
     <T> CompletableFuture<T> onceReadable(CompletableFuture<?> write, Supplier<T> answer) {
-        return onceReadable(write, context.promises().makeForWrite(), answer);
+        CompletableFuture<T> result = context.promises().makeForWrite();
+        long deadline =
+                context.loop().nanoTime() + Confirmation.SECOND_COPY.timeout().toNanos();
+        Runnable giveUp = () -> {
+            if (!isReadable()) {
+                String reason = "this member does not have its cluster's data yet, and so cannot tell the total";
+                context.promises().fail(result, new UnconfirmedWriteException(reason, false));
+            }
+        };
+        context.whenDone(write, (done, failure) -> {
+            if (failure == null) {
+                context.loop()
+                        .schedule(giveUp, Math.max(0, deadline - context.loop().nanoTime()));
+            }
+        });
+        return onceReadable(write, result, answer);
     }
 
     /** See {@link State#caughtUp()}. */

@@ -15,6 +15,8 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A counter with a time to live is whole until it is gone. */
 class CounterExpiryTest {
@@ -70,6 +72,38 @@ class CounterExpiryTest {
         var unused = hits(1).add(1, ofSeconds(90));
         clusters.run(ofSeconds(1)).heal().run(ofSeconds(30));
         assertEquals(List.of(3L), valuesDuring(ofSeconds(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "2, false", "0, true", "2, true"})
+    void aMemberThatMissesTheRenewalsEndsNoCount(int absent, boolean killed) {
+        // Unlike a first version, a second one leaves a tombstone.
+        hits(0).add(50, MINUTE).join();
+        hits(0).add(50, MINUTE).join();
+        clusters.run(ofSeconds(1));
+        Object unused = killed ? clusters.crash(absent) : clusters.isolate(absent);
+        addEveryTwentySeconds(15);
+        unused = killed ? clusters.restart(absent) : clusters.heal();
+        addEveryTwentySeconds(5);
+        assertEquals(List.of(120L), valuesDuring(ofSeconds(5)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 105", "4, 7"})
+    void aProcessThatAddsInASplitLosesItsCountsOnlyIfTheyHaveExpiredOnItsSide(int additions, long total) {
+        hits(0).add(100, MINUTE).join();
+        clusters.run(ofSeconds(1)).isolate(0);
+        addEveryTwentySeconds(additions);
+        var unused = hits(0).add(3, MINUTE);
+        clusters.run(ofSeconds(1)).heal().run(ofSeconds(20));
+        assertEquals(List.of(total), valuesDuring(ofSeconds(5)));
+    }
+
+    private void addEveryTwentySeconds(int times) {
+        for (int i = 0; i < times; i++) {
+            hits(1).add(1, MINUTE).join();
+            clusters.run(ofSeconds(20));
+        }
     }
 
     @Test

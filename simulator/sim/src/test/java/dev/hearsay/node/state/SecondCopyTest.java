@@ -84,6 +84,11 @@ class SecondCopyTest {
         return arguments(named(name, fault), members, completes);
     }
 
+    private static SimulatedClusters leave(SimulatedClusters pool) {
+        pool.terminate(1).join();
+        return pool;
+    }
+
     static Stream<Arguments> lossesOfAllOthers() {
         return Stream.of(
                 loss("there is no other", 1, pool -> {}, true),
@@ -98,6 +103,26 @@ class SecondCopyTest {
                         "one is killed, and one is silent",
                         3,
                         pool -> pool.crash(1).powerOff(2).run(ofMinutes(1)),
+                        false),
+                loss(
+                        "one is cut off, and then the other leaves",
+                        3,
+                        pool -> leave(pool.isolate(2).run(ofMinutes(20))),
+                        false),
+                loss(
+                        "one leaves, and returns beyond a cut",
+                        3,
+                        pool -> leave(pool).isolate(0).restart(1),
+                        false),
+                loss(
+                        "one is killed, and returns beyond a cut",
+                        3,
+                        pool -> pool.crash(1).run(ofMinutes(1)).isolate(0).restart(1),
+                        false),
+                loss(
+                        "the third left long ago",
+                        3,
+                        pool -> leave(pool).run(ofMinutes(11)).powerOff(2),
                         true),
                 loss("the partner is killed", 2, pool -> pool.crash(1), true),
                 loss("the partner is silent", 2, pool -> pool.powerOff(1), true),
@@ -156,8 +181,28 @@ class SecondCopyTest {
         start(members(3));
         pool.powerOff(1).powerOff(2).run(ofMinutes(1));
         CompletableFuture<Void> write = map(at(0)).put("k", "v");
-        var unused = pool.cluster(0).forceLeave("n1", false);
+        List.of("n1", "n2")
+                .forEach(name -> pool.cluster(0).forceLeave(name, false).join());
         pool.await(write, ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void additionFailsAfterTenSecondsWithoutATotalAndStillCounts(boolean optsOut, boolean hasCompany) {
+        start(SimulatedClusters.of(5).seed(1).seeds(0, 1, 2, 3, 4).bootstrapWaits());
+        List.of(0, 1).forEach(node -> pool.terminate(node).join());
+        pool.isolate(0, 1).restart(0);
+        if (hasCompany) {
+            pool.restart(1);
+        }
+        Duration began = pool.run(ofSeconds(20)).now();
+
+        assertFalse(
+                failure((optsOut ? at(0).confirmedBy(0) : at(0)).counter("c").add(1))
+                        .retryMayHelp());
+
+        assertEquals(10, pool.now().minus(began).toSeconds());
+        pool.heal().await(() -> at(2).counter("c").value() == 1, ofMinutes(2));
     }
 
     @Test

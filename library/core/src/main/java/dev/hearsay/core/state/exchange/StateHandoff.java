@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far
  * behind fetches the rest by itself, and the node waits while that makes progress. One that has more entries, or
  * does not fetch, is offered the rest too: the members that confirmed those may be leaving as well.
+ *
+ * <p>This node may hold one of a write's two copies, and the successor the other. So it then gives its data to a second
+ * member in the same way. The handoff is complete even if none takes it.
  */
 public final class StateHandoff {
     /** How long the handoff goes on without progress: as long as a stream may be silent by default. */
@@ -66,7 +69,7 @@ public final class StateHandoff {
     private final Push push;
     private final Exchange exchange;
 
-    /** Members that will not keep what they are offered. */
+    /** Members that will not keep what they are offered, or have already taken it. */
     private final Set<String> unfit = new LinkedHashSet<>();
 
     /** Members that were silent or unfit. None is asked again before all others were, because most may be dead. */
@@ -90,6 +93,9 @@ public final class StateHandoff {
     private boolean asked;
 
     private boolean receipt;
+
+    /** Whether one successor has everything, and the node looks for the second. */
+    private boolean second;
 
     /** How long the next comparison waits for a packet. It grows, for slow networks. */
     private long answerNanos = TICK_NANOS;
@@ -140,6 +146,7 @@ public final class StateHandoff {
         limitNanos = limit;
         // An offer of nothing does not count, because entries may still arrive.
         candidates = hasData() ? partners.responsive() : new LinkedHashMap<>();
+        second = false;
         unfit.clear();
         tried.clear();
         compare(now, out);
@@ -155,7 +162,7 @@ public final class StateHandoff {
         // The driver times out a silent stream.
         boolean streaming = step == Step.OFFERING || exchange.streaming();
         if (now - begunAt >= limitNanos || (!streaming && now - progressAt >= PATIENCE_NANOS)) {
-            end(false, out);
+            end(second, out);
         } else if (successor != null && !partners.isRunning(successor.name())) {
             compare(now, out);
         } else if (!streaming && now - comparedAt >= answerNanos) {
@@ -189,7 +196,7 @@ public final class StateHandoff {
         }
         if (next == null) {
             // Members that all leave together have given each other what they could.
-            end(table.size() == 0 || (!unfit.isEmpty() && unreplicated.size() == 0), out);
+            end(second || table.size() == 0 || (!unfit.isEmpty() && unreplicated.size() == 0), out);
             return;
         }
         step = Step.COMPARING;
@@ -207,11 +214,11 @@ public final class StateHandoff {
 
     /** Prefers other members to one whose process is known to have ended. */
     public void passOver(String name, long now, Outbox out) {
-        tried.add(name);
+        (second ? unfit : tried).add(name);
         if (step == Step.COMPARING
                 && successor != null
                 && successor.name().equals(name)
-                && partners.pickSuccessor(tried) != null) {
+                && (second || partners.pickSuccessor(tried) != null)) {
             compare(now, out);
         }
     }
@@ -271,9 +278,9 @@ public final class StateHandoff {
         return StateKind.isData(entry.id().kind());
     }
 
-    /** Returns whether a member has confirmed or fetched some entries. An offer without a reply is no progress. */
+    /** Returns whether a member has confirmed or fetched some entries, and none has all. An offer without a reply is no progress. */
     public boolean isTransferring() {
-        return underWay() && progressAt - begunAt > 0;
+        return underWay() && !second && progressAt - begunAt > 0;
     }
 
     private @Nullable Member pickSuccessor() {
@@ -326,10 +333,15 @@ public final class StateHandoff {
         progressAt = now;
         if (push.hasMore()) {
             push.sendNext(Chunks.BYTES, out);
-        } else if (whole) {
+        } else if (!whole) {
+            compare(now, out);
+        } else if (second || !hasData()) {
             receipt = true;
             end(true, out);
         } else {
+            receipt = true;
+            second = true;
+            unfit.add(requireNonNull(successor).name());
             compare(now, out);
         }
     }

@@ -31,15 +31,16 @@ public final class Shares {
     }
 
     /**
-     * Returns another writer's version with a later expiry. Like a {@linkplain Entry#successor successor}, it differs only in
-     * a tie-breaker, so the writer's next version and a clear still win. Of two, the one that expires later wins.
+     * Returns another writer's version with a later expiry. It ranks one step higher for each millisecond gained, and so beats
+     * the tombstone that a member makes of an earlier expiry. An addition or a clear that loses against it is {@linkplain #join
+     * joined}. A stored version without a share cannot be joined, and so keeps its rank.
      */
     static Entry prolonged(Entry version, long expires) {
         long writer = version.writer() + 2 * (expires - version.expires());
         Entry next = Entry.of(version.id(), version.stamp(), writer, expires, version.value())
                 .withFloor(version.floor());
         Share share = Share.of(version);
-        return share == null ? next : share.in(next);
+        return share == null ? next : share.in(next.withFloor(version.height() + expires - version.expires()));
     }
 
     /** A member that lacks a share imports it without its series, and gives an old count the newest stamp. */

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntSupplier;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +31,17 @@ public final class Confirmers {
     final long digest;
 
     private final ClusterMember self;
-    private final IntSupplier silentMembers;
+    private final BooleanSupplier missesMembers;
     private @Nullable Set<String> farFirst;
     private @Nullable Set<String> regionFirst;
 
     /**
      * @param members ordered by name
-     * @param silentMembers counts the members that miss pings, and are not known to have ended
+     * @param missesMembers answers {@link #mayBeCutOff}
      */
-    Confirmers(ClusterMember self, List<ClusterMember> members, IntSupplier silentMembers) {
+    Confirmers(ClusterMember self, List<ClusterMember> members, BooleanSupplier missesMembers) {
         this.self = self;
-        this.silentMembers = silentMembers;
+        this.missesMembers = missesMembers;
         source = members;
         long hash = Fnv.START;
         for (ClusterMember member : members) {
@@ -96,8 +96,7 @@ public final class Confirmers {
      * survivor of a pair goes on, or the loss of either machine would stop all writes.
      */
     boolean mayBeCutOff() {
-        int silent = silentMembers.getAsInt();
-        return silent > 1 || (silent == 1 && live.stream().anyMatch(name -> !name.equals(self.name())));
+        return missesMembers.getAsBoolean();
     }
 
     public static boolean sharesState(ClusterMember member) {
