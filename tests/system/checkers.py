@@ -18,7 +18,7 @@ from values import matches
 Violation = tuple[str, list[Event]]
 COLD_STARTS = ("start", "start_earlier", "kill_all", "kill_in_turn")
 # Seconds, from the manual.
-FAILOVER_DELAY, SPRING_DRAIN, GRACE_PERIOD = 15, 2, 30
+FAILOVER_DELAY, SPRING_DRAIN, GRACE_PERIOD, WRITE_TIMEOUT = 15, 2, 30, 10
 # Seconds in which members learn of a start, or of the end of a fault. A dead connection fails its calls within them.
 NEWS_TIME = 10
 # Writes of two processes that are closer than this count as concurrent: a hybrid clock can run ahead.
@@ -32,9 +32,9 @@ class Process:
     name: str
     program: str
     leaves: bool  # An agent may announce a restart instead.
-    store: bool
     ready: float = math.inf
     resumed: float = -math.inf
+    isolated_until: float = -math.inf  # The end of a cut from all others that outlasts a write's wait for its copy.
     stop: Event = field(default_factory=dict)
     exited: float = math.inf
 
@@ -76,9 +76,7 @@ class Context:
         self.partitions = event["partitions"]
 
     def on_start(self, event: Event) -> None:
-        self.processes[event["process"]] = Process(
-            event["name"], event["program"], event["leaves"], event["store"]
-        )
+        self.processes[event["process"]] = Process(event["name"], event["program"], event["leaves"])
 
     def on_ready(self, event: Event) -> None:
         self.of(event).ready = event["at"]
@@ -118,6 +116,8 @@ class Context:
 
     def on_outage(self, event: Event) -> None:
         self.outage = event["seconds"]
+        if event.get("how") == "cut" and len(event["of"]) == 1 and self.outage >= WRITE_TIMEOUT:
+            self.processes[event["of"][0]].isolated_until = event["at"] + self.outage
         self.disturb(event)
 
     def on_recovered(self, event: Event) -> None:
@@ -138,10 +138,6 @@ class Context:
         if event["lock"] == "lease":
             return ""
         return "claim in an outage" if self.outage else "no seed runs" if self.fault["name"] in COLD_STARTS else ""
-
-    def excuse_for_loss(self, write: Event) -> str:
-        writer = self.of(write)
-        return "killed without a store" if writer.killed and not writer.store else ""
 
 
 class Checker:
@@ -170,6 +166,10 @@ def excerpt(audit: Event, part: str, key: str = "") -> Event:
     """What each process said about one thing."""
     said = {process: view[part].get(key) if key else view[part] for process, view in audit["views"].items()}
     return {"type": "audit", "at": audit["at"], "bank": audit["bank"], f"{part} {key}".strip(): said}
+
+
+def is_unconfirmed(operation: Event) -> bool:
+    return operation["type"] in ("write", "add") and operation["status"] == 504
 
 
 def any_view(audit: Event) -> Event:
@@ -203,7 +203,7 @@ class Processes(Checker):
 
 
 class Success(Checker):
-    """A ready member reads and writes, even during a fault. Outside a fault, its calls and publishes succeed too."""
+    """A ready member reads, and writes if it reaches another. Outside a fault, its calls and publishes succeed too."""
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
@@ -216,6 +216,8 @@ class Success(Checker):
             excuse = "the process stops"
         elif operation["status"] is None and operation["began"] < self.context.of(operation).resumed:
             excuse = "paused"
+        elif is_unconfirmed(operation) and operation["began"] < self.context.of(operation).isolated_until:
+            excuse = "isolated"
         self.require(
             operation["outcome"] == "ok", f"an operation has failed: {operation['type']}", operation, excuse=excuse
         )
@@ -280,7 +282,7 @@ class Maps(Checker):
         before, after = any_view(last)["map"] if last else {}, any_view(audit)["map"]
         for key in {**writes, **before, **after}:
             tried = writes.get(key, [])
-            owed = [w for w in tried if w["outcome"] == "ok" and self.count(self.context.excuse_for_loss(w))]
+            owed = [w for w in tried if w["outcome"] == "ok" and self.count()]
             allowed = [w["value"] for w in tried if not any(self.follows(later, w) for later in owed)]
             allowed += [] if owed else [before.get(key)]
             if not any(view["map"].get(key) in allowed for view in audit["views"].values()):
@@ -316,7 +318,7 @@ class Counters(Checker):
 
     def on_audit(self, audit: Event) -> None:
         before, adds = self.values[audit["bank"]], self.adds.pop(audit["bank"], [])
-        owed = [add for add in adds if add["outcome"] == "ok" and self.count(self.context.excuse_for_loss(add))]
+        owed = [add for add in adds if add["outcome"] == "ok" and self.count()]
         after = self.values[audit["bank"]] = any_view(audit)["counter"]
         if not differ(audit, "counter") and not len(owed) <= after - before <= len(adds):
             last_of_each = {add["process"]: add for add in owed}.values()

@@ -101,13 +101,16 @@ class Clients:
                 for size in [0] * BURST_MESSAGES + [MAX_MESSAGE]:
                     self.send(connection, "publish", "topics/news", size)
 
-    def write_burst(self) -> None:
-        """Writes at full speed on several connections, each of which ends with the largest values."""
+    def write_burst(self, copied: bool) -> None:
+        """Writes at full speed on several connections, each of which ends with the largest values.
+
+        Writes that wait for no copy leave the most to a shutdown, and complete during a cut.
+        """
 
         def write(bank: int) -> None:
             with contextlib.closing(Http(self.host)) as connection:
                 for size in [0] * BURST_WRITES + [MAX_VALUE] * 2:
-                    self.put(connection, bank, self.workload.next_key(bank), size)
+                    self.put(connection, bank, self.workload.next_key(bank), size, copied)
 
         if self.ready.is_set():
             with ThreadPoolExecutor(BURST_WRITERS) as threads:
@@ -174,9 +177,9 @@ class Clients:
                 else:
                     self.put(connection, bank, self.last_key, draw_size(self.random, MAX_VALUE))
 
-    def put(self, connection: Http, bank: int, key: str, size: int) -> None:
+    def put(self, connection: Http, bank: int, key: str, size: int, copied: bool = True) -> None:
         value = padded(next(self.workload.ids), size if self.workload.large else 0)
-        request = f"PUT state/maps/map{bank}/{key}"
+        request = f"PUT state/maps/map{bank}/{key}" + ("" if copied else "?confirm=0")
         self.perform(connection, "write", request, {"value": value}, bank=bank, key=key, value=summary(value))
 
     def read(self, connection: Http) -> None:

@@ -43,7 +43,7 @@ def kill_all(pool: Pool) -> None:
 def kill_in_turn(pool: Pool) -> None:
     """The first member's store misses the last writes and deletions, which then exist only in the other stores."""
     first, *others = pool.victims()
-    first.clients.write_burst()
+    first.clients.write_burst(copied=True)
     pool.stop([first], SIGKILL)
     for member in others:
         member.clients.hurry(3)

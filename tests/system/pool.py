@@ -128,7 +128,6 @@ class Pool:
             name=member.name,
             program=member.kind,
             leaves="-leave-on-terminate=false" not in command,
-            store=self.setup.stores,
         )
         with open(self.folder / f"{member.id}.log", "w") as log:
             print(*command, variables, file=log, flush=True)
@@ -229,7 +228,7 @@ class Pool:
             if disturb:
                 disturb()
             for member in members:
-                member.clients.write_burst()
+                member.clients.write_burst(copied=sign == signal.SIGKILL)
         for member in members:
             self.send(member, sign)
             if member.application and sign == signal.SIGTERM:

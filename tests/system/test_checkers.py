@@ -32,9 +32,7 @@ def kill(process: str) -> Event:
 
 def start(name: str) -> Event:
     program = {"app": "plain", "app2": "plain", "spring": "spring"}.get(name, "agent")
-    return event(
-        "start", name, name=name, program=program, leaves=name != "stored", store=name == "stored"
-    )
+    return event("start", name, name=name, program=program, leaves=name != "stored")
 
 
 def acquired(process: str, state: str = "", partition: int = 0) -> Event:
@@ -82,9 +80,9 @@ class CheckersTest(unittest.TestCase):
         self.expect("", term("b"), put("b", outcome="unknown"), audit(map={"k": "1"}))
         self.expect("Maps", term("b"), put("b", outcome="failed"), audit(map={"k": "1"}))
 
-    def test_kill_excuses_only_unaudited_writes_without_a_store(self) -> None:
-        self.expect("", put("b"), kill("b"), audit())
-        self.expect("Maps", put("stored"), kill("stored"), audit())
+    def test_kill_excuses_no_loss(self) -> None:
+        self.expect("Maps", put("b"), kill("b"), audit())
+        self.expect("Counters", event("add", "b"), kill("b"), audit())
         self.expect("Maps", put("b"), audit(map={"k": "1"}), kill("b"), audit())
 
     def test_leave_excuses_no_loss(self) -> None:
@@ -183,6 +181,15 @@ class CheckersTest(unittest.TestCase):
             self.expect("Success", SHORT_OUTAGE, event(kind, outcome="failed", status=429, value=None))
         self.expect("", put("a", None, "failed") | {"status": 404})
         self.expect("Success", put("a", "1", "failed") | {"status": 404})
+
+    def test_write_lacks_its_copy_only_in_a_long_isolation(self) -> None:
+        cut = event("outage", how="cut", of=["a"], seconds=30)
+        unconfirmed = put("a", outcome="unknown") | {"status": 504}
+        self.expect("", cut, unconfirmed)
+        self.expect("Success", cut, unconfirmed | {"status": 500})
+        self.expect("Success", cut, *wait(30), unconfirmed)
+        for other in {"of": ["b"]}, {"of": ["a", "b"]}, {"seconds": 8}:
+            self.expect("Success", cut | other, unconfirmed)
 
     def test_pause_excuses_only_the_connections_that_waited(self) -> None:
         resumed, broken = event("signal", signal="SIGCONT"), put("a", outcome="unknown")

@@ -4,8 +4,10 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.OverloadedException;
@@ -54,22 +56,24 @@ record Routes(Cluster cluster, Partitions partitions) {
                 .split("/");
         JsonNode body = History.JSON.readTree(exchange.getRequestBody().readAllBytes());
         try {
-            Object result = answer(exchange.getRequestMethod(), path, body);
+            boolean copied = !"confirm=0".equals(exchange.getRequestURI().getQuery());
+            State state = copied ? cluster.state() : cluster.state().confirmedBy(0);
+            Object result = answer(exchange.getRequestMethod(), path, body, state);
             reply(exchange, result.equals(false) ? 404 : 200, result);
         } catch (RuntimeException e) {
             Throwable cause = e instanceof CompletionException ? e.getCause() : e;
             boolean notRun = cause instanceof NoHandlerException
                     || cause instanceof OverloadedException
                     || (cause instanceof MemberUnreachableException unreachable && !unreachable.sent());
-            reply(exchange, notRun ? 429 : 500, String.valueOf(cause));
+            int status = notRun ? 429 : cause instanceof UnconfirmedWriteException ? 504 : 500;
+            reply(exchange, status, String.valueOf(cause));
         }
     }
 
     /** Returns the body of the answer, or false for "not found". */
-    private Object answer(String method, String[] path, JsonNode body) {
+    private Object answer(String method, String[] path, JsonNode body, State state) {
         String value = body.path("value").asString("");
         byte[] payload = Payloads.of(value, body.path("size").asInt(0));
-        var state = cluster.state();
         return switch (method + " " + path[0]) {
             case "GET maps" -> read(path);
             case "PUT maps" ->

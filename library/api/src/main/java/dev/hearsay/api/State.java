@@ -182,7 +182,8 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable V get(String key);
+        @org.jspecify.annotations.Nullable
+        V get(String key);
 
         /** Returns a copy of all keys and values, ordered by key. */
         SortedMap<String, V> all();
