@@ -3,6 +3,7 @@ package dev.hearsay.node.condition;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.PoolReport;
+import dev.hearsay.api.internal.IntegrationConditions;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
@@ -25,6 +26,7 @@ import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,7 +35,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Offers a node's conditions to the application and to other members, and keeps those that follow from its member list. */
-public final class NodeConditions implements Conditions, Feature {
+public final class NodeConditions implements Conditions, IntegrationConditions, Feature {
     private final FeatureContext context;
     private final ConditionList list;
     private final Supplier<String> version;
@@ -71,6 +73,20 @@ public final class NodeConditions implements Conditions, Feature {
     @Override
     public List<Condition> current() {
         return list.current();
+    }
+
+    @Override
+    public void raise(String name, String detail, String remedy) {
+        list.raise(kind(name), detail, remedy);
+    }
+
+    @Override
+    public void clear(String name) {
+        list.clear(kind(name));
+    }
+
+    private static ConditionKind kind(String name) {
+        return ConditionKind.valueOf(name.toUpperCase(Locale.ROOT));
     }
 
     /** Returns the list, to which the process around the node adds its own conditions. */
