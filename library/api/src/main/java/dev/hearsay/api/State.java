@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data that all members share: facts that each member states about itself, and maps, sets, counters and registers
@@ -182,8 +183,7 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable
-        V get(String key);
+        @Nullable V get(String key);
 
         /** Returns a copy of all keys and values, ordered by key. */
         SortedMap<String, V> all();

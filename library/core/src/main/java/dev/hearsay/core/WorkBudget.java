@@ -25,7 +25,13 @@ public final class WorkBudget {
         /** A round of gossip ahead of the tick. */
         FORWARDING(3),
         /** One relay that is asked for a tunnel. */
-        TUNNEL(2);
+        TUNNEL(2),
+        /** The ping of a link that only waits for replies. */
+        PING(2),
+        /** A seed's mail about a newcomer. */
+        INTRODUCTION(16),
+        /** A starting member's first question to another, while a few are open. */
+        QUESTION(8);
 
         private final int cost;
 

@@ -11,6 +11,7 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,13 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                 search != null && context.lifecycle().isSearching() && search.isBlocked()
                         ? Outlook.BLOCKED
                         : Outlook.ADVANCING,
+                isBlank(),
                 Bytes.EMPTY);
+    }
+
+    private boolean isBlank() {
+        NodeSharedState state = context.started(NodeSharedState.class);
+        return state != null && state.entries().isEmpty() && state.core().horizon() == 0;
     }
 
     private Kind status() {
@@ -98,6 +105,12 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
 
     private void onStep(Evidence known, Readiness readiness) {
         decision = context.lifecycle().isSearching() ? new Decision(known, readiness) : null;
+        onTurnEnd();
+    }
+
+    /** Any turn may bring the first entry, and a founder must not go on believing that there is none. */
+    @Override
+    public void onTurnEnd() {
         if (questions != null) {
             questions.onStep();
         }

@@ -4,6 +4,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.SeedOutcome;
+import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.PublishedView;
 import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.wire.Capability;
@@ -39,10 +40,12 @@ final class Sample {
     /**
      * A listed member, decoded once, because a mass start changes the list a thousand times.
      *
+     * @param birth the first incarnation that was seen of its process. Refutations must not make a busy elder look young, or
+     *     ever more members would gather the answers
      * @param place on the ring, which is the same for all members
      * @param rank in this member's own order, so that many newcomers do not ask the same members
      */
-    private record Candidate(Member member, String address, boolean sharesState, long place, long rank) {}
+    private record Candidate(Member member, String address, boolean sharesState, long birth, long place, long rank) {}
 
     private final FeatureContext context;
     private Map<String, Candidate> decoded = new HashMap<>();
@@ -108,6 +111,9 @@ final class Sample {
                     member.address().toString(),
                     context.setup().state().enabled()
                             && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE),
+                    known == null || context.feature(NodePresence.class).hasRestarted(known.member)
+                            ? member.incarnation()
+                            : known.birth,
                     Prng.mix(hash),
                     Prng.mix(((long) context.name().hashCode() << 32) + hash));
             decoded.put(member.name(), known);
@@ -117,8 +123,7 @@ final class Sample {
 
     private void draw(List<Candidate> candidates, Candidate self) {
         // Incarnations begin at a process's start time, and are compared around a circle.
-        Comparator<Candidate> byAge = thenByName(
-                Comparator.comparingInt(each -> (int) (each.member.incarnation() - self.member.incarnation())));
+        Comparator<Candidate> byAge = thenByName(Comparator.comparingInt(each -> (int) (each.birth - self.birth)));
         Comparator<Candidate> byRank = thenByName(Comparator.comparingLong(Candidate::rank));
         Comparator<Candidate> byPlace = thenByName(Comparator.comparingLong(Candidate::place));
 
@@ -141,6 +146,7 @@ final class Sample {
                 .toList();
         elders = oldest.stream()
                 .filter(each -> byAge.compare(each, self) < 0)
+                .sorted(Comparator.comparing(each -> answering.contains(each.address)))
                 .map(Candidate::member)
                 .filter(members::contains)
                 .toList();
@@ -174,7 +180,7 @@ final class Sample {
         return members;
     }
 
-    /** Returns those of the {@link #members} that are elders. */
+    /** Returns those of the {@link #members} that are elders. Seeds come last, because they have the joins to answer. */
     List<Member> elders() {
         return elders;
     }

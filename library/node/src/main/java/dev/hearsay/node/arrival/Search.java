@@ -201,7 +201,7 @@ final class Search {
         BootstrapRule rule = rule();
         // Single joins may follow each other without end, as through a snapshot's members, so a wait bounds them.
         boolean asking = rule.minimumWait() == Wait.OVER ? joins.inFirstRound() : joins.underWay();
-        Fetch merged = merge.slowest(survey.members());
+        Fetch merged = merge.slowest(survey.sources());
         return new Evidence(
                 rule,
                 refusedCalls.beside(seeds),
@@ -209,7 +209,7 @@ final class Search {
                 survey.answers(),
                 fromReady.furthest(),
                 merged == Fetch.RUNNING && hasStalled() ? Fetch.STALLED : merged,
-                merge.running(survey.members()),
+                merge.running(survey.sources()),
                 loop.nanoTime() - askingAt);
     }
 
@@ -260,7 +260,7 @@ final class Search {
             case MERGE -> {
                 survey.askAll();
                 lifecycle.arrive(Phase.FETCHING, readiness.reason(), readiness.obstacle());
-                survey.members().forEach(merge::begin);
+                survey.sources().stream().filter(survey::hasAsked).forEach(merge::begin);
             }
             case JOIN -> lifecycle.onJoined();
             case BOOTSTRAP -> {

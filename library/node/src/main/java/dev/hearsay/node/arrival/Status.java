@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param live how many live members it knows
  * @param maxEntries its limit on entries of shared state
  * @param maxBytes its limit on their size
+ * @param blank whether it has neither entries nor dropped tombstones, so that a merge has nothing to fetch from it
  * @param absentees presence's briefing; empty if the answer has none
  */
-record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outlook, Bytes absentees) {
+record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outlook, boolean blank, Bytes absentees) {
     /** The longest time for which a member holds a question. The link notices a silent member long before that. */
     static final Duration HOLD = Duration.ofMinutes(1);
 
@@ -61,22 +62,24 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
 
     /** Makes the status of a member whose limits are unknown. */
     Status(Kind kind, int live) {
-        this(kind, live, Integer.MAX_VALUE, Long.MAX_VALUE, Outlook.UNSTATED, Bytes.EMPTY);
+        this(kind, live, Integer.MAX_VALUE, Long.MAX_VALUE, Outlook.UNSTATED, false, Bytes.EMPTY);
     }
 
     Status with(Bytes briefing) {
-        return new Status(kind, live, maxEntries, maxBytes, outlook, briefing);
+        return new Status(kind, live, maxEntries, maxBytes, outlook, blank, briefing);
     }
 
     /** Returns whether a question that names the other status is due for an answer. */
     boolean differsFrom(Status other) {
-        return kind != other.kind || outlook != other.outlook;
+        return kind != other.kind || outlook != other.outlook || blank != other.blank;
     }
 
     /** Returns the question of a member that has had this answer, or none. */
     static byte[] question(@Nullable Status last) {
         BinaryWriter out = new BinaryWriter();
-        return out.optional(last, known -> out.ordinal(known.kind).ordinal(known.outlook))
+        return out.optional(
+                        last,
+                        known -> out.ordinal(known.kind).ordinal(known.outlook).flag(known.blank))
                 .toArray();
     }
 
@@ -92,6 +95,7 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
                 .i32(maxEntries)
                 .i64(maxBytes)
                 .ordinal(outlook)
+                .flag(blank)
                 .bytes(Width.I32, absentees.toArray())
                 .toArray();
     }
@@ -110,7 +114,8 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
                         maxEntries,
                         maxBytes,
                         in.ordinal(Outlook.values(), Outlook.UNSTATED),
+                        in.flag(),
                         Bytes.adopt(in.bytes(Width.I32)))
-                : new Status(kind, live, maxEntries, maxBytes, Outlook.UNSTATED, Bytes.EMPTY);
+                : new Status(kind, live, maxEntries, maxBytes, Outlook.UNSTATED, false, Bytes.EMPTY);
     }
 }

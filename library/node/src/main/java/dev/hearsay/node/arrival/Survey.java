@@ -4,6 +4,7 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.UnsupportedMemberException;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.arrival.Status.Outlook;
@@ -12,6 +13,8 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.wire.Trailer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,9 @@ final class Survey {
 
     /** How often one more question may be open. Each costs a link, so haste would overload members that start together. */
     private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** So many first questions may be open however late this member is. More would only lengthen its queue. */
+    private static final int FEW_QUESTIONS = 4;
 
     /** The pause after a failure or an unchanged answer is a share of the search so far, within these bounds. */
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -165,9 +171,27 @@ final class Survey {
         return sample.hasJoined(member);
     }
 
-    /** Returns the names of those whose state a bootstrap needs. */
-    List<String> members() {
-        return sample.members().stream().map(Member::name).toList();
+    /** Returns the names of those whose state a bootstrap needs: the sample, except those that say that they have none. */
+    List<String> sources() {
+        List<String> all = sample.members().stream().map(Member::name).toList();
+        List<String> sources = all.stream().filter(name -> !isBlank(name)).toList();
+        // A member confirms no write before its first comparison.
+        return sources.isEmpty()
+                        && !all.isEmpty()
+                        && !context.feature(NodeSharedState.class).hasCaughtUp()
+                ? all.subList(0, 1)
+                : sources;
+    }
+
+    private boolean isBlank(String member) {
+        Contact contact = contacts.get(member);
+        return contact != null && contact.answer != null && contact.answer.blank();
+    }
+
+    /** Returns whether a question to the member has been answered or has failed. */
+    boolean hasAsked(String member) {
+        Contact contact = contacts.get(member);
+        return contact != null && contact.status != null;
     }
 
     /** Returns the process that has the name of one of the {@link #answers}. */
@@ -232,21 +256,29 @@ final class Survey {
      */
     void ask(boolean joining) {
         long width = (joining && !sample.hasJoinedAny() ? 0 : 1) + (loop.nanoTime() - metAt) / WIDEN_NANOS;
-        long due =
-                contacts.values().stream().filter(each -> each.status == null).count();
-        long room = width + (contacts.size() - due) - due;
+        askMore(width + contacts.size() - 2 * firstAnswersDue());
+    }
+
+    private long firstAnswersDue() {
+        return contacts.values().stream().filter(each -> each.status == null).count();
+    }
+
+    /** Asks those that have been asked before, and so many more. */
+    private void askMore(long most) {
+        long room = most;
         for (Member member : wanted()) {
-            if (contacts.containsKey(member.name()) || room-- > 0) {
+            if (contacts.containsKey(member.name())
+                    || (room-- > 0 && (firstAnswersDue() < FEW_QUESTIONS || loop.affords(Work.QUESTION)))) {
                 ask(member);
             }
         }
     }
 
-    /** Keeps a question open at the whole sample, from now on. */
+    /** Keeps a question open at the whole sample from now on, as fast as this member can afford. */
     void askAll() {
         merging = true;
         latecomer = false;
-        wanted().forEach(this::ask);
+        askMore(Long.MAX_VALUE);
     }
 
     /** Has a latecomer wait for one more elder. */
@@ -259,8 +291,10 @@ final class Survey {
             return withNeighbor(sample.members()).toList();
         }
         List<Member> wanted = new ArrayList<>();
-        if (contacts.isEmpty()) {
-            wanted.add(sample.members().get(0));
+        Member seed = sample.members().get(0);
+        // Seeds are the busiest members of a mass start, and the list shows whether they are starting too.
+        if (contacts.isEmpty() && (Trailer.shutdown(seed.meta()) & Trailer.NOT_SERVING) == 0) {
+            wanted.add(seed);
         }
         // Only an answer takes back a sign of a cluster.
         sample.members().stream()

@@ -451,7 +451,12 @@ public final class Link {
 
     /** Returns whether a reply is due, a frame is under way, or a tunnel or transfer is open. */
     boolean needed() {
-        return holds > 0 || passengers > 0 || transferring();
+        return holds > 0 || carries();
+    }
+
+    /** Returns whether a frame is under way, or a tunnel or transfer is open. */
+    boolean carries() {
+        return passengers > 0 || transferring();
     }
 
     private boolean transferring() {

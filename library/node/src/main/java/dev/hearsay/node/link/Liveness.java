@@ -1,5 +1,6 @@
 package dev.hearsay.node.link;
 
+import dev.hearsay.core.WorkBudget.Work;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * one. On the loop.
  */
 final class Liveness {
-    /** With the tick before the ping, a dead link lasts for nine tenths of the stream timeout at most. */
+    /** With the tick before the ping, a dead link lasts for nine tenths of the stream timeout at most, unless it {@link #rests}. */
     private static final int SILENT_TICKS = 5;
 
     /** From this tick on, a relay is looked for, so that the next link need not wait for one. */
@@ -34,6 +35,11 @@ final class Liveness {
 
     /** The fastest answer to a ping that had little ahead of it; 0 if there was none. */
     private long baseNanos;
+
+    private long answeredAt;
+
+    /** For how long after the last answer the link {@link #rests}. */
+    private long restNanos;
 
     private int bytesSincePing;
     private int silentTicks;
@@ -87,6 +93,8 @@ final class Liveness {
             if (mark.ahead() <= UplinkWindow.MIN_BYTES && (baseNanos == 0 || now - mark.sentAt() < baseNanos)) {
                 baseNanos = now - mark.sentAt();
             }
+            answeredAt = now;
+            restNanos = 3 * (now - mark.sentAt()) < tickNanos ? 0 : (SILENT_TICKS - 2) * tickNanos;
             links.uplink.onAnswer(mark, baseNanos, now);
         }
         return due;
@@ -149,6 +157,7 @@ final class Liveness {
         topics = new TopicWindow();
         marks.clear();
         baseNanos = 0;
+        restNanos = 0;
         bytesSincePing = 0;
         silentTicks = 0;
         trickling = false;
@@ -156,6 +165,14 @@ final class Liveness {
 
     private boolean needsPing() {
         return bytesSincePing > 0 || trickling || link.needed();
+    }
+
+    /** A late answer shows a busy member at one end, and a link that only waits for replies should not add to that. */
+    private boolean rests() {
+        return bytesSincePing == 0
+                && !trickling
+                && !link.carries()
+                && (pinging() || links.loop.nanoTime() - answeredAt < restNanos || !links.loop.affords(Work.PING));
     }
 
     private void tick() {
@@ -166,7 +183,7 @@ final class Liveness {
             link.timeOut("its connection was silent for " + SILENT_TICKS * tickNanos / 1_000_000 + " ms");
         } else if (silentTicks >= SEARCH_TICKS) {
             links.paths.search(link);
-        } else if (silentTicks == 0 && link.isOpen() && needsPing()) {
+        } else if (silentTicks == 0 && link.isOpen() && needsPing() && !rests()) {
             ping();
         }
         watch();

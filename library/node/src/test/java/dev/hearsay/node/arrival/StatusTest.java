@@ -12,25 +12,25 @@ import org.junit.jupiter.api.Test;
 
 class StatusTest {
     private static final Status STATUS =
-            new Status(Status.Kind.WAITING, 3, 4, 5, Status.Outlook.BLOCKED, Bytes.of((byte) 7));
+            new Status(Status.Kind.WAITING, 3, 4, 5, Status.Outlook.BLOCKED, true, Bytes.of((byte) 7));
 
     @Test
     void statusHasTheDocumentedBytesAndMayBeExtended() {
-        assertBytes("02 00000003 00000004 .05 02 00000001 07", STATUS.encode());
+        assertBytes("02 00000003 00000004 .05 02 01 00000001 07", STATUS.encode());
         assertEquals(STATUS, Status.decode(withTail(STATUS.encode())));
     }
 
     @Test
     void questionNamesTheLastAnswer() {
         assertBytes("00", Status.question(null));
-        assertBytes("01 02 02", Status.question(STATUS));
+        assertBytes("01 02 02 01", Status.question(STATUS));
     }
 
     @Test
     void aCutStatusIsRefusedUnlessItHasTheFormOfTheLastRelease() {
         assertEquals(List.of(17), acceptedCuts(STATUS.encode(), Status::decode));
         assertEquals(
-                new Status(Status.Kind.WAITING, 3, 4, 5, Status.Outlook.UNSTATED, Bytes.EMPTY),
+                new Status(Status.Kind.WAITING, 3, 4, 5, Status.Outlook.UNSTATED, false, Bytes.EMPTY),
                 Status.decode(bytes("02 00000003 00000004 0000000000000005")));
     }
 

@@ -38,6 +38,17 @@ class StartTogetherTest {
         pool.clusters().forEach(cluster -> assertEquals(20, cluster.members().size()));
     }
 
+    @SimulatedTest(nodes = 20, seeds = 1)
+    void founderComparesNoStateWithMembersThatHaveNone(SimulatedClustersBuilder builder) {
+        Deployment pool = new Deployment(builder, Bootstrap.AUTO);
+        IntStream.range(0, 20).forEach(node -> pool.start(node, "n0,n1,n2"));
+        pool.timeUntilReady();
+        for (Cluster member : pool.clusters.clusters()) {
+            String exchanges = member.stats().get("hearsay.state_exchanges");
+            assertTrue(Integer.parseInt(exchanges) <= 10, "a member has begun " + exchanges + " exchanges");
+        }
+    }
+
     @SimulatedTest(nodes = 64, seeds = 1)
     void latecomersToASlowBootstrapOpenFewLinks(SimulatedClustersBuilder builder) {
         Network slow = Network.lan().withLatency(Latency.uniform(ofMillis(25), ofMillis(100)));

@@ -62,7 +62,7 @@ public final class Exchange {
     /** Members to catch up with, each with the number of the last exchange that began too early to count. */
     private final Map<String, Integer> awaited = new LinkedHashMap<>();
 
-    /** Answers of awaited members that came after their exchange was given up. Each doubles the wait, or a slow member would never catch up. */
+    /** Answers that came after their exchange was given up. Each doubles the wait, or slow members would never finish one. A prompt answer halves it. */
     private int lateAnswers;
 
     /** The comparison of the exchange that is under way, and the fetch that has followed it. */
@@ -123,7 +123,6 @@ public final class Exchange {
 
         boolean yields = pace.yields(context.spreading().mailed(), open != null, now);
         // A packet may be lost, so the wait for one is short. The driver times out a silent stream.
-        lateAnswers = awaited.isEmpty() ? 0 : lateAnswers;
         if (open != null && (stream() != 0 || now - begunAt < (config.exchangeNanos() / 2) << lateAnswers)) {
             return;
         }
@@ -204,6 +203,10 @@ public final class Exchange {
 
     /** Compares with that member, at once or at later ticks, until an exchange has brought all its entries. */
     public void catchUpWith(String member, long now, Outbox out) {
+        if (lateAnswers > 0 && awaited.isEmpty() && open != null && isUnanswered(open)) {
+            // The routine exchange may wait for seconds.
+            close();
+        }
         awaited.put(member, lastNumber);
         forgetGone(out);
         beginAwaited(now, out);
@@ -287,7 +290,7 @@ public final class Exchange {
     public void onSummary(Member from, StateFrame.Summary summary, long now, Outbox out) {
         pace.onSummary(summary);
         if (summary.answer()) {
-            noteIfLate(from, summary.number());
+            noteDelay(summary.number(), now);
         }
         Comparison running = open;
         if (!summary.answer()
@@ -310,15 +313,17 @@ public final class Exchange {
         }
     }
 
-    private void noteIfLate(Member from, int number) {
-        if (number < lastNumber && awaited.containsKey(from.name())) {
+    private void noteDelay(int number, long now) {
+        if (number < lastNumber) {
             lateAnswers = Math.min(lateAnswers + 1, MAX_LATE_ANSWERS);
+        } else if (now - begunAt < config.exchangeNanos() / 2) {
+            lateAnswers = Math.max(lateAnswers - 1, 0);
         }
     }
 
     /** Takes cells from a packet, if the open exchange is waiting for that member. */
     public void onCells(Member from, StateFrame.Cells cells, long now, Outbox out) {
-        noteIfLate(from, cells.number());
+        noteDelay(cells.number(), now);
         if (open != null
                 && fetch == null
                 && open.stream == 0
