@@ -13,6 +13,7 @@ import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.feature.TagRoom;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.lease.NodeJobOffers;
 import dev.hearsay.node.lease.NodeLeases;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Frame.Kind;
@@ -71,6 +72,7 @@ record FeatureList(
         STATE_TRANSFERS(StateTransfers.class),
         STATE_FETCHES(StateFetches.class),
         LEASES(NodeLeases.class),
+        JOB_OFFERS(NodeJobOffers.class),
         COOLDOWNS(NodeCooldowns.class),
         LIFECYCLE(NodeLifecycle.class),
         ARRIVAL(NodeArrival.class),
@@ -104,6 +106,7 @@ record FeatureList(
             case STATE_TRANSFERS -> new StateTransfers(context);
             case STATE_FETCHES -> new StateFetches(context, context.feature(NodeSharedState.class));
             case LEASES -> new NodeLeases(context);
+            case JOB_OFFERS -> new NodeJobOffers(context);
             case COOLDOWNS -> new NodeCooldowns(context);
             case LIFECYCLE -> context.lifecycle();
             case ARRIVAL -> new NodeArrival(context, joins);

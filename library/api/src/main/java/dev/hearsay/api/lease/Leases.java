@@ -124,7 +124,8 @@ public interface Leases {
     /**
      * Runs the job whenever this member gets the lease, on a thread of the application's executor. That thread is
      * interrupted when the lease ends. When the job returns or throws, the member releases the lease, and competes again
-     * a second later.
+     * a second later. A member that is not {@linkplain dev.hearsay.api.ClusterMember#serving serving} stands back while a
+     * serving one has made this call, and its job is then interrupted too.
      *
      * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
      * The member renews the lease meanwhile. A graceful shutdown waits up to 30 s for the job. With a shutdown timeout,
@@ -134,8 +135,9 @@ public interface Leases {
     Cluster.Subscription lead(String name, Job job);
 
     /**
-     * Runs the job once per period in the whole cluster, at one of the ready members that have made this call. The first run
-     * starts at once. Later runs are due at intervals of one period, also across restarts, and never start while the previous
+     * Runs the job once per period in the whole cluster, at one of the ready members that have made this call, and at a
+     * {@linkplain dev.hearsay.api.ClusterMember#serving serving} one if there is any. The first run starts at once.
+     * Later runs are due at intervals of one period, also across restarts, and never start while the previous
      * one holds the lease. A run that is late by 5 s or by half a period begins a new schedule, and a shorter delay does not
      * postpone the next run. Missed periods are not made up.
      *

@@ -13,12 +13,16 @@ public final class ReservedFacts {
     /** The fact with which a member says that it keeps tickets for counters and sets. Its value is empty. */
     public static final Bytes TICKETS = Bytes.of("hearsay.tickets");
 
+    /** The fact that lists the hashes of a member's jobs. */
+    public static final Bytes JOBS = Bytes.of("hearsay.jobs");
+
     private ReservedFacts() {}
 
     /** Returns whether a key is reserved. */
     public static boolean contains(Bytes key) {
         return key.equals(SERVICES_INCARNATION)
                 || key.equals(TICKETS)
+                || key.equals(JOBS)
                 || key.text().startsWith(SERVICE_PREFIX);
     }
 }

@@ -99,15 +99,23 @@ public final class NodeLeases implements Leases, HandsOver {
         return new WithClaims() {
             @Override
             public Subscription lead(String name, ClaimJob job) {
-                return enter(new Leader(context, checkName(name), claimBody(job), claimBid(name)));
+                return enter(new Leader(
+                        context, checkName(name), claimBody(job), claimBid(name), offer("lead claim", name)));
             }
 
             @Override
             public Subscription every(String name, Duration period, ClaimJob job) {
                 checkPeriodicJob(checkName(name), period);
                 CooldownStore cooldowns = context.feature(CooldownStore.class).withoutVoters();
-                return enter(
-                        new PeriodicJob(context, name, period, claimBody(job), claimBid(name), cooldowns, jobOutcomes));
+                return enter(new PeriodicJob(
+                        context,
+                        name,
+                        period,
+                        claimBody(job),
+                        claimBid(name),
+                        offer("every claim", name),
+                        cooldowns,
+                        jobOutcomes));
             }
         };
     }
@@ -137,6 +145,11 @@ public final class NodeLeases implements Leases, HandsOver {
 
     private Contender.Bid claimBid(String name) {
         return bid(name, id -> driver.askForClaim(id, List.of(name), true));
+    }
+
+    /** A member with other voters cannot take this member's runs. */
+    private NodeJobOffers.Offer offer(String kind, String name) {
+        return context.feature(NodeJobOffers.class).prepare(kind + " " + voters.digest() + " " + name);
     }
 
     private Subscription enter(Contender contender) {
@@ -179,7 +192,7 @@ public final class NodeLeases implements Leases, HandsOver {
             @Override
             public Subscription lead(String name, Job job) {
                 checkLease(name);
-                return enter(new Leader(context, name, body(job), bid(name, nanos)));
+                return enter(new Leader(context, name, body(job), bid(name, nanos), offer("lead lease", name)));
             }
 
             @Override
@@ -187,8 +200,15 @@ public final class NodeLeases implements Leases, HandsOver {
                 checkLease(name);
                 checkPeriodicJob(name, period);
                 CooldownStore cooldowns = context.feature(CooldownStore.class);
-                return enter(
-                        new PeriodicJob(context, name, period, body(job), bid(name, nanos), cooldowns, jobOutcomes));
+                return enter(new PeriodicJob(
+                        context,
+                        name,
+                        period,
+                        body(job),
+                        bid(name, nanos),
+                        offer("every lease", name),
+                        cooldowns,
+                        jobOutcomes));
             }
 
             @Override

@@ -9,7 +9,6 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.LogLimit;
@@ -27,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * <p>A member bids for the lease only while its own copy of the cooldown has expired, so nothing is sent between runs. That
  * copy may be stale, so the holder asks the voters, and records the next cooldown with them before the job starts. From then
  * on no other member will do this period's run, which is why resigning does not interrupt it.
- * A claim and the live members can take the place of the lease and the voters.
+ * A claim and the live members can take the place of the lease and the voters. A member that
+ * {@linkplain NodeJobOffers stands back} starts no run, but finishes one.
  *
  * <p>These steps take three round trips. A period therefore begins where the previous cooldown has ended, or the delays would
  * add up. Only a run that is much later begins a new schedule, so that the next run does not follow on its heels. On the loop.
@@ -41,14 +41,12 @@ final class PeriodicJob implements Contender {
     /** A run keeps the schedule if it is less late than this, and than half a period. A guess: five slow round trips. */
     private static final long MAX_LATE_MILLIS = 5_000;
 
-    /** How much later an unready member bids, and at most a quarter of a period. Its run still keeps the schedule. */
-    private static final long UNREADY_MILLIS = 2_000;
-
     private final FeatureContext context;
     private final String name;
     private final Duration period;
     private final JobRun.Body job;
     private final Bid bid;
+    private final NodeJobOffers.Offer offer;
     private final Counters<JobRun.Outcome> outcomes;
     private final CooldownStore cooldowns;
     private final EntryId cooldown;
@@ -72,6 +70,7 @@ final class PeriodicJob implements Contender {
             Duration period,
             JobRun.Body job,
             Bid bid,
+            NodeJobOffers.Offer offer,
             CooldownStore cooldowns,
             Counters<JobRun.Outcome> outcomes) {
         String group = context.setup().voters().group();
@@ -80,6 +79,7 @@ final class PeriodicJob implements Contender {
         this.period = period;
         this.job = job;
         this.bid = bid;
+        this.offer = offer;
         this.outcomes = outcomes;
         this.cooldowns = cooldowns;
         this.cooldown =
@@ -91,8 +91,9 @@ final class PeriodicJob implements Contender {
         if (resigned || context.loop().stopped()) {
             return;
         }
+        offer.open(() -> {});
         long millisLeft = cooldownMillis();
-        if (millisLeft > 0 && running == null) {
+        if (running == null && (millisLeft > 0 || offer.standsBack())) {
             release();
         } else if (withdraw == null && context.lifecycle().phase() == Phase.READY) {
             withdraw = bid.place(this);
@@ -102,11 +103,10 @@ final class PeriodicJob implements Contender {
         context.loop().schedule(this::compete, pause * Time.MILLISECOND);
     }
 
-    /** Returns how long the cooldown lasts, as far as this member knows. It lasts longer for an unready one. */
+    /** Returns how long the cooldown lasts, as far as this member knows. */
     private long cooldownMillis() {
         Entry entry = context.entries().get(cooldown);
-        boolean unready = context.lifecycle().serving().state() == Serving.State.UNREADY;
-        long now = context.poolMillis() - (unready ? Math.min(UNREADY_MILLIS, period.toMillis() / 4) : 0);
+        long now = context.poolMillis();
         if (entry == null || !entry.holds(now)) {
             return 0;
         }
@@ -118,7 +118,7 @@ final class PeriodicJob implements Contender {
         JobRun run = new JobRun(context, handle);
         running = run;
         await(cooldowns.isActive(name), active -> {
-            if (active || resigned || !run.holdsGrant()) {
+            if (active || resigned || offer.standsBack() || !run.holdsGrant()) {
                 release();
             } else {
                 await(cooldowns.start(name, this::restOfPeriod), recorded -> start(run));
@@ -220,6 +220,7 @@ final class PeriodicJob implements Contender {
     @Override
     public CompletableFuture<Void> resign() {
         resigned = true;
+        offer.close();
         if (running == null) {
             release();
         }

@@ -105,7 +105,7 @@ class PeriodicJobTest {
             }
             int before = runs.size();
             clusters.await(() -> runs.size() == before + 10, period.multipliedBy(11));
-            // A member that has just become ready may still be waiting for its later turn.
+            // The news of a change takes a moment to spread.
             assertTrue(
                     ready == nobody || runs.stream().skip(before + 1).allMatch(run -> run.node == ready),
                     runs::toString);
