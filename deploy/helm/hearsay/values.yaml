@@ -60,7 +60,8 @@ dns:
 
 # Keeps shared state and registered services on a volume. Needs a StatefulSet.
 persistence:
-  enabled: false
+  # A StatefulSet must choose true or false. With false, the state is lost when all pods stop at once.
+  enabled: null
   size: 1Gi
   # Default: the cluster's default class.
   storageClass: ""

@@ -2,6 +2,9 @@
 {{- if and .Values.persistence.enabled (ne .Values.kind "StatefulSet") }}
 {{- fail "persistence.enabled needs kind=StatefulSet: each agent locks a file of its own" }}
 {{- end }}
+{{- if and (eq .Values.kind "StatefulSet") (not (kindIs "bool" .Values.persistence.enabled)) }}
+{{- fail "set persistence.enabled: true keeps shared state and Consul's keys on volumes, and false loses them when all pods stop at once. To upgrade a release that has no volumes, set false" }}
+{{- end }}
 {{- /* 0440, or 0444 without a group: the files belong to root. */}}
 {{- $secretMode := ternary 292 288 (empty (.Values.podSecurityContext).fsGroup) }}
 {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}

@@ -59,14 +59,35 @@ class ChartTest {
     }
 
     private static Manifest template(String values) throws IOException, InterruptedException {
+        return render("--values=src/test/resources/no-volumes.yaml", values);
+    }
+
+    private static Manifest render(String first, String second) throws IOException, InterruptedException {
         // A name that YAML reads as a boolean wherever a template forgets to quote it.
-        return Manifest.parse(Commands.run("helm", "template", "true", CHART, "--kube-version=1.26.0", values));
+        return Manifest.parse(Commands.run("helm", "template", "true", CHART, "--kube-version=1.26.0", first, second));
+    }
+
+    @Test
+    void onlyAStatefulSetMustChoosePersistence() throws Exception {
+        String message = assertThrows(IOException.class, () -> render("--set=replicas=3", "--set=consul.enabled=true"))
+                .getMessage();
+        assertTrue(message.contains("To upgrade a release that has no volumes, set false"), message);
+        for (boolean enabled : List.of(true, false)) {
+            StatefulSet set = render("--set=replicas=3", "--set=persistence.enabled=" + enabled)
+                    .all(StatefulSet.class)
+                    .get(0);
+            assertEquals(
+                    enabled ? 1 : 0, set.getSpec().getVolumeClaimTemplates().size());
+        }
+        for (String kind : List.of("--set=kind=Deployment", "--set=kind=DaemonSet")) {
+            assertEquals(template(kind), render("--set=replicas=3", kind));
+        }
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--set=kind=StatefulSet",
+                "--set=kind=StatefulSet,persistence.enabled=false",
                 "--set=kind=Deployment,encrypt.enabled=false,label=",
                 "--values=../../deploy/helm/values/discovery.yaml",
                 ALL_VALUES
