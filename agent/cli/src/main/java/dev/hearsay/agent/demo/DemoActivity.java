@@ -6,34 +6,42 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps the cluster busy after the story, so that the dashboard has gossip to show whenever somebody looks. */
+/**
+ * Keeps the cluster busy after the story, so that the dashboard has gossip to show whenever somebody looks.
+ *
+ * <p>In each round the last agent starts, freezes and crashes. It fails by a crash because a restart is no flap. A member that
+ * kept returning from long freezes would be damped, and stay listed as failed.
+ */
 final class DemoActivity {
     private static final int BEAT_SECONDS = 2;
+    private static final int BEATS_IN_ROUND = 24;
 
-    /** The beats from one freeze to the next. */
-    private static final int BEATS = 12;
+    /** The beats of a round. From the crash to the next start there is time for a verdict, and to see it. */
+    private static final int START = 4;
 
-    /** The beat at which the agent that has left comes back. */
-    private static final int RETURN = 4;
+    private static final int FREEZE = 12;
+    private static final int CRASH = 21;
 
-    /** The first is long enough for a verdict, and the second so short that the member refutes the suspicion. */
-    private static final List<Integer> FREEZE_SECONDS = List.of(12, 3);
+    /** So short that the member refutes the suspicion. */
+    private static final int FREEZE_SECONDS = 3;
 
-    private final List<DemoAgent> agents;
-    private final DemoAgent leaver;
-    private boolean registered;
+    private static final long START_MILLIS = 60_000;
+
+    private final List<DemoAgent> steady;
+    private final DemoAgent restless;
+    private boolean registered = true;
 
     /** The last version that was deployed. A gap in the dashboard's list would look like a lost event. */
     private int version = 2;
 
     DemoActivity(List<DemoAgent> agents) {
-        this.agents = agents;
-        this.leaver = agents.get(agents.size() - 1);
+        this.steady = agents.subList(0, agents.size() - 1);
+        this.restless = agents.get(agents.size() - 1);
     }
 
     String description() {
-        return "The agents keep counting " + DemoApplication.COUNTER + " and sending events. " + leaver.name()
-                + " comes back, and freezes now and then.";
+        return "The agents keep counting " + DemoApplication.COUNTER + " and sending events. About once a minute, "
+                + restless.name() + " comes back, freezes briefly, and crashes.";
     }
 
     /** Returns when the latch is open. */
@@ -47,21 +55,32 @@ final class DemoActivity {
         }
     }
 
-    private void act(int beat) throws IOException, RpcException {
-        DemoAgent actor = agents.get(beat % (agents.size() - 1));
-        if (beat == RETURN) {
-            leaver.start(agents.get(0).bind().toString());
-        } else if (beat % BEATS == 0) {
-            leaver.freeze(FREEZE_SECONDS.get((beat / BEATS - 1) % FREEZE_SECONDS.size()));
-        } else if (beat % 3 == 0) {
-            actor.fire("deploy", "v" + ++version);
-        } else {
-            DemoApplication.count(actor);
+    private void act(int beat) throws IOException, RpcException, InterruptedException {
+        DemoAgent actor = steady.get(beat % steady.size());
+        switch (beat % BEATS_IN_ROUND) {
+            case START -> comeBack();
+            case FREEZE -> restless.freeze(FREEZE_SECONDS);
+            case CRASH -> restless.kill();
+            default -> {
+                if (beat % 3 == 0) {
+                    actor.fire("deploy", "v" + (version + 1));
+                    version++;
+                } else {
+                    DemoApplication.count(actor);
+                }
+            }
         }
-        if (beat > RETURN && !registered) {
-            // This fails until the agent has started.
-            DemoApplication.register(leaver);
+        if (!registered) {
+            // This fails until the agent is ready.
+            DemoApplication.register(restless);
             registered = true;
         }
+    }
+
+    private void comeBack() throws IOException, InterruptedException {
+        DemoAgent seed = steady.stream().filter(DemoAgent::runs).findFirst().orElse(steady.get(0));
+        restless.start(seed.bind().toString());
+        restless.listen(START_MILLIS);
+        registered = false;
     }
 }

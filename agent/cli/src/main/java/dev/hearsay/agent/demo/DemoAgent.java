@@ -90,6 +90,10 @@ final class DemoAgent {
         return process == null ? 0 : process.pid();
     }
 
+    boolean runs() {
+        return process != null && process.isAlive();
+    }
+
     /** Opens a connection of the caller's own. */
     RpcClient connect() throws IOException, RpcException {
         return RpcClient.connect(rpc, "");
@@ -135,7 +139,7 @@ final class DemoAgent {
                 listen(connect());
                 return;
             } catch (IOException | RpcException e) {
-                if (process == null || !process.isAlive()) {
+                if (!runs()) {
                     throw new IOException(name + " did not start: " + complaint(), e);
                 }
                 if (System.nanoTime() - deadline > 0) {
@@ -188,12 +192,12 @@ final class DemoAgent {
      * @throws IOException where there is no shell, as on Windows
      */
     void freeze(int seconds) throws IOException {
-        if (process != null && process.isAlive()) {
+        if (runs()) {
             freezer = new ProcessBuilder(
                             "sh",
                             "-c",
                             "kill -STOP $0; sleep $1; kill -CONT $0",
-                            Long.toString(process.pid()),
+                            Long.toString(pid()),
                             Integer.toString(seconds))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
