@@ -57,6 +57,11 @@ public interface StateBackup {
         return this;
     }
 
+    /** Returns a backup whose {@link #exportTo(Path)} replaces any file, even the backup of a state that this cluster never had. */
+    default StateBackup overwriting() {
+        return this;
+    }
+
     /**
      * Writes the state as it is at this moment, while writes go on. Returns the number of entries.
      *
@@ -64,7 +69,12 @@ public interface StateBackup {
      */
     long exportTo(OutputStream out) throws IOException;
 
-    /** Exports to a file that only its owner may read. An existing file is replaced only once the new one is complete and on the disk. */
+    /**
+     * Exports to a file that only its owner may read. An existing file is replaced only once the new one is complete and on the disk.
+     *
+     * @throws IOException also if the file has a backup that this cluster has neither taken nor imported, and entries of it would be
+     *     lost, as after a restart without state files. {@link #overwriting} replaces it anyway
+     */
     long exportTo(Path file) throws IOException;
 
     /**

@@ -525,7 +525,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                 } else if (entry != null
                         && change.after() != null
                         && !entry.deleted()
-                        && ReservedMaps.contains(entry.id())) {
+                        && ReservedMaps.isTopicEnd(entry.id())) {
                     features.onReservedEntry(entry);
                 }
             }

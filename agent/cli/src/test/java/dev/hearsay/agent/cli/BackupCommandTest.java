@@ -144,6 +144,21 @@ class BackupCommandTest {
     }
 
     @Test
+    void anotherClustersBackupIsReplacedOnlyWithItsOwnFlag() throws Exception {
+        byte[] before = Files.readAllBytes(file);
+        target.put("m", "new", new byte[1]);
+        String refusal =
+                "would lose 24 entries. Import it first, export to another file, or replace it with -overwrite\n[exit 1]";
+        assertSays(refusal, target.type("state", "export", file.toString()));
+        assertSays(refusal, target.type("state", "export", "-force", file.toString()));
+        assertArrayEquals(before, Files.readAllBytes(file));
+
+        assertSays("Exported 1 entry", target.type("state", "export", "-overwrite", file.toString()));
+        target.put("m", "new", new byte[2]);
+        assertSays("Exported 1 entry", target.type("state", "export", file.toString()));
+    }
+
+    @Test
     void aWrongFileIsNamed() {
         String missing = folder.resolve("missing/state.backup").toString();
         assertSays(missing + ": its folder does not exist", source.type("state", "export", missing));

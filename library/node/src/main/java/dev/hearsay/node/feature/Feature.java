@@ -22,7 +22,7 @@ public interface Feature {
      */
     default void onFact(EntryId fact) {}
 
-    /** Takes a new value in one of the {@link ReservedMaps}. This is in the middle of a turn too. */
+    /** Takes a new value in {@link ReservedMaps#TOPIC_ENDS}. This is in the middle of a turn too. */
     default void onReservedEntry(Entry entry) {}
 
     /** Publishes what the turn has changed. */

@@ -8,10 +8,19 @@ public final class ReservedMaps {
     /** Where the sessions of stopped publishers end. */
     public static final String TOPIC_ENDS = "hearsay.topic-ends";
 
+    /** The spans of time that the state stems from, by which an export recognizes its own earlier backups. */
+    public static final String HISTORY = "hearsay.history";
+
     private ReservedMaps() {}
 
     /** Returns whether an entry belongs to a reserved map. */
     public static boolean contains(EntryId id) {
+        return id.kind() == StateKind.MAP
+                && (id.collection().equals(TOPIC_ENDS) || id.collection().equals(HISTORY));
+    }
+
+    /** Returns whether an entry belongs to {@link #TOPIC_ENDS}. */
+    public static boolean isTopicEnd(EntryId id) {
         return id.kind() == StateKind.MAP && id.collection().equals(TOPIC_ENDS);
     }
 }

@@ -27,11 +27,22 @@ public final class AtomicFile {
         long writeTo(OutputStream out) throws IOException;
     }
 
+    /** Reads a finished draft, and throws to keep it from replacing the file. */
+    @FunctionalInterface
+    public interface Check {
+        void approve(Path draft) throws IOException;
+    }
+
     private AtomicFile() {}
 
     /** Replaces a file, or fails and leaves it as it was. Returns the content's count. */
     public static long save(Path file, Content content) throws IOException {
-        return replace(file, content, false);
+        return save(file, content, draft -> {});
+    }
+
+    /** Replaces a file only if the check approves. A pipe or device has no draft, and so no check. */
+    public static long save(Path file, Content content, Check check) throws IOException {
+        return replace(file, content, check, false);
     }
 
     /**
@@ -39,7 +50,7 @@ public final class AtomicFile {
      * it by itself, it is overwritten instead. Only a crash can then leave a part.
      */
     public static void saveOrOverwrite(Path file, byte[] bytes) throws IOException {
-        replace(file, content(bytes), true);
+        replace(file, content(bytes), draft -> {}, true);
     }
 
     /**
@@ -68,7 +79,7 @@ public final class AtomicFile {
         }
     }
 
-    private static long replace(Path file, Content content, boolean mayOverwrite) throws IOException {
+    private static long replace(Path file, Content content, Check check, boolean mayOverwrite) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE)) {
                 return content.writeTo(out);
@@ -82,6 +93,7 @@ public final class AtomicFile {
         Path draft = Files.createTempFile(folder, ".hearsay-", ".partial");
         try {
             long count = write(draft, content);
+            check.approve(draft);
             if (!mayOverwrite) {
                 rename(draft, target);
             } else if (!tryRename(draft, target)) {

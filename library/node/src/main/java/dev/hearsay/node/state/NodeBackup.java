@@ -7,8 +7,10 @@ import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.callback.Promises;
@@ -16,8 +18,10 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.state.backup.BackupFile;
 import dev.hearsay.node.state.backup.BackupNotNow;
 import dev.hearsay.node.state.backup.BackupWriter;
+import dev.hearsay.node.state.backup.History;
 import dev.hearsay.node.state.backup.StateImport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,6 +51,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     private final Supplier<Map<String, String>> stats;
     private final AtomicBoolean importing;
     private final boolean forced;
+    private final boolean overwriting;
 
     /** Why a batch of the running import was not confirmed. The rest is still written, as that of a {@code putAll} is. */
     private volatile @Nullable Throwable unconfirmed;
@@ -58,17 +63,34 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             Supplier<Map<String, String>> stats,
             AtomicBoolean importing,
             boolean forced) {
+        this(context, state, writer, stats, importing, forced, false);
+    }
+
+    private NodeBackup(
+            FeatureContext context,
+            NodeSharedState state,
+            StateWriter writer,
+            Supplier<Map<String, String>> stats,
+            AtomicBoolean importing,
+            boolean forced,
+            boolean overwriting) {
         this.context = context;
         this.state = state;
         this.writer = writer;
         this.stats = stats;
         this.importing = importing;
         this.forced = forced;
+        this.overwriting = overwriting;
     }
 
     @Override
     public StateBackup forced() {
-        return new NodeBackup(context, state, writer, stats, importing, true);
+        return new NodeBackup(context, state, writer, stats, importing, true, overwriting);
+    }
+
+    @Override
+    public StateBackup overwriting() {
+        return new NodeBackup(context, state, writer, stats, importing, forced, true);
     }
 
     @Override
@@ -84,17 +106,51 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         }
         long wallMillis = wallMillis();
         BackupWriter backup = new BackupWriter(out, wallMillis);
-        for (Entry entry : entries().values()) {
+        NavigableMap<EntryId, Entry> entries = entries();
+        History history = History.of(entries);
+        List<Entry> opened = history.isOpen() ? List.of() : List.of(history.open(oldestWrite(entries, wallMillis)));
+        backup.write(history);
+        for (Entry entry : entries.values()) {
             if (entry.holds(wallMillis) && !ReservedMaps.contains(entry.id())) {
                 backup.write(entry);
             }
         }
-        return backup.finish();
+        long count = backup.finish();
+        if (count > 0) {
+            var unused = remember(opened);
+        }
+        return count;
+    }
+
+    /** Members that lack the span, because it is on its way or the state is full, find the same start for it. */
+    private long oldestWrite(NavigableMap<EntryId, Entry> entries, long wallMillis) {
+        long seen = state.figures().getOrDefault("oldest_write_timestamp_ms", wallMillis);
+        return entries.values().stream()
+                .filter(entry -> StateKind.isData(entry.id().kind()) && !ReservedMaps.contains(entry.id()))
+                .mapToLong(entry -> HybridClock.millis(entry.time()))
+                .reduce(Math.min(seen, wallMillis), Math::min);
+    }
+
+    @Override
+    public CompletableFuture<?> remember(List<Entry> spans) {
+        if (spans.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return write(new Write.Restore(spans, true, wallMillis())).exceptionally(failure -> {
+            log.warn(
+                    "member '{}' could not note a backup in the shared state, so a later export may refuse to replace it: {}",
+                    context.name(),
+                    Promises.cause(failure).getMessage());
+            return 0;
+        });
     }
 
     @Override
     public long exportTo(Path file) throws IOException {
-        return AtomicFile.save(requireNonNull(file, "file is null"), this::exportTo);
+        requireNonNull(file, "file is null");
+        return overwriting
+                ? AtomicFile.save(file, this::exportTo)
+                : BackupFile.save(file, this::exportTo, "backup().overwriting()");
     }
 
     @Override

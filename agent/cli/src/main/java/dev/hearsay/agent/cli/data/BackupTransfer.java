@@ -9,6 +9,7 @@ import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
 import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.file.FileErrors;
+import dev.hearsay.node.state.backup.BackupFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -55,14 +56,18 @@ final class BackupTransfer {
         long writeTo(OutputStream to) throws IOException, RpcException;
     }
 
-    int export(StateClient state, boolean force) throws IOException {
-        long entries = save(force ? state::exportForced : state::export);
+    int export(StateClient state, boolean force, boolean overwrite) throws IOException {
+        long entries = save(force ? state::exportForced : state::export, !overwrite);
         report(Map.of("entries", entries), "Exported " + count(entries));
         return 0;
     }
 
     /** Replaces the file in one step, or writes to the standard output. Returns the source's count. */
     long save(Source source) throws IOException {
+        return save(source, false);
+    }
+
+    private long save(Source source, boolean protectBackup) throws IOException {
         AtomicFile.Content content = to -> {
             try {
                 return source.writeTo(to);
@@ -71,8 +76,11 @@ final class BackupTransfer {
             }
         };
         try {
-            return file.equals(STANDARD_STREAM)
-                    ? content.writeTo(new Checked())
+            if (file.equals(STANDARD_STREAM)) {
+                return content.writeTo(new Checked());
+            }
+            return protectBackup
+                    ? BackupFile.save(Path.of(file), content, "-overwrite")
                     : AtomicFile.save(Path.of(file), content);
         } catch (FileSystemException e) {
             throw explained(e, "its folder does not exist");

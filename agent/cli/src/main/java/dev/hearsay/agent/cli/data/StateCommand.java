@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "   or: hearsay state delete [options] KEY",
             "   or: hearsay state watch [-type TYPE] [-name NAME] [options]",
             "   or: hearsay state stats [options]",
-            "   or: hearsay state export [-force] [options] FILE",
+            "   or: hearsay state export [-force] [-overwrite] [options] FILE",
             "   or: hearsay state import [-keep-existing] [options] FILE"
         },
         description = {
@@ -98,6 +98,12 @@ public final class StateCommand extends ValueCommand {
             description = "With export: saves the state even if the agent is cut off from its cluster.")
     private boolean forceFlag;
 
+    @Option(
+            names = "-overwrite",
+            description =
+                    "With export: replaces FILE even if it has a backup that this cluster has neither taken nor imported.")
+    private boolean overwriteFlag;
+
     @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)
     private @Nullable String confirmFlag;
 
@@ -129,6 +135,7 @@ public final class StateCommand extends ValueCommand {
         only("-name", !nameFlag.isEmpty(), "watch");
         only("-keep-existing", keepExistingFlag, "import");
         only("-force", forceFlag, "export");
+        only("-overwrite", overwriteFlag, "export");
         fileOnly("put");
         if (verb().equals("export") || verb().equals("import")) {
             BackupTransfer.check(arg(0));
@@ -163,7 +170,7 @@ public final class StateCommand extends ValueCommand {
                         state.unsay(key).changed(),
                         "this member has no fact '" + ValueText.cell(key) + "'");
             case "watch" -> new StateWatch(out, err, json, base64Flag).run(agent, type, nameFlag);
-            case "export" -> new BackupTransfer(out, err, json, arg(0)).export(state, forceFlag);
+            case "export" -> new BackupTransfer(out, err, json, arg(0)).export(state, forceFlag, overwriteFlag);
             case "import" ->
                 new BackupTransfer(out, err, json, arg(0))
                         .importFrom(state, keepExistingFlag ? Existing.KEEP : Existing.OVERWRITE);

@@ -32,9 +32,11 @@ public final class BackupReader {
 
     private final InputStream in;
     private final CRC32C checksum = new CRC32C();
+    private final History history = new History();
     private final long takenMillis;
     private long offset;
     private long recordOffset;
+    private long records;
     private long entries;
 
     /** Entries of one collection share this object, which saves memory in the state. */
@@ -84,8 +86,22 @@ public final class BackupReader {
         return takenMillis;
     }
 
+    /** Returns the history in what has been read so far. {@link #next} leaves its entries out. */
+    History history() {
+        return history;
+    }
+
     /** Returns the next entry, or null at the end. A backup has no stamps and writers, so the entry has zero for both. */
     public @Nullable Entry next() throws IOException {
+        Entry entry = nextRecord();
+        while (entry != null && history.take(entry)) {
+            entry = nextRecord();
+        }
+        entries += entry == null ? 0 : 1;
+        return entry;
+    }
+
+    private @Nullable Entry nextRecord() throws IOException {
         recordOffset = offset;
         int kind = Byte.toUnsignedInt(content(1)[0]);
         if (kind == BackupWriter.END) {
@@ -113,7 +129,7 @@ public final class BackupReader {
         if (!valid(id, value)) {
             throw damaged("is not a valid map, set, counter or register entry");
         }
-        entries++;
+        records++;
         return Entry.of(id, 0, 0, expires, value);
     }
 
@@ -166,6 +182,6 @@ public final class BackupReader {
 
     private InvalidBackup damaged(String how) {
         return new InvalidBackup(
-                "the backup is damaged: record " + (entries + 1) + ", at byte " + recordOffset + ", " + how);
+                "the backup is damaged: record " + (records + 1) + ", at byte " + recordOffset + ", " + how);
     }
 }

@@ -50,12 +50,23 @@ public final class BackupWriter {
         return kind >= StateKind.MAP && kind <= StateKind.REGISTER;
     }
 
+    /** Adds the state's history, which does not count as entries. Write it first, so that a damaged file still has it. */
+    public void write(History history) throws IOException {
+        for (Entry span : history.entries()) {
+            writeRecord(span);
+        }
+    }
+
     /** Adds an entry of a map, set, counter or register. Skips tombstones, facts and other kinds. */
     public void write(Entry entry) throws IOException {
-        EntryId id = entry.id();
-        if (entry.deleted() || !holds(id.kind())) {
-            return;
+        if (!entry.deleted() && holds(entry.id().kind())) {
+            writeRecord(entry);
+            entries++;
         }
+    }
+
+    private void writeRecord(Entry entry) throws IOException {
+        EntryId id = entry.id();
         byte[] name = id.collection().getBytes(StandardCharsets.UTF_8);
         content.writeByte(id.kind());
         content.writeByte(name.length);
@@ -67,7 +78,6 @@ public final class BackupWriter {
         content.write(id.key().toArray());
         content.write(entry.value().toArray());
         file.writeInt((int) checksum.getValue());
-        entries++;
     }
 
     /** Ends the backup and flushes the stream. Returns the number of entries in it. */

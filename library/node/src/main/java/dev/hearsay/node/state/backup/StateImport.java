@@ -54,6 +54,9 @@ public final class StateImport {
         /** Writes a batch when the member admits it, and completes with how many of its entries were needed. */
         CompletableFuture<Integer> write(Write.Restore batch);
 
+        /** Writes entries of its {@link History}. Completes normally even if there is no room for them. */
+        CompletableFuture<?> remember(List<Entry> spans);
+
         /** Runs an action on a thread that may read files. */
         void execute(Runnable action);
     }
@@ -63,15 +66,17 @@ public final class StateImport {
     private final boolean overwrite;
     private final FileChannel copy;
     private final long takenMillis;
+    private final History history;
     private long live;
     private long expired;
     private long written;
 
-    private StateImport(Target target, boolean overwrite, long takenMillis) throws IOException {
+    private StateImport(Target target, boolean overwrite, BackupReader backup) throws IOException {
         this.target = target;
         this.config = target.config();
         this.overwrite = overwrite;
-        this.takenMillis = takenMillis;
+        this.takenMillis = backup.takenMillis();
+        this.history = backup.history();
         this.copy = temporaryFile();
     }
 
@@ -83,7 +88,7 @@ public final class StateImport {
      */
     public static StateImport check(InputStream in, Target target, boolean overwrite) throws IOException {
         BackupReader backup = new BackupReader(in);
-        StateImport checked = new StateImport(target, overwrite, backup.takenMillis());
+        StateImport checked = new StateImport(target, overwrite, backup);
         try {
             checked.copy(backup);
             checked.checkRoom();
@@ -109,7 +114,10 @@ public final class StateImport {
         try {
             Write.Restore batch = batches.next();
             if (batch == null) {
-                result.complete(new Imported(Instant.ofEpochMilli(takenMillis), written, live - written, expired));
+                // Last, because only a whole import continues the backup.
+                Imported imported = new Imported(Instant.ofEpochMilli(takenMillis), written, live - written, expired);
+                var unused = target.remember(history.endedAt(takenMillis).beyond(History.of(target.entries())))
+                        .whenComplete((done, failure) -> result.complete(imported));
             } else if (cancelled.getAsBoolean()) {
                 fail(result, new CancellationException("it was cancelled"));
             } else {

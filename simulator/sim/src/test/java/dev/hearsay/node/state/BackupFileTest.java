@@ -1,0 +1,230 @@
+package dev.hearsay.node.state;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.State;
+import dev.hearsay.api.StateBackup;
+import dev.hearsay.api.StateType;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.state.backup.BackupReader;
+import dev.hearsay.node.state.backup.BackupWriter;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which exports replace an earlier backup. A backup of "0.9.0" is one without a history, from a cluster that has none. */
+class BackupFileTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    @TempDir
+    private Path folder;
+
+    private SimulatedClusters clusters;
+
+    private void start(SimulatedClustersBuilder builder) {
+        clusters = builder.seed(1).start().joinAll(MINUTE);
+        put("a", "b");
+    }
+
+    private Path file() {
+        return folder.resolve("state.backup");
+    }
+
+    private State state() {
+        return clusters.cluster(clusters.size() - 1).state();
+    }
+
+    private StateBackup backup() {
+        return state().backup();
+    }
+
+    private void settle(CompletableFuture<?> write) {
+        clusters.await(write, MINUTE);
+        clusters.run(Duration.ofSeconds(2));
+    }
+
+    private void put(String... keys) {
+        for (String key : keys) {
+            settle(state().map("m", Codec.TEXT).put(key, "at " + clusters.now()));
+        }
+    }
+
+    private void remove(String key) {
+        settle(state().map("m", Codec.TEXT).remove(key));
+    }
+
+    private void export(Path file, String release) throws IOException {
+        if (release.equals("0.9.0")) {
+            exportWithoutHistory(file);
+        } else {
+            clusters.cluster(0).state().backup().exportTo(file);
+        }
+        clusters.run(Duration.ofSeconds(2));
+    }
+
+    private void exportWithoutHistory(Path file) throws IOException {
+        ByteArrayOutputStream whole = new ByteArrayOutputStream() {
+            @Override
+            public void flush() throws IOException {
+                throw new IOException("an export that fails at its end leaves no history in the state");
+            }
+        };
+        assertThrows(IOException.class, () -> backup().exportTo(whole));
+        BackupReader reader = new BackupReader(new ByteArrayInputStream(whole.toByteArray()));
+        try (OutputStream out = Files.newOutputStream(file)) {
+            BackupWriter writer = new BackupWriter(out, reader.takenMillis());
+            for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
+                writer.write(entry);
+            }
+            writer.finish();
+        }
+    }
+
+    private void restartAll() {
+        for (int node = 0; node < clusters.size(); node++) {
+            clusters.crash(node);
+        }
+        clusters.run(Duration.ofSeconds(2));
+        for (int node = 0; node < clusters.size(); node++) {
+            clusters.restart(node);
+        }
+        clusters.joinAll(MINUTE);
+    }
+
+    private void assertRefused() throws IOException {
+        byte[] before = Files.readAllBytes(file());
+        for (StateBackup backup : List.of(backup(), backup().forced())) {
+            String message = assertThrows(IOException.class, () -> backup.exportTo(file()))
+                    .getMessage();
+            assertTrue(message.endsWith("replace it with backup().overwriting()"), message);
+            clusters.run(Duration.ofSeconds(2));
+        }
+        assertArrayEquals(before, Files.readAllBytes(file()));
+        assertEquals(
+                List.of("state.backup"), Arrays.asList(folder.toFile().list((dir, name) -> !name.equals("other"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, now", "3, now", "1, 0.9.0", "3, 0.9.0"})
+    void emptyRestartReplacesTheBackupOnlyWhenTold(int members, String release) throws IOException {
+        start(SimulatedClusters.of(members));
+        export(file(), release);
+        restartAll();
+        assertRefused();
+        put("a", "b", "c");
+        assertRefused();
+
+        assertEquals(3, backup().overwriting().forced().exportTo(file()));
+        remove("a");
+        assertEquals(2, backup().exportTo(file()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, now", "3, now", "1, 0.9.0", "3, 0.9.0"})
+    void shrunkClusterReplacesItsBackup(int members, String release) throws IOException {
+        start(SimulatedClusters.of(members));
+        export(file(), release);
+        remove("a");
+        remove("b");
+        assertEquals(0, backup().exportTo(file()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, now", "3, now", "1, 0.9.0", "3, 0.9.0"})
+    void restartFromStateFilesReplacesTheBackup(int members, String release) throws IOException {
+        start(SimulatedClusters.of(members).durable());
+        export(file(), release);
+        remove("a");
+        restartAll();
+        assertEquals(1, backup().exportTo(file()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, now", "3, now", "1, 0.9.0", "3, 0.9.0"})
+    void importAllowsToReplaceTheBackup(int members, String release) throws IOException {
+        start(SimulatedClusters.of(members));
+        export(file(), release);
+        restartAll();
+        settle(clusters.cluster(0).state().backup().importFrom(file()));
+        remove("a");
+        assertEquals(1, backup().exportTo(file()));
+    }
+
+    @Test
+    void historyOutlivesEveryProcessAndEveryWrite() throws IOException {
+        start(SimulatedClusters.of(3));
+        export(file(), "now");
+        put("a", "b");
+        for (int node = 0; node < 3; node++) {
+            clusters.crash(node).restart(node);
+            clusters.joinAll(MINUTE).run(Duration.ofSeconds(10));
+        }
+        assertEquals(2, backup().exportTo(file()));
+        assertEquals(List.of("m"), List.copyOf(state().snapshot().names(StateType.MAP)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"now", "0.9.0"})
+    void importOfAnOlderBackupDoesNotReplaceTheNewer(String release) throws IOException {
+        start(SimulatedClusters.of(1));
+        Path older = folder.resolve("other");
+        export(older, release);
+        put("c");
+        export(file(), release);
+        restartAll();
+        settle(backup().importFrom(older));
+        assertRefused();
+    }
+
+    @Test
+    void clockThatWasSetBackDoesNotPassForAnOldCluster() throws IOException {
+        start(SimulatedClusters.of(1));
+        export(file(), "now");
+        clusters.setClock(0, Duration.ofHours(-1));
+        restartAll();
+        put("c");
+        assertRefused();
+    }
+
+    @Test
+    void fullStateStillExportsAndImports() throws IOException {
+        start(SimulatedClusters.of(1).state(StateConfig.DEFAULTS.with(limits -> limits.maxEntries = 2)));
+        export(file(), "now");
+        put("a");
+        assertEquals(2, backup().exportTo(file()));
+        restartAll();
+        settle(backup().importFrom(file()));
+        assertEquals(2, backup().exportTo(file()));
+    }
+
+    @Test
+    void truncatedBackupIsProtectedButAnotherFileIsNot() throws IOException {
+        start(SimulatedClusters.of(1));
+        export(file(), "now");
+        byte[] whole = Files.readAllBytes(file());
+        Files.write(file(), Arrays.copyOf(whole, whole.length - 10));
+        restartAll();
+        assertRefused();
+        Files.write(file(), new byte[0]);
+        assertEquals(0, backup().exportTo(file()));
+    }
+}
