@@ -1,8 +1,11 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.spring.join.FirstJoin;
+import dev.hearsay.spring.join.TestIsolation;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -46,6 +49,26 @@ public final class HearsayAutoConfiguration {
         return cluster;
     }
 
+    /** Behind a test's mock it starts a member of its own, which is as isolated as that of any test. */
+    @Bean
+    RealMember hearsayRealMember(
+            Cluster bean,
+            HearsayProperties properties,
+            ConfigurableEnvironment environment,
+            ObjectProvider<HearsayCustomizer> customizers,
+            ObjectProvider<SslBundles> bundles,
+            JoinHold hold,
+            ServingStart gates) {
+        if (!TestIsolation.isApplied(environment) || !MockedMember.isMock(bean)) {
+            return () -> bean;
+        }
+        Cluster cluster = new ClusterFactory(properties, environment)
+                .start(customizers.orderedStream().toList(), bundles.getIfAvailable(), List.of());
+        gates.hold(cluster);
+        hold.hold(cluster);
+        return new MockedMember(cluster);
+    }
+
     @Bean
     static JoinHold hearsayJoinHold(ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
         return new JoinHold(beans, environment);
@@ -72,8 +95,8 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    FirstJoin hearsayFirstJoin(Cluster cluster, JoinHold hold) {
-        return hold.join(cluster);
+    FirstJoin hearsayFirstJoin(RealMember member, JoinHold hold) {
+        return hold.join(member.cluster());
     }
 
     @Bean
@@ -90,22 +113,23 @@ public final class HearsayAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    Leases hearsayLeases(Cluster cluster) {
-        return cluster.leases();
+    Leases hearsayLeases(RealMember member) {
+        return member.cluster().leases();
     }
 
     @Bean
-    JobShutdown hearsayJobs(Cluster cluster, HearsayProperties properties, ConfigurableApplicationContext context) {
-        return new JobShutdown(cluster, context, properties);
+    JobShutdown hearsayJobs(RealMember member, HearsayProperties properties, ConfigurableApplicationContext context) {
+        return new JobShutdown(member.cluster(), context, properties);
     }
 
     @Bean
-    VoterStart hearsayVoter(Cluster cluster, HearsayProperties properties) {
-        return new VoterStart(cluster, properties);
+    VoterStart hearsayVoter(RealMember member, HearsayProperties properties) {
+        return new VoterStart(member.cluster(), properties);
     }
 
     @Bean
-    ServiceRegistration hearsayRegistration(Cluster cluster, HearsayProperties properties, ApplicationContext context) {
-        return new ServiceRegistration(cluster, properties, context);
+    ServiceRegistration hearsayRegistration(
+            RealMember member, HearsayProperties properties, ApplicationContext context) {
+        return new ServiceRegistration(member.cluster(), properties, context);
     }
 }

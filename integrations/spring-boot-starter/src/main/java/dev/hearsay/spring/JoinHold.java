@@ -1,5 +1,7 @@
 package dev.hearsay.spring;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.SeedSource;
@@ -37,7 +39,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     private final AtomicReference<@Nullable FirstJoin> join = new AtomicReference<>();
     private volatile @Nullable Lifecycle held;
     private volatile Cluster.Subscription hold = () -> {};
-    private volatile boolean deferred;
+    private volatile @Nullable Cluster member;
     private volatile boolean begun;
     private volatile boolean warned;
 
@@ -82,7 +84,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
 
     /** The starter calls this for its own member at once, because the port is open, and other post-processors may be slow. */
     void onStarted(Cluster cluster, String name) {
-        if (!deferred && getsSeeds(name)) {
+        if (member == null && getsSeeds(name)) {
             hold(cluster);
         }
     }
@@ -93,10 +95,11 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
                         && beans.getMergedBeanDefinition(name).isPrimary());
     }
 
-    private void hold(Cluster cluster) {
+    void hold(Cluster cluster) {
         try {
-            cluster.feature(DeferredJoin.class).defer(this);
-            deferred = true;
+            DeferredJoin deferred = cluster.feature(DeferredJoin.class);
+            member = cluster;
+            deferred.defer(this);
         } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
             return;
         }
@@ -107,6 +110,11 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
             hold = lifecycle.hold();
             held = lifecycle;
         }
+    }
+
+    /** Only a member that has been held calls back. */
+    private Cluster member() {
+        return requireNonNull(member);
     }
 
     private boolean hasFixedSeeds() {
@@ -168,8 +176,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     public Optional<String> beginJoin() {
         try {
             if (!begun) {
-                var unused =
-                        InvalidPropertyException.naming("hearsay.seeds", join(beans.getBean(Cluster.class))::begin);
+                var unused = InvalidPropertyException.naming("hearsay.seeds", join(member())::begin);
             }
             return Optional.empty();
         } catch (SourceInCreation e) {
@@ -186,7 +193,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     public void awaitJoin() {
         if (Thread.currentThread().equals(starting) && !waited && beginJoin().isEmpty()) {
             waited = true;
-            Waiting.join(join(beans.getBean(Cluster.class)).start());
+            Waiting.join(join(member()).start());
         }
     }
 
@@ -200,7 +207,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
         if (isPending.getAsBoolean()) {
             log.warn(
                     "The start waits, because a bean reads shared state or services before the member has its cluster's data: {}",
-                    beans.getBean(Cluster.class).lifecycle().reason());
+                    member().lifecycle().reason());
             Waiting.during(isPending);
         }
     }

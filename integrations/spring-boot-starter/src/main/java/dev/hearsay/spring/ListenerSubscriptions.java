@@ -1,6 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -58,7 +59,10 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
             subscribe(cluster, context.getBeanNamesForType(Object.class, true, false), this::declaredType);
             declaredTypesListen = true;
         } else if (isRunning() && isSingletonWithListeners(bean, name)) {
-            subscribe(context.getBean(Cluster.class), new String[] {name}, any -> AopUtils.getTargetClass(bean));
+            subscribe(
+                    context.getBean(RealMember.class).cluster(),
+                    new String[] {name},
+                    any -> AopUtils.getTargetClass(bean));
             startListeners(name, bean);
         }
         return bean;
@@ -86,7 +90,7 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
         do {
             known = found.size();
             subscribe(
-                    context.getBean(Cluster.class),
+                    context.getBean(RealMember.class).cluster(),
                     context.getBeanNamesForType(Object.class),
                     bean -> AutoProxyUtils.determineTargetClass(beans, bean));
             listeners.keySet().forEach(key -> found.computeIfAbsent(key.bean(), this::beanOutsideRequests));

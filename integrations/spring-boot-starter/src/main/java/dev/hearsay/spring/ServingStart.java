@@ -64,14 +64,20 @@ final class ServingStart extends LifecycleStep implements InstantiationAwareBean
                 creation = each.outer();
             }
         }
-        if (bean instanceof Cluster cluster && !built) {
-            try {
-                holds.add(cluster.feature(DeferredJoin.class).deferServing(this));
-            } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
-                return bean;
-            }
+        if (bean instanceof Cluster cluster) {
+            hold(cluster);
         }
         return bean;
+    }
+
+    void hold(Cluster cluster) {
+        try {
+            if (!built) {
+                holds.add(cluster.feature(DeferredJoin.class).deferServing(this));
+            }
+        } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
+            // The application's own bean hides it.
+        }
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.hearsay.spring.actuator;
 
-import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -16,9 +16,9 @@ import org.springframework.context.annotation.Configuration;
 final class Boot3Health {
     @Bean
     @ConditionalOnMissingBean(name = "hearsayHealthIndicator")
-    HealthIndicator hearsayHealthIndicator(Cluster cluster) {
+    HealthIndicator hearsayHealthIndicator(RealMember member) {
         return () -> {
-            NodeHealth node = NodeHealth.of(cluster);
+            NodeHealth node = NodeHealth.of(member.cluster());
             return Health.status(node.status()).withDetails(node.details()).build();
         };
     }

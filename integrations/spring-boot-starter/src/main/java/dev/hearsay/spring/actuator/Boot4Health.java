@@ -1,6 +1,6 @@
 package dev.hearsay.spring.actuator;
 
-import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
@@ -16,9 +16,9 @@ import org.springframework.context.annotation.Configuration;
 final class Boot4Health {
     @Bean
     @ConditionalOnMissingBean(name = "hearsayHealthIndicator")
-    HealthIndicator hearsayHealthIndicator(Cluster cluster) {
+    HealthIndicator hearsayHealthIndicator(RealMember member) {
         return () -> {
-            NodeHealth node = NodeHealth.of(cluster);
+            NodeHealth node = NodeHealth.of(member.cluster());
             return Health.status(node.status()).withDetails(node.details()).build();
         };
     }

@@ -1,6 +1,6 @@
 package dev.hearsay.spring.actuator;
 
-import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import dev.hearsay.api.metrics.ClusterMetrics;
 import dev.hearsay.spring.ConditionalOnHearsay;
 import dev.hearsay.spring.HearsayAutoConfiguration;
@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Import;
             "org.springframework.boot.actuate.autoconfigure.health.HealthEndpointAutoConfiguration"
         })
 @ConditionalOnHearsay
-@ConditionalOnBean(Cluster.class)
+@ConditionalOnBean(RealMember.class)
 @Import({Boot3Health.class, Boot3Probes.class, Boot4Health.class})
 public final class HearsayActuatorAutoConfiguration {
     HearsayActuatorAutoConfiguration() {}
@@ -32,8 +32,8 @@ public final class HearsayActuatorAutoConfiguration {
     static class WithEndpoints {
         @Bean
         @ConditionalOnAvailableEndpoint
-        HearsayEndpoint hearsayEndpoint(Cluster cluster) {
-            return new HearsayEndpoint(cluster);
+        HearsayEndpoint hearsayEndpoint(RealMember member) {
+            return new HearsayEndpoint(member.cluster());
         }
     }
 
@@ -42,8 +42,8 @@ public final class HearsayActuatorAutoConfiguration {
     static class WithMicrometer {
         @Bean
         @ConditionalOnMissingBean
-        ClusterMetrics hearsayMetrics(Cluster cluster) {
-            return new ClusterMetrics(cluster);
+        ClusterMetrics hearsayMetrics(RealMember member) {
+            return new ClusterMetrics(member.cluster());
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.hearsay.spring.cloud;
 
-import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import dev.hearsay.spring.ConditionalOnHearsay;
 import dev.hearsay.spring.HearsayAutoConfiguration;
 import dev.hearsay.spring.join.FirstJoin;
@@ -26,15 +26,15 @@ import org.springframework.context.annotation.Configuration;
         })
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnHearsay
-@ConditionalOnBean(Cluster.class)
+@ConditionalOnBean(RealMember.class)
 @ConditionalOnDiscoveryEnabled
 public final class HearsayDiscoveryAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnBlockingDiscoveryEnabled
     static class Blocking {
         @Bean
-        DiscoveryClient hearsayDiscoveryClient(Cluster cluster, FirstJoin join) {
-            return new HearsayDiscoveryClient(new Lookups(cluster.services(), join));
+        DiscoveryClient hearsayDiscoveryClient(RealMember member, FirstJoin join) {
+            return new HearsayDiscoveryClient(new Lookups(member.cluster().services(), join));
         }
     }
 
@@ -45,16 +45,17 @@ public final class HearsayDiscoveryAutoConfiguration {
     }
 
     @Bean
-    CatalogEvents hearsayCatalogEvents(Cluster cluster, ConfigurableApplicationContext context) {
-        return new CatalogEvents(cluster, context);
+    CatalogEvents hearsayCatalogEvents(RealMember member, ConfigurableApplicationContext context) {
+        return new CatalogEvents(member.cluster(), context);
     }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnReactiveDiscoveryEnabled
     static class Reactive {
         @Bean
-        ReactiveDiscoveryClient hearsayReactiveDiscoveryClient(Cluster cluster, FirstJoin join) {
-            return new HearsayReactiveDiscoveryClient(new Lookups(cluster.services(), join));
+        ReactiveDiscoveryClient hearsayReactiveDiscoveryClient(RealMember member, FirstJoin join) {
+            return new HearsayReactiveDiscoveryClient(
+                    new Lookups(member.cluster().services(), join));
         }
     }
 }

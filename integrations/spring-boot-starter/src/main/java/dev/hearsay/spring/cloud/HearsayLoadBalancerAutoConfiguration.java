@@ -1,6 +1,6 @@
 package dev.hearsay.spring.cloud;
 
-import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import dev.hearsay.spring.ConditionalOnHearsay;
 import dev.hearsay.spring.HearsayAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -20,7 +20,7 @@ import org.springframework.context.annotation.PropertySource;
         beforeName = "org.springframework.cloud.loadbalancer.config.LoadBalancerCacheAutoConfiguration")
 @ConditionalOnClass(ServiceInstanceListSupplier.class)
 @ConditionalOnHearsay
-@ConditionalOnBean(Cluster.class)
+@ConditionalOnBean(RealMember.class)
 @ConditionalOnDiscoveryEnabled
 @PropertySource("classpath:dev/hearsay/spring/cloud/defaults.properties")
 @LoadBalancerClients(defaultConfiguration = SupplierConfiguration.class)

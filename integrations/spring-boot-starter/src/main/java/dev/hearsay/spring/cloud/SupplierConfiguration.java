@@ -1,6 +1,6 @@
 package dev.hearsay.spring.cloud;
 
-import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import dev.hearsay.spring.join.FirstJoin;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,10 +22,10 @@ final class SupplierConfiguration {
     private static final Logger log = LoggerFactory.getLogger(SupplierConfiguration.class);
 
     /** Tells Spring's {@code zone-preference} the member's zone, unless the application has set one. */
-    SupplierConfiguration(Cluster cluster, ObjectProvider<LoadBalancerZoneConfig> zones, Environment environment) {
+    SupplierConfiguration(RealMember member, ObjectProvider<LoadBalancerZoneConfig> zones, Environment environment) {
         zones.ifAvailable(config -> {
             if (!StringUtils.hasText(config.getZone())) {
-                config.setZone(cluster.self().tags().get("zone"));
+                config.setZone(member.cluster().self().tags().get("zone"));
             }
         });
         String configuration = environment.getProperty("spring.cloud.loadbalancer.configurations", "default");
@@ -46,7 +46,7 @@ final class SupplierConfiguration {
             havingValue = "default",
             matchIfMissing = true)
     ServiceInstanceListSupplier hearsayInstanceSupplier(
-            Cluster cluster, FirstJoin join, ConfigurableApplicationContext context) {
+            RealMember member, FirstJoin join, ConfigurableApplicationContext context) {
         ServiceInstanceListSupplierBuilder others = ServiceInstanceListSupplier.builder();
         if (context.getBeanProvider(ReactiveDiscoveryClient.class).getIfAvailable() != null) {
             others.withDiscoveryClient();
@@ -56,6 +56,6 @@ final class SupplierConfiguration {
         if (context.getEnvironment().getProperty("spring.cloud.loadbalancer.cache.enabled", Boolean.class, false)) {
             others.withCaching();
         }
-        return new CatalogSupplier(new Lookups(cluster.services(), join), others.build(context));
+        return new CatalogSupplier(new Lookups(member.cluster().services(), join), others.build(context));
     }
 }

@@ -1,6 +1,6 @@
 package dev.hearsay.spring.relay;
 
-import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import dev.hearsay.spring.ConditionalOnHearsay;
 import dev.hearsay.spring.HearsayAutoConfiguration;
 import dev.hearsay.spring.HearsayCodecs;
@@ -42,7 +42,7 @@ public final class HearsayRelayAutoConfiguration {
         }
 
         @Bean
-        StompRelay hearsayStompRelay(Cluster cluster, OpenSockets sockets, ApplicationContext context) {
+        StompRelay hearsayStompRelay(RealMember member, OpenSockets sockets, ApplicationContext context) {
             String application = context.getEnvironment().getProperty("spring.application.name", "");
             if (application.isBlank()) {
                 throw new IllegalStateException(
@@ -57,9 +57,13 @@ public final class HearsayRelayAutoConfiguration {
                 broker.setHeartbeatValue(new long[] {HEARTBEAT_MILLIS, 0});
                 broker.setTaskScheduler(context.getBean("messageBrokerTaskScheduler", TaskScheduler.class));
             }
-            RelayWarnings.STOMP.log(cluster, context);
+            RelayWarnings.STOMP.log(member.cluster(), context);
             return new StompRelay(
-                    cluster, application, broker, context.getBean(UserDestinationMessageHandler.class), sockets);
+                    member.cluster(),
+                    application,
+                    broker,
+                    context.getBean(UserDestinationMessageHandler.class),
+                    sockets);
         }
     }
 
@@ -69,12 +73,12 @@ public final class HearsayRelayAutoConfiguration {
     static class Bus {
         @Bean
         BusRelay hearsayBusRelay(
-                Cluster cluster,
+                RealMember member,
                 HearsayCodecs codecs,
                 @Qualifier("busJsonConverter") MessageConverter converter,
                 ConfigurableApplicationContext context) {
-            RelayWarnings.BUS.log(cluster, context);
-            return new BusRelay(cluster, codecs, converter, context);
+            RelayWarnings.BUS.log(member.cluster(), context);
+            return new BusRelay(member.cluster(), codecs, converter, context);
         }
     }
 
