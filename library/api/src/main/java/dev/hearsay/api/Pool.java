@@ -16,7 +16,7 @@ public interface Pool {
 
     /**
      * Finds out whether a failed member's process has ended, by dialing its last address. Completes with true if it
-     * misses pings and its machine refuses the connection, if a {@linkplain SeedSource#isComplete complete list} has dropped
+     * has failed and its machine refuses the connection, if a {@linkplain SeedSource#isComplete complete list} has dropped
      * it, or if it is unlisted and has left. Anything else gives false after 2 s: the member may be paused or cut off.
      * It fails with {@link IllegalStateException} when the member closes.
      */

@@ -309,6 +309,11 @@ public final class Node {
         }
     }
 
+    /** Returns whether a {@linkplain Guards guard stream} to the member is open. */
+    public boolean guards(String member) {
+        return guards.watches(member);
+    }
+
     /** Notes a member that an earlier process knew, so that {@link #rejoin} recognizes its cluster. */
     public void remember(String name, Address address) {
         membership.boundary().remember(name, address);

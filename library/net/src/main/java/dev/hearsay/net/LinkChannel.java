@@ -105,6 +105,9 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
         connecting.addListener(done -> node.driver().execute(() -> {
             if (done.isSuccess()) {
                 link.greet();
+                if (!link.closed && tcp == null) {
+                    listener.onAccepted();
+                }
             } else if (!link.closed
                     && tcp == null
                     && done.cause() instanceof ConnectException failure

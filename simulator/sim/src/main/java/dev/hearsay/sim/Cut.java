@@ -20,6 +20,8 @@ public final class Cut {
         ALL_KNOWINGLY,
         /** Packets, and connections that the senders open. Connections that the receivers open work. */
         WHAT_COMES_UNASKED,
+        /** Everything, and a new connection is refused. Open connections fall silent. */
+        ALL_REJECTING,
         /** Packets. */
         PACKETS,
         /** Packets that are too long. */
@@ -70,7 +72,7 @@ public final class Cut {
      */
     boolean stopsStream(int from, int to, boolean opening) {
         return switch (what) {
-            case ALL, ALL_KNOWINGLY -> between(from, to);
+            case ALL, ALL_KNOWINGLY, ALL_REJECTING -> between(from, to);
             case WHAT_COMES_UNASKED -> opening && between(from, to);
             case PACKETS, LONG_PACKETS -> false;
         };
@@ -80,13 +82,17 @@ public final class Cut {
         return what == Stops.ALL_KNOWINGLY && between(from, to);
     }
 
+    boolean rejects(int from, int to) {
+        return what == Stops.ALL_REJECTING && between(from, to);
+    }
+
     private boolean between(int from, int to) {
         return (senders.get(from) && receivers.get(to)) || (bothWays && senders.get(to) && receivers.get(from));
     }
 
     /** Returns whether it stops everything between the node and another. */
     boolean severs(int node) {
-        return what == Stops.ALL && touches(node);
+        return (what == Stops.ALL || what == Stops.ALL_REJECTING) && touches(node);
     }
 
     /** Returns whether it blocks anything to or from the node. */

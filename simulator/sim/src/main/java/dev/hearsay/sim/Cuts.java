@@ -24,6 +24,14 @@ public final class Cuts {
         return add(new Cut(faults, "partition of " + some + " and " + others, some, others, true, Cut.Stops.ALL, -1));
     }
 
+    /** As {@link #partition}, but by a firewall's {@code REJECT}: new connections are refused, and open ones fall silent. */
+    public Cut rejecting(Collection<SimNode> some, Collection<SimNode> others) {
+        String text = "a firewall rejects between " + some + " and " + others;
+        faults.note(-1, text);
+        excuse(some, others);
+        return add(new Cut(faults, text, some, others, true, Cut.Stops.ALL_REJECTING, -1));
+    }
+
     /** As {@link Simulation#cut}. */
     public Cut oneWay(Collection<SimNode> senders, Collection<SimNode> receivers) {
         return stop(Cut.Stops.ALL, text(senders, receivers), senders, receivers);

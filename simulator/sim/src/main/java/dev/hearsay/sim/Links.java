@@ -201,6 +201,16 @@ final class Links {
         return false;
     }
 
+    /** Returns whether a firewall refuses the sender's connections in the other machine's name. */
+    boolean rejects(int from, int to) {
+        for (int i = 0; i < cuts.size(); i++) {
+            if (cuts.get(i).rejects(from, to)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether anything is cut off from the node, or the node from anything. */
     boolean touches(int node) {
         for (int i = 0; i < cuts.size(); i++) {

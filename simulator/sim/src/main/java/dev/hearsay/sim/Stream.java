@@ -99,9 +99,12 @@ final class Stream {
     /** Begins the handshake. */
     void connect() {
         SimNode from = opener.node();
-        StreamFailure byProxy = target == null ? null : engine.tcp().proxyFailure(from, target);
-        if (byProxy != null) {
-            engine.add(new Answer(engine.now() + PROXY_NANOS, from.index(), from.nextSequence(), null, byProxy));
+        StreamFailure onTheWay = target == null ? null : engine.tcp().proxyFailure(from, target);
+        if (target != null && engine.links().rejects(from.index(), target.index())) {
+            onTheWay = StreamFailure.REFUSED;
+        }
+        if (onTheWay != null) {
+            engine.add(new Answer(engine.now() + PROXY_NANOS, from.index(), from.nextSequence(), null, onTheWay));
         } else if (target != null) {
             step(CONNECT, opener.node(), target);
         }
@@ -128,6 +131,31 @@ final class Stream {
         } else if (other != null) {
             held = false;
             answer(other.node(), null, StreamFailure.CLOSED);
+        }
+        if (other != null && request.holds()) {
+            SimNode from = byOpener ? opener.node() : other.node();
+            SimNode to = byOpener ? other.node() : opener.node();
+            if (latency(CLOSE, from, to) < 0) {
+                engine.add(new CloseAgain(byOpener, from, to));
+            }
+        }
+    }
+
+    /** A kernel repeats a close that a cut has stopped, or answers a keep-alive with a reset. */
+    private final class CloseAgain extends Occurrence {
+        private final boolean byOpener;
+
+        CloseAgain(boolean byOpener, SimNode from, SimNode to) {
+            super(engine.now() + engine.config().streamTimeoutNanos(), to.index(), from.index(), from.nextSequence());
+            this.byOpener = byOpener;
+        }
+
+        @Override
+        public void arrive() {
+            SimProcess other = byOpener ? acceptor : opener;
+            if (other != null && other.node().process() == other && other.held().containsValue(Stream.this)) {
+                close(byOpener);
+            }
         }
     }
 

@@ -91,6 +91,20 @@ public final class TcpModel {
         return engine.links().refuses(from.index(), to.index());
     }
 
+    /** Returns whether a firewall refuses a dial in the other machine's name. */
+    public boolean isRejected(SimNode from, SimNode to) {
+        return engine.links().rejects(from.index(), to.index());
+    }
+
+    /** Returns whether a machine accepts a dial for its paused process. */
+    public boolean acceptsWhilePaused(SimNode from, SimNode to) {
+        Links links = engine.links();
+        return !isOnlyTransport()
+                && to.isPaused()
+                && !links.cutsStream(from.index(), to.index(), true)
+                && !links.cutsStream(to.index(), from.index(), false);
+    }
+
     /** Returns the nanoseconds of one way without loss. */
     public long latency(SimNode from, SimNode to) {
         return engine.links().path(from.index(), to.index()).latency(fate(from, to));

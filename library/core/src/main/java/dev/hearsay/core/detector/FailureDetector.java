@@ -212,15 +212,12 @@ public final class FailureDetector implements Prober {
     /** Asks helpers and tries a stream, after the direct ping has timed out. */
     public void onProbeTimeout(Timer.ProbeTimeout timer, long now, Outbox out) {
         Probe probe = probes.find(timer.sequence());
-        if (probe == null || probe.helpersAsked() || probe.reason() == Probe.Reason.REMINDER) {
-            return;
-        }
-        if (probe.refused()) {
+        if (probe != null && probe.refused()) {
             concludeRefused(probe, now, out);
-            return;
+        } else if (probe != null && !probe.helpersAsked() && probe.reason() != Probe.Reason.REMINDER) {
+            roundTrips.unanswered(probe.target());
+            askOthers(probe, now, out);
         }
-        roundTrips.unanswered(probe.target());
-        askOthers(probe, now, out);
     }
 
     /**
@@ -336,8 +333,8 @@ public final class FailureDetector implements Prober {
 
     /**
      * Handles a probe's failed stream. If nobody listens at the target's address, its machine refuses the stream. If
-     * the process dies meanwhile, the stream breaks and a second one is refused. The probe then ends as soon as the
-     * ping has timed out too, which it must because a firewall may refuse streams but let packets pass.
+     * the process dies meanwhile, the stream breaks and a second one is refused. A firewall refuses streams too, so
+     * the ping and the helpers get the shortest timeout to show that the process runs.
      */
     public void onStreamFailed(long stream, StreamFailure failure, long now, Outbox out) {
         Probe probe = probes.find((int) stream);
@@ -348,16 +345,19 @@ public final class FailureDetector implements Prober {
             openStream(probe, out);
         } else if (failure == StreamFailure.REFUSED || failure == StreamFailure.CLOSED) {
             probe.refuse(now);
-            // The refusal has taken a round trip, so the ping gets only the shortest timeout.
-            long chance = Math.min(probe.pingTime(), roundTrips.least() * (health.score() + 1));
-            if (probe.helpersAsked()
-                    || now - probe.begun() >= chance
-                    || suspicions.awaitsLastRefusal(probe.target(), now)) {
+            if (suspicions.awaitsLastRefusal(probe.target(), now)) {
                 concludeRefused(probe, now, out);
-            } else {
-                out.schedule(probe.begun() + chance - now, new Timer.ProbeTimeout(probe.number()));
+                return;
             }
+            if (!probe.helpersAsked() && node.affords(Work.HELPERS, now)) {
+                askHelpers(probe, out);
+            }
+            out.schedule(shortestTimeout(probe), new Timer.ProbeTimeout(probe.number()));
         }
+    }
+
+    private long shortestTimeout(Probe probe) {
+        return Math.min(probe.pingTime(), roundTrips.least() * (health.score() + 1));
     }
 
     private void answered(int number, long now, Outbox out) {
@@ -415,7 +415,7 @@ public final class FailureDetector implements Prober {
      */
     private void concludeRefused(Probe probe, long now, Outbox out) {
         probes.end(probe.number());
-        long due = probe.helpersAsked() ? now : probe.begun() + probe.pingTime();
+        long due = Math.min(now, probe.refusedAt() + shortestTimeout(probe));
         if (suspicions.expectsRefusal(probe.target(), now) && health.away(due, now, out)) {
             // The refusal may have waited through the pause, and the process may be back since.
             probe.refuse(probe.begun());

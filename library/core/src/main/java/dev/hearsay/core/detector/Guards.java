@@ -44,6 +44,9 @@ public final class Guards {
      */
     private static final int MAX_LOOKS = 16;
 
+    /** How long a stream outlasts its member's verdict, so that {@link #watches} can still tell a firewall from a crash. */
+    private static final long LINGER_NANOS = 3_000_000_000L;
+
     /** After failures the pause doubles up to this many times. A guess. */
     private static final int MAX_DOUBLINGS = 6;
 
@@ -189,7 +192,9 @@ public final class Guards {
             Member member = table.find(watch.name());
             boolean live = member != null && member.state().live();
             allLive &= live;
-            if (gone || (!live && settled(watch, now))) {
+            boolean lingers =
+                    member != null && member.state() == MemberState.DEAD && now - member.since() < LINGER_NANOS;
+            if (gone || (!live && !lingers && settled(watch, now))) {
                 all.remove();
                 out.close(each.getKey());
             }
@@ -282,7 +287,8 @@ public final class Guards {
         return now - watch.since() > config.streamTimeoutNanos();
     }
 
-    private boolean watches(String name) {
+    /** Returns whether a stream to the member is open. Its kernel would have closed it if the process had ended. */
+    public boolean watches(String name) {
         for (Watch watch : streams.values()) {
             if (watch.name().equals(name)) {
                 return true;

@@ -25,6 +25,9 @@ public interface Connection {
             onClosed(reason);
         }
 
+        /** The peer's machine has accepted the dial, as it does for a process that hangs. The TCP transport never says so. */
+        default void onAccepted() {}
+
         /** Bytes have arrived, which need not complete a chunk. */
         default void onBytes() {}
     }

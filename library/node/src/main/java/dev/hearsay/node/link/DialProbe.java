@@ -36,6 +36,11 @@ final class DialProbe implements Connection.Listener {
 
     @Override
     public void onWritable() {
+        onAccepted();
+    }
+
+    @Override
+    public void onAccepted() {
         end();
         onAccepted.run();
     }

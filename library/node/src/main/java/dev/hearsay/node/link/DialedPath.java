@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The dialer's end of a {@link Path}. It dials the member directly, and also through a relay if that stays unanswered. The first
  * answer wins. As long as the path leads through a relay, it dials directly again and again, and moves when that works. On the loop.
  *
- * <p>A dial that fails outright fails its link at once, because the member has probably crashed. The search for a relay then
- * serves the next link.
+ * <p>If the dial fails outright, the member has probably crashed, but a firewall looks the same. The link then fails as soon as
+ * the first relays have failed too, or after {@link #PATIENCE_NANOS}.
  */
 final class DialedPath extends Path {
     /** How long a dial may stay unanswered, and the pause between attempts. It exceeds a handshake between continents. */
@@ -55,6 +55,10 @@ final class DialedPath extends Path {
     private void tick() {
         cancelTimer = links.loop.schedule(this::tick, PATIENCE_NANOS);
         long now = links.loop.nanoTime();
+        if (hasNoLeg() && now - dialedAt >= PATIENCE_NANOS) {
+            listener.onClosed(directFailure);
+            return;
+        }
         if (next != null && now - movingSince >= links.handshakeNanos) {
             drop(next, true);
             next = null;
@@ -165,10 +169,25 @@ final class DialedPath extends Path {
     }
 
     private void onAttemptFailed() {
-        if (reading == null && direct == null && relayed == null && !dialThroughRelay()) {
+        if (hasNoLeg() && !dialThroughRelay()) {
             links.paths.search(link);
+            if (needsRelay() && links.paths.isSearching(link.member())) {
+                links.paths.await(this);
+            } else {
+                listener.onClosed(directFailure);
+            }
+        }
+    }
+
+    /** The search has ended, and has left no relay to dial through. */
+    void onNoRelay() {
+        if (hasNoLeg()) {
             listener.onClosed(directFailure);
         }
+    }
+
+    private boolean hasNoLeg() {
+        return reading == null && direct == null && relayed == null;
     }
 
     private void stopDialing(boolean abort) {

@@ -148,10 +148,10 @@ public final class Links {
         }
     }
 
-    /** Dials an address once, and runs the action if the machine refuses. Capabilities ask presence, which shares the result. */
-    public void probe(String member, Address address, Runnable onRefused) {
+    /** Dials an address once, and runs one of the actions if that is answered. Capabilities ask presence, which shares the result. */
+    public void probe(String member, Address address, Runnable onAccepted, Runnable onRefused) {
         if (!loop.stopped()) {
-            new DialProbe(() -> {}, onRefused).start(this, member, address);
+            new DialProbe(onAccepted, onRefused).start(this, member, address);
         }
     }
 

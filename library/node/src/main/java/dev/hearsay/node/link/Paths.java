@@ -72,10 +72,17 @@ final class Paths {
         waiting.remove(path);
     }
 
-    void onFound(String member) {
+    /** Returns whether a relay that was asked for the member has yet to answer. */
+    boolean isSearching(String member) {
+        RelaySearch search = searches.get(member);
+        return search != null && search.awaitsAnswer();
+    }
+
+    /** The search has found a relay, or all that it has asked have failed. */
+    void onSearched(String member) {
         for (DialedPath path : List.copyOf(waiting)) {
-            if (path.link.member().equals(member)) {
-                path.dialThroughRelay();
+            if (path.link.member().equals(member) && waiting.contains(path) && !path.dialThroughRelay()) {
+                path.onNoRelay();
             }
         }
     }

@@ -71,6 +71,10 @@ final class RelaySearch {
         return barred;
     }
 
+    boolean awaitsAnswer() {
+        return witness == null && !probes.isEmpty();
+    }
+
     void step() {
         Member target = links.loop.member(member);
         long now = links.loop.nanoTime();
@@ -146,8 +150,8 @@ final class RelaySearch {
             } else {
                 cancel();
                 relay = candidate;
-                links.paths.onFound(member);
             }
+            links.paths.onSearched(member);
         }
 
         private void scheduleRedial() {
@@ -175,6 +179,9 @@ final class RelaySearch {
         @Override
         public void onClosed(String reason) {
             end();
+            if (probes.isEmpty()) {
+                links.paths.onSearched(member);
+            }
         }
 
         void end() {

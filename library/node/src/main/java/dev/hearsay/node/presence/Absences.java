@@ -127,6 +127,15 @@ final class Absences {
         return absence != null && absence.state() == state;
     }
 
+    boolean fellTogether(String one, String other) {
+        Absence first = byName.get(one);
+        Absence second = byName.get(other);
+        return first != null
+                && second != null
+                && first.loss() != null
+                && first.loss().equals(second.loss());
+    }
+
     List<String> in(State state) {
         return names(each -> each.state() == state);
     }

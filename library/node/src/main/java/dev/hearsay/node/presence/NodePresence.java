@@ -35,7 +35,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         long lastAt;
         boolean refused;
 
-        /** Whether a refusal came while the member missed pings. A firewall or a dead proxy refuses connections too. */
+        /** Whether a refusal came after the verdict, and cannot have been a firewall's. */
         boolean ended;
     }
 
@@ -44,6 +44,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
     private final Absences absences;
     private final Absentees absentees;
     private final CompleteLists lists;
+    private final Firewalls firewalls;
     private final Briefings briefings;
     private final SplitWatch doubts;
     private final Map<String, Dials> dials = new TreeMap<>();
@@ -63,6 +64,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         this.absences = new Absences(margin);
         this.absentees = new Absentees(context, absences);
         this.lists = new CompleteLists(absences);
+        this.firewalls = new Firewalls(loop, absences, this::dialRefusingAgain);
         this.briefings = new Briefings(context, absentees, restarts);
         this.doubts = new SplitWatch(loop, absences, absentees, margin, () -> doubtSubscribers.forEach(Runnable::run));
         onPossibleSplit(briefings::onPossibleSplit);
@@ -145,7 +147,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
 
     /**
      * Dials a member's last address, unless the previous dial is more recent than the pause. If the member has ended,
-     * {@link #onEnded} tells. A refusal has the failure detector probe a member that is still listed as alive.
+     * {@link #onEnded} tells. A refusal has the failure detector probe a member that has no verdict yet.
      */
     public void dial(String name, long pauseNanos) {
         Member member = loop.member(name);
@@ -168,19 +170,27 @@ public final class NodePresence implements Feature, UnlistedMembers {
             // This process would accept the connection, so the other one no longer listens.
             loop.execute(refused);
         } else {
-            context.links().probe(name, address, refused);
+            context.links().probe(name, address, () -> firewalls.forget(name), refused);
         }
     }
 
     private void onRefused(String name, Dials current) {
         Member member = loop.member(name);
         current.refused = true;
-        current.ended = member == null || member.claimed() != MemberState.ALIVE;
-        if (!current.ended) {
+        boolean live = member != null && member.claimed().live();
+        current.ended = !live && !firewalls.mayHide(name);
+        if (live) {
             loop.turn((node, now, out) -> node.probe(name, now, out));
         }
         refusalSubscribers.forEach(subscriber -> subscriber.accept(name));
         tellEnded(name);
+    }
+
+    private void dialRefusingAgain() {
+        dials.keySet().stream()
+                .filter(name -> refuses(name) && of(name) != Presence.ENDED)
+                .toList()
+                .forEach(name -> dial(name, 0));
     }
 
     private void onList(String list, List<Address> answer) {
@@ -302,8 +312,20 @@ public final class NodePresence implements Feature, UnlistedMembers {
         String name = change.member().name();
         if (change instanceof Event.MemberReaped || change.member().claimed() == MemberState.ALIVE) {
             dials.remove(name);
-        } else if (refuses(name) && of(name) != Presence.ENDED) {
-            loop.execute(() -> dial(name, 0));
+            firewalls.forget(name);
+        } else if (change.member().claimed() == MemberState.LEFT) {
+            firewalls.forget(name);
+        } else {
+            loop.command(() -> dialIfSilent(name));
+        }
+    }
+
+    private void dialIfSilent(String name) {
+        Member member = loop.member(name);
+        boolean silent =
+                member != null && (member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD);
+        if (silent && of(name) != Presence.ENDED && (firewalls.onSilent(name) || refuses(name))) {
+            dial(name, 0);
         }
     }
 

@@ -15,7 +15,7 @@ public enum Presence {
     RESTARTING,
     /** Is declared failed, and may be paused or cut off. */
     SILENT,
-    /** Has left, misses pings while its machine refuses connections, or has failed and is dropped by a complete list. */
+    /** Has left, or has failed and either its machine refuses connections or a complete list has dropped it. */
     ENDED;
 
     /** Returns what the member list alone shows. {@link NodePresence#of} adds dials and complete lists. */

@@ -5,7 +5,7 @@
  *              announces a shutdown             leaves
  *   RUNNING -------------------------&gt; STOPPING ------&gt; ENDED
  *    |   |     announces a restart        |               ^
- *    |   +------------------&gt; RESTARTING  |               | misses pings and refuses a dial,
+ *    |   +------------------&gt; RESTARTING  |               | its machine refuses a dial,
  *    |                             |      |               | or a complete list drops it
  *    +-------- is declared failed -+------+--&gt; SILENT ----+
  *
@@ -13,7 +13,7 @@
  * </pre>
  *
  * A member has ended only on evidence, because a silent member may be paused or cut off. Neither the length of a silence
- * nor a count of members is evidence. Any capability can ask for a dial, and all subscribers hear of an end or a restart.
+ * nor a count of members is evidence, and {@code Firewalls} says when a refusal is none. Any capability can ask for a dial, and all subscribers hear of an end or a restart.
  * A newcomer does not list the members that failed before it joined, so older members tell it their <i>absentees</i>: the
  * members that share state and miss pings.
  *

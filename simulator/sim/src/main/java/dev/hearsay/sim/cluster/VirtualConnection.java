@@ -75,7 +75,12 @@ final class VirtualConnection implements Connection {
         Runnable noRoute = () -> near.end("no route to " + to);
         if (target != null && near.tcp.lacksRoute(process.node(), target)) {
             process.later(0, noRoute);
+        } else if (target != null && near.tcp.isRejected(process.node(), target)) {
+            process.later(near.tcp.latency(process.node(), target), near::refuse);
         } else {
+            if (target != null && near.tcp.acceptsWhilePaused(process.node(), target)) {
+                process.later(0, () -> near.tell(Listener::onAccepted));
+            }
             near.send(FRAMING_BYTES, target == null ? noRoute : near::onDialArrived);
         }
         return near;

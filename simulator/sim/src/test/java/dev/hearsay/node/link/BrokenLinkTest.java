@@ -1,6 +1,7 @@
 package dev.hearsay.node.link;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -142,13 +143,30 @@ class BrokenLinkTest {
         pool.await(echo(0, 1, 1), ofMillis(1500));
     }
 
-    @Test
-    void missingRouteFailsOnlyTheFirstCall() {
+    @ParameterizedTest
+    @ValueSource(strings = {"no route", "rejected", "rejected with the TCP transport"})
+    void firstCallTakesARelayIfItsDialFailsOutright(String cut) {
         start(3, 1);
         var network = pool.simulation();
-        network.cuts().routes(network.nodes(0, 1), network.nodes(1, 2));
-        assertFalse(failure(echo(0, 1, 1), ofMillis(50)).sent());
-        pool.run(ofMillis(50)).await(echo(0, 1, 1), ofMillis(50));
+        if (cut.contains("TCP")) {
+            network.tcp().enable(true);
+        }
+        pool.run(ofMinutes(10));
+        var unused = cut.equals("no route")
+                ? network.cuts().routes(network.nodes(0, 1), network.nodes(1, 2))
+                : network.cuts().rejecting(network.nodes(0, 1), network.nodes(1, 2));
+        pool.await(echo(0, 1, 1), ofMillis(50));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstCallToACrashedMemberWaitsOnlyBrieflyForTheRelays(boolean relayHangs) {
+        start(3, 1);
+        pool.run(ofMinutes(10)).crash(1);
+        if (relayHangs) {
+            pool.pause(2);
+        }
+        assertFalse(failure(echo(0, 1, 1), ofMillis(relayHangs ? 1100 : 50)).sent());
     }
 
     @Test
