@@ -117,6 +117,7 @@ final class Absentees {
         Map<String, Long> since = new TreeMap<>();
         long remembered = context.setup().config().reapFailedAfterNanos();
         unlisted.forEach((name, each) -> since.put(name, each.until - remembered));
+        absences.in(State.DROPPED).forEach(since::remove);
         return since;
     }
 

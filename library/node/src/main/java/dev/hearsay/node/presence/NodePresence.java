@@ -118,6 +118,15 @@ public final class NodePresence implements Feature, UnlistedMembers {
 
     /** Any thread. */
     @Override
+    public List<String> names() {
+        long remembered = context.setup().config().reapFailedAfterNanos();
+        return unlistedSince.keySet().stream()
+                .filter(name -> silenceOf(name).toNanos() < remembered)
+                .toList();
+    }
+
+    /** Any thread. */
+    @Override
     public Duration silenceOf(String member) {
         Long since = unlistedSince.get(member);
         return since == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, loop.nanoTime() - since));

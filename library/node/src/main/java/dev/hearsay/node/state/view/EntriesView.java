@@ -171,7 +171,9 @@ public final class EntriesView implements StateView {
 
     @Override
     public int size() {
-        int size = sizes.total(wallMillis) - size(StateKind.MAP, ReservedMaps.TOPIC_ENDS);
+        int size = sizes.total(wallMillis)
+                - size(StateKind.MAP, ReservedMaps.TOPIC_ENDS)
+                - size(StateKind.MAP, ReservedMaps.HISTORY);
         for (String member : Views.names(entries, StateKind.FACT, factMillis)) {
             size += visibleFacts(member, Bytes.EMPTY).size();
         }
@@ -191,6 +193,22 @@ public final class EntriesView implements StateView {
                 .filter(id -> !ReservedMaps.contains(id))
                 .map(EntryId::collection)
                 .filter(name -> size(kind, name) > 0);
+    }
+
+    /**
+     * Returns the milliseconds until a key, an element, a counter or a register is gone: 0 if it is absent, and
+     * {@link Long#MAX_VALUE} if it does not expire.
+     *
+     * @param key empty for a counter or register
+     */
+    public long millisToLive(int kind, String name, Bytes key) {
+        long millis = 0;
+        for (Entry entry : Views.key(entries, kind, name, key)) {
+            if (entry.holds(wallMillis)) {
+                millis = Math.max(millis, entry.expires() == 0 ? Long.MAX_VALUE : entry.expires() - wallMillis);
+            }
+        }
+        return millis;
     }
 
     /** Returns how many keys or elements a collection has. */
