@@ -170,14 +170,18 @@ class EarlyReadsTest {
     }
 
     @Test
-    void earlyAdditionCountsAndItsTotalWaitsForTheData() {
+    void earlyAdditionCountsButFailsWithoutItsTotal() {
         CompletableFuture<Long> total =
                 newcomer.state().confirmedBy(0).counter("counter").add(1);
-        clusters.run(ofMinutes(1));
+        clusters.run(ofSeconds(9));
         assertFalse(total.isDone());
+        clusters.run(ofSeconds(2));
+        assertInstanceOf(
+                UnconfirmedWriteException.class,
+                assertThrows(CompletionException.class, total::join).getCause());
 
         letTheNewcomerIn();
-        assertEquals(2, total.join());
+        assertEquals(2, newcomer.state().counter("counter").value());
         clusters.await(() -> clusters.cluster(0).state().counter("counter").value() == 2, ofMinutes(1));
     }
 
