@@ -8,6 +8,9 @@ import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Leases;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -26,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * ShedLock's locks as leases or claims. {@code lockAtLeastFor} is a {@linkplain Cooldowns cooldown}, which starts before
  * the task and so outlives a crash. {@code lockAtMostFor} exists to free the lock of a dead process, which a lease does by
- * itself. So by default it only causes a warning.
+ * itself. So by default it only causes a warning. Beside members of 0.9.0, a task also needs its {@linkplain LockNames former name}.
  */
 final class HearsayLockProvider implements ExtensibleLockProvider {
     private static final Logger log = LoggerFactory.getLogger(HearsayLockProvider.class);
@@ -42,17 +45,24 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
     private final Cooldowns cooldowns;
     private final Conditions conditions;
     private final LockNames names;
+    private final ScheduledLocks scheduled;
     private final JobShutdown shutdown;
     private final boolean claims;
     private final boolean enforcesAtMost;
     private final boolean sharesState;
 
-    HearsayLockProvider(Cluster cluster, HearsayProperties properties, LockNames names, JobShutdown shutdown) {
+    HearsayLockProvider(
+            Cluster cluster,
+            HearsayProperties properties,
+            LockNames names,
+            ScheduledLocks scheduled,
+            JobShutdown shutdown) {
         this.leases = cluster.leases();
         this.withTerm = leases.withTerm(properties.maxLeaseTerm());
         this.cooldowns = cluster.cooldowns();
         this.conditions = cluster.conditions();
         this.names = names;
+        this.scheduled = scheduled;
         this.shutdown = shutdown;
         this.claims = properties.shedlock() == HearsayProperties.Locks.CLAIMS;
         this.enforcesAtMost = properties.jobs().enforceLockAtMostFor();
@@ -78,22 +88,57 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
     }
 
     private @Nullable Lock take(LockConfiguration configuration, CompletableFuture<Void> ended) {
-        String name = names.use(configuration.getName());
-        // The colon keeps a name that ends in a slash from covering others.
-        CompletableFuture<? extends Optional<? extends Grant>> request =
-                claims ? leases.tryClaim(name.endsWith("/") ? name + ":" : name) : withTerm.tryHold(name);
+        String task = configuration.getName();
+        names.checkSharing(task);
+        Grants grants = new Grants();
         Lock lock = null;
         try {
-            Grant grant = await(request, "get the lock").orElse(null);
-            lock = grant == null ? null : begin(configuration, name, grant, ended);
+            if (await(scheduled.isLeftToAnother(task), "ask a ready instance")) {
+                log.debug("The task '{}' is left to a ready instance", task);
+            } else if (grants.take(names.of(task)) && takeFormer(task, grants)) {
+                lock = begin(configuration, grants, ended);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            if (lock == null && !request.cancel(false)) {
-                var unused = request.thenAccept(grant -> grant.ifPresent(Grant::release));
+            if (lock == null) {
+                grants.release();
             }
         }
         return lock;
+    }
+
+    /** Comes after the first grant, which shows that the member has joined and knows the others. */
+    private boolean takeFormer(String task, Grants grants) throws InterruptedException {
+        Optional<String> former = names.former(task);
+        return former.isEmpty() || !names.areFormerNamesInUse() || grants.take(former.get());
+    }
+
+    /** The leases or claims of one run, by name. Only the thread that takes them adds any. */
+    private final class Grants {
+        private final Map<String, Grant> byName = new LinkedHashMap<>();
+
+        boolean take(String name) throws InterruptedException {
+            // The colon keeps a name that ends in a slash from covering others.
+            CompletableFuture<? extends Optional<? extends Grant>> request =
+                    claims ? leases.tryClaim(name.endsWith("/") ? name + ":" : name) : withTerm.tryHold(name);
+            try {
+                await(request, "get the lock").ifPresent(grant -> byName.put(name, grant));
+            } finally {
+                if (!byName.containsKey(name) && !request.cancel(false)) {
+                    var unused = request.thenAccept(grant -> grant.ifPresent(Grant::release));
+                }
+            }
+            return byName.containsKey(name);
+        }
+
+        boolean areHeld() {
+            return byName.values().stream().allMatch(Grant::isHeld);
+        }
+
+        void release() {
+            byName.values().forEach(Grant::release);
+        }
     }
 
     /** Waits for a step, and throws {@link LockException} if it fails or a majority is missing. */
@@ -116,39 +161,46 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         throw new LockException("Cannot " + what + " within " + STEP_MILLIS / 1000 + " s");
     }
 
-    private @Nullable Lock begin(
-            LockConfiguration configuration, String name, Grant grant, CompletableFuture<Void> ended)
+    private @Nullable Lock begin(LockConfiguration configuration, Grants grants, CompletableFuture<Void> ended)
             throws InterruptedException {
-        if (hasCooldown(configuration)
-                && sharesState
-                && await(cooldowns.isActive(name), "find out when the task last ran")) {
-            return null;
-        }
-        if (!grant.isHeld()) {
+        if ((hasCooldown(configuration) && sharesState && isCoolingDown(configuration.getName()))
+                || !grants.areHeld()) {
             return null;
         }
         if (hasCooldown(configuration)) {
-            startCooldown(name, configuration);
+            startCooldown(grants, configuration);
         }
-        return new Lock(configuration, name, grant, ended).watch();
+        return new Lock(configuration, grants, ended).watch();
+    }
+
+    /** The former name's cooldown outlasts the instance that has started it. */
+    private boolean isCoolingDown(String task) throws InterruptedException {
+        CompletableFuture<Boolean> own = cooldowns.isActive(names.of(task));
+        Optional<CompletableFuture<Boolean>> former = names.former(task).map(cooldowns::isActive);
+        String what = "find out when the task last ran";
+        return await(own, what) || (former.isPresent() && await(former.get(), what));
     }
 
     private static boolean hasCooldown(LockConfiguration configuration) {
         return !configuration.getLockAtLeastFor().isZero();
     }
 
-    private void startCooldown(String name, LockConfiguration configuration) throws InterruptedException {
+    private void startCooldown(Grants grants, LockConfiguration configuration) throws InterruptedException {
         if (!sharesState) {
             log.warn(
                     "lockAtLeastFor of '{}' may end with this process: shared state is switched off",
                     configuration.getName());
             return;
         }
-        CompletableFuture<Void> written = cooldowns.start(name, until(configuration.getLockAtLeastUntil()));
+        List<CompletableFuture<Void>> writes = grants.byName.keySet().stream()
+                .map(name -> cooldowns.start(name, until(configuration.getLockAtLeastUntil())))
+                .toList();
         try {
-            await(written, "record lockAtLeastFor");
+            for (CompletableFuture<Void> written : writes) {
+                await(written, "record lockAtLeastFor");
+            }
         } finally {
-            written.cancel(false);
+            writes.forEach(written -> written.cancel(false));
         }
     }
 
@@ -157,17 +209,15 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
     }
 
     private final class Lock extends AbstractSimpleLock {
-        private final String name;
-        private final Grant grant;
+        private final Grants grants;
         private final CompletableFuture<Void> ended;
 
         /** True if {@code lockAtMostFor} has passed, false if an unlock or an extension came first. */
         private final CompletableFuture<Boolean> overdue = new CompletableFuture<>();
 
-        Lock(LockConfiguration configuration, String name, Grant grant, CompletableFuture<Void> ended) {
+        Lock(LockConfiguration configuration, Grants grants, CompletableFuture<Void> ended) {
             super(configuration);
-            this.name = name;
-            this.grant = grant;
+            this.grants = grants;
             this.ended = ended;
         }
 
@@ -184,7 +234,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
 
         private void onOverdue() {
             if (enforcesAtMost) {
-                grant.release();
+                grants.release();
             }
             log.warn(
                     "The task '{}' has passed its lockAtMostFor of {}. {}",
@@ -198,14 +248,14 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         @Override
         protected void doUnlock() {
             overdue.complete(false);
-            boolean lost = !grant.isHeld() && !(enforcesAtMost && overdue.getNow(false));
+            boolean lost = !grants.areHeld() && !(enforcesAtMost && overdue.getNow(false));
             // The lease stays too, because the cooldown takes a moment to spread.
             Duration rest = until(lockConfiguration.getLockAtLeastUntil());
             if (rest.isNegative() || rest.isZero()) {
-                grant.release();
+                grants.release();
             } else {
                 CompletableFuture.delayedExecutor(rest.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(grant::release);
+                        .execute(grants::release);
             }
             ended.complete(null);
             if (lost) {
@@ -215,7 +265,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         }
 
         private boolean isValid() {
-            return grant.isHeld() && !(enforcesAtMost && overdue.getNow(false));
+            return grants.areHeld() && !(enforcesAtMost && overdue.getNow(false));
         }
 
         @Override
@@ -227,7 +277,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
             // If this throws, the old lock and its timer stay.
             if (isValid() && (hasCooldown(longer) || hasCooldown(lockConfiguration))) {
                 try {
-                    startCooldown(name, longer);
+                    startCooldown(grants, longer);
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     throw new LockException("Interrupted while extending the lock", e);
@@ -239,7 +289,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
                 ended.complete(null);
                 return Optional.empty();
             }
-            return Optional.of(new Lock(longer, name, grant, ended).watch());
+            return Optional.of(new Lock(longer, grants, ended).watch());
         }
     }
 }

@@ -1,62 +1,107 @@
 package dev.hearsay.spring;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
-import dev.hearsay.api.State;
-import dev.hearsay.api.internal.LocalState;
-import java.time.Duration;
-import java.util.HashSet;
+import dev.hearsay.api.internal.IntegrationConditions;
+import dev.hearsay.wire.Capability;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.TreeSet;
+import org.springframework.core.env.Environment;
 
-/** Turns ShedLock's names into those of leases, and warns if another application uses the same. Thread-safe. */
+/**
+ * Turns ShedLock's names into those of leases, which belong to the application unless a namespace shares them. Thread-safe.
+ *
+ * <p>Without a namespace, 0.9.0 gave all applications the same <em>former</em> names. Those still exclude its instances, and
+ * stored cooldowns have them.
+ */
 final class LockNames {
-    private static final Logger log = LoggerFactory.getLogger(LockNames.class);
+    private static final String NAMESPACE = "hearsay.jobs.namespace";
+    private static final String FORMER_PREFIX = "shedlock:";
+    private static final String CONDITION = "lock_no_longer_shared";
 
-    /** Further names are not checked, so that a lock for each order cannot fill the shared state. */
-    private static final int MAX_CHECKED = 256;
+    /** Further names are not checked, because an application may have a lock for each order. */
+    private static final int MAX_CHECKED = 1024;
 
-    /** Spans two runs of a daily job. */
-    private static final Duration REMEMBER = Duration.ofDays(2);
-
-    private final LocalState state;
-    private final String prefix;
+    private final Cluster cluster;
     private final String application;
-    private final State.SharedMap<String> users;
-    private final Set<String> checked = new HashSet<>();
-    private final Set<String> warned = new HashSet<>();
+    private final String prefix;
+    private final boolean hasFormerNames;
+    private final boolean checksSharing;
+    private final Set<String> tasks = new TreeSet<>();
 
-    LockNames(Cluster cluster, String namespace, String application) {
-        InvalidPropertyException.requireResolved("hearsay.jobs.namespace", namespace);
-        // Instances of 0.9.0 use the same names, and stored cooldowns have them.
-        this.prefix = namespace.isBlank() ? "shedlock:" : "shedlock." + namespace.strip() + ":";
-        this.application = application;
-        this.state = LocalState.of(cluster);
-        String group = cluster.leases().group();
-        // A lost entry only costs a warning.
-        this.users = cluster.state()
-                .confirmedBy(0)
-                .map("hearsay.shedlock" + (group.isEmpty() ? "" : "." + group), Codec.TEXT);
+    /** By former name, the other application that 0.9.0 has recorded as its user. */
+    private final Map<String, String> otherUsers = new HashMap<>();
+
+    LockNames(Cluster cluster, String namespace, Environment environment) {
+        InvalidPropertyException.requireResolved(NAMESPACE, namespace);
+        this.cluster = cluster;
+        this.application = environment.getProperty("spring.application.name", "application");
+        this.hasFormerNames = namespace.isBlank();
+        boolean chosen = !hasFormerNames || environment.containsProperty(NAMESPACE);
+        this.prefix = "shedlock." + (chosen ? namespace : application).strip() + ":";
+        this.checksSharing = !chosen && cluster.state().config().enabled();
     }
 
-    /** Returns the name of a task's lease, and notes that this application uses it. */
-    synchronized String use(String task) {
-        String name = prefix + task;
-        if (state.isReadable() && (checked.size() < MAX_CHECKED || checked.contains(name))) {
-            checked.add(name);
-            String user = users.get(name);
-            if (user == null) {
-                // If the write fails, only the warning is lost.
-                var unused = users.put(name, application, REMEMBER);
-            } else if (!user.equals(application) && warned.add(name)) {
-                log.warn(
-                        "The application '{}' also has a lock '{}', so one task is skipped while the other runs."
-                                + " Set hearsay.jobs.namespace to keep them apart",
-                        user,
-                        task);
-            }
+    String of(String task) {
+        return prefix + task;
+    }
+
+    /** Returns the name that the task has under 0.9.0, if that is another. */
+    Optional<String> former(String task) {
+        return hasFormerNames ? Optional.of(FORMER_PREFIX + task) : Optional.empty();
+    }
+
+    /** Returns whether a member of 0.9.0 may be running. A failed one may, beyond a split or after a restart. */
+    boolean areFormerNamesInUse() {
+        return cluster.members().stream()
+                .anyMatch(member -> member.status() != ClusterMember.Status.LEFT
+                        && member.capabilities().contains(Capability.LEASES)
+                        && !member.capabilities().contains(Capability.SERVING));
+    }
+
+    /** Notes that the application has the task, and raises a condition while 0.9.0's records say that another has it too. */
+    synchronized void checkSharing(String task) {
+        if (!checksSharing || tasks.size() == MAX_CHECKED || !tasks.add(task)) {
+            return;
         }
-        return name;
+        if (tasks.size() == 1) {
+            String group = cluster.leases().group();
+            cluster.state()
+                    .map("hearsay.shedlock" + (group.isEmpty() ? "" : "." + group), Codec.TEXT)
+                    .watchWithContents(this::onUser);
+        }
+        report();
+    }
+
+    private synchronized void onUser(String formerName, Optional<String> user) {
+        otherUsers.compute(
+                formerName,
+                (same, earlier) ->
+                        user.filter(other -> !other.equals(application)).orElse(null));
+        report();
+    }
+
+    private void report() {
+        String shared = tasks.stream()
+                .filter(task -> otherUsers.containsKey(FORMER_PREFIX + task))
+                .map(task -> "'" + task + "' with '" + otherUsers.get(FORMER_PREFIX + task) + "'")
+                .collect(joining(", "));
+        IntegrationConditions conditions = cluster.feature(IntegrationConditions.class);
+        if (shared.isEmpty()) {
+            conditions.clear(CONDITION);
+        } else {
+            conditions.raise(
+                    CONDITION,
+                    "the application '" + application + "' has shared the ShedLock lock " + shared
+                            + ". After the upgrade each has its own lock, so both run the task",
+                    "if only one may run it, set " + NAMESPACE + " to the empty text in both. Otherwise this"
+                            + " ends within two days of the upgrade");
+        }
     }
 }

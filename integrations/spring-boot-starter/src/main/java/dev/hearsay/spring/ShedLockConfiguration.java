@@ -1,11 +1,13 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -18,16 +20,24 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(LockProvider.class)
 @Conditional(ShedLockConfiguration.Wanted.class)
+@ConditionalOnMissingBean(LockProvider.class)
 final class ShedLockConfiguration {
+    private final Cluster cluster;
+    private final LockNames names;
+
+    ShedLockConfiguration(RealMember member, HearsayProperties properties, Environment environment) {
+        this.cluster = member.cluster();
+        this.names = new LockNames(cluster, properties.jobs().namespace(), environment);
+    }
+
     @Bean
-    @ConditionalOnMissingBean
-    LockProvider hearsayLockProvider(
-            Cluster cluster, HearsayProperties properties, JobShutdown shutdown, Environment environment) {
-        LockNames names = new LockNames(
-                cluster,
-                properties.jobs().namespace(),
-                environment.getProperty("spring.application.name", "application"));
-        return new HearsayLockProvider(cluster, properties, names, shutdown);
+    ScheduledLocks hearsayScheduledLocks(ConfigurableApplicationContext context) {
+        return new ScheduledLocks(cluster, context, names);
+    }
+
+    @Bean
+    LockProvider hearsayLockProvider(HearsayProperties properties, ScheduledLocks scheduled, JobShutdown shutdown) {
+        return new HearsayLockProvider(cluster, properties, names, scheduled, shutdown);
     }
 
     static final class Wanted implements Condition {

@@ -181,13 +181,13 @@ class ShedLockTest {
                             await().atMost(BOUND).until(() -> runs.get() == 1);
                             CompletableFuture<Void> closed = CompletableFuture.runAsync(b::close);
                             var early = a.getBean(Leases.class)
-                                    .tryClaim("shedlock:report", Duration.ofSeconds(3))
+                                    .tryClaim("shedlock.orders:report", Duration.ofSeconds(3))
                                     .join();
                             end.countDown();
                             closed.join();
                             assertThat(early).isEmpty();
                             assertThat(a.getBean(Leases.class)
-                                            .tryClaim("shedlock:report", BOUND)
+                                            .tryClaim("shedlock.orders:report", BOUND)
                                             .join())
                                     .isPresent();
                         }));
@@ -247,22 +247,6 @@ class ShedLockTest {
     }
 
     @Test
-    void equalNamesGetAWarningUnlessANamespaceSeparatesThem(CapturedOutput output) {
-        claiming().run(orders -> {
-            assertThat(lock(orders.getBean(LockProvider.class), "same", Duration.ZERO))
-                    .isPresent();
-            claiming(seed(orders), "spring.application.name=mail", "hearsay.jobs.namespace=mail")
-                    .run(mail -> assertThat(lock(mail.getBean(LockProvider.class), "same", Duration.ZERO))
-                            .isPresent());
-            assertThat(output).doesNotContain("also has a lock");
-            claiming(seed(orders), "spring.application.name=mail")
-                    .run(mail -> assertThat(lock(mail.getBean(LockProvider.class), "same", Duration.ZERO))
-                            .isEmpty());
-            assertThat(output).contains("'orders' also has a lock 'same'");
-        });
-    }
-
-    @Test
     void missingMajorityEndsAnAttemptBeforeItsTimeout() {
         Contexts.runner()
                 .withPropertyValues("hearsay.voters=x,y,z")
@@ -293,6 +277,11 @@ class ShedLockTest {
                 .run(context -> {
                     LockProvider locks = context.getBean(LockProvider.class);
                     Duration least = Duration.ofMinutes(30);
+                    context.getBean(Cluster.class)
+                            .state()
+                            .counter("filler")
+                            .add(1)
+                            .join();
                     assertThatThrownBy(() -> lock(locks, "daily", least))
                             .hasMessageContaining("Cannot record lockAtLeastFor");
                     SimpleLock plain = lock(locks, "daily", Duration.ZERO).orElseThrow();
@@ -320,7 +309,7 @@ class ShedLockTest {
                             .hasMessageContaining("Cannot record lockAtLeastFor");
                     await().atMost(BOUND)
                             .until(() -> !cluster.cooldowns()
-                                    .isActive("shedlock:daily")
+                                    .isActive("shedlock.orders:daily")
                                     .join());
                 });
     }

@@ -16,7 +16,4 @@ public interface JobOffers {
      * and offers the job. Completes with false after 2 s without an answer, and fails only if this member closes.
      */
     CompletableFuture<Boolean> isLeftToAnother(String job);
-
-    /** Raises the condition {@code lock_no_longer_shared}, and logs it. */
-    void reportUnshared(String detail, String remedy);
 }

@@ -18,7 +18,6 @@ import dev.hearsay.core.state.Write;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
-import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
@@ -162,11 +161,6 @@ public final class NodeJobOffers implements JobOffers, Feature {
             }
         });
         return result;
-    }
-
-    @Override
-    public void reportUnshared(String detail, String remedy) {
-        context.loop().conditions().raiseUntilSeen(ConditionKind.LOCK_NO_LONGER_SHARED, detail, remedy);
     }
 
     // ---- the other members' offers
