@@ -101,7 +101,7 @@ record HearsayProperties(
     /**
      * Work that runs under a lock.
      *
-     * @param namespace Keeps ShedLock's names apart from those of other applications. Changing it renames all locks.
+     * @param namespace Applications with the same namespace, even an empty one, share ShedLock's names. Unless it is set, it is spring.application.name. Changing it renames all locks.
      * @param enforceLockAtMostFor Whether a task that passes lockAtMostFor loses its lock. Otherwise it gets a warning.
      * @param shutdownTimeout How long the shutdown waits for locked work before beans are destroyed. If set, it also applies to listeners, and the handoff of partitions waits for both.
      */

@@ -1,6 +1,7 @@
 package dev.hearsay.cache.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.RealMember;
 import dev.hearsay.cache.ClusterCaches;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
@@ -36,10 +37,12 @@ public final class HearsayCacheAutoConfiguration {
 
     @Bean
     HearsayCacheManager cacheManager(
-            Cluster cluster,
+            Cluster bean,
+            ObjectProvider<RealMember> member,
             CacheProperties properties,
             Environment environment,
             ObjectProvider<HearsayCacheCustomizer> customizers) {
+        Cluster cluster = member.getIfAvailable(() -> () -> bean).cluster();
         ClusterCaches.Builder builder = ClusterCaches.builder(cluster);
         properties.applyTo(builder, environment);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
