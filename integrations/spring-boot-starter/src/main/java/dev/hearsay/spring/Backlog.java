@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds the calls of one listener until its bean exists, and then passes them on in order. Thread-safe. */
+/** Holds the calls of one listener until the application can take them, and then passes them on in order. Thread-safe. */
 final class Backlog {
     private static final Logger log = LoggerFactory.getLogger(Backlog.class);
 
@@ -54,6 +54,9 @@ final class Backlog {
 
     /** Runs the kept calls on a thread of their own: a listener may block, and must not hold the start. */
     synchronized void open() {
+        if (open) {
+            return;
+        }
         open = true;
         if (dropped > 0) {
             calls.addFirst(() -> onDropped.accept(dropped));

@@ -58,7 +58,7 @@ public final class HearsayAutoConfiguration {
             ObjectProvider<HearsayCustomizer> customizers,
             ObjectProvider<SslBundles> bundles,
             JoinHold hold,
-            ServingStart gates) {
+            StartGates gates) {
         if (!TestIsolation.isApplied(environment) || !MockedMember.isMock(bean)) {
             return () -> bean;
         }
@@ -75,8 +75,8 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    static ServingStart hearsayServing(ConfigurableListableBeanFactory beans) {
-        return new ServingStart(beans);
+    static StartGates hearsayGates(ApplicationContext context) {
+        return new StartGates(context);
     }
 
     @Bean

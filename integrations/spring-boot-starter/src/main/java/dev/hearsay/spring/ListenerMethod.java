@@ -138,7 +138,12 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
         return target != null;
     }
 
-    /** Begins to call the method. All methods of the bean must be bound. */
+    /** Returns whether a caller waits for the method's result. */
+    boolean answers() {
+        return eventType == Request.class || eventType == IncomingQuery.class;
+    }
+
+    /** Begins to call the method, unless it has begun. All methods of the bean must be bound. */
     void start() {
         backlog.open();
     }

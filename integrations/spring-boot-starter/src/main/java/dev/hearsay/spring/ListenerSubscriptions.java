@@ -46,6 +46,8 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
     /** Whether the listeners of all declared types have subscribed, so that any further one is late. */
     private volatile boolean declaredTypesListen;
 
+    private volatile boolean refreshed;
+
     ListenerSubscriptions(ConfigurableApplicationContext context) {
         super(LISTEN);
         this.context = context;
@@ -124,7 +126,14 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
                     context.getBean(HearsayCodecs.class),
                     context.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP));
         }
-        methods.forEach(ListenerMethod::start);
+        // Requests and queries are calls, which pass the first of the two gates.
+        methods.stream().filter(method -> refreshed || method.answers()).forEach(ListenerMethod::start);
+    }
+
+    /** Gives the other methods their events; see {@link StartGates}. */
+    void onRefreshed() {
+        refreshed = true;
+        listeners.values().stream().filter(ListenerMethod::isBound).forEach(ListenerMethod::start);
     }
 
     private void subscribe(Cluster cluster, String[] beans, Function<String, @Nullable Class<?>> types) {

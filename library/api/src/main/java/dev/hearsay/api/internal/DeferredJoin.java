@@ -1,6 +1,5 @@
 package dev.hearsay.api.internal;
 
-import dev.hearsay.api.Cluster;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -15,8 +14,13 @@ public interface DeferredJoin {
     /** Lets reads answer with what the member has, for a caller that has its own gate or was told not to wait. */
     void allowEarlyReads();
 
-    /** Keeps requests, partitions, entities and jobs from the application until the result is closed, or the start waits for them. */
-    Cluster.Subscription deferServing(Start start);
+    /**
+     * Keeps requests, partitions, entities and jobs from the application until the gates are opened.
+     *
+     * @param builder the thread that builds the application. Its calls to the member's own handlers are refused until the first gate opens
+     * @param remedy a sentence for that refusal and the log
+     */
+    Gates deferServing(Thread builder, String remedy);
 
     /**
      * Sets what begins a check of the application's readiness after an entity's load or handler has failed. It must not
@@ -24,22 +28,13 @@ public interface DeferredJoin {
      */
     void checkReadinessWith(Runnable check);
 
-    /** What a framework sees of a start. Is called on any thread, and must not block. */
-    interface Start {
-        /** Returns a number, 0 or more, that identifies the part of the application that is being built. */
-        long step();
+    /** The two steps of a start. Any thread. */
+    interface Gates {
+        /** Serves calls. One that needs a partition begins its {@code onAcquire}. */
+        void openCalls();
 
-        /** Returns whether the start waits at this moment, for something other than a future of the member. */
-        boolean isWaiting();
-
-        /** Returns whether the start computes or waits for input at this moment. It may be polling. */
-        boolean isBusy();
-
-        /** Returns a condition that holds whenever the part that is being built then can use the present one. */
-        BooleanSupplier usersOfStep();
-
-        /** Work runs before the end of the start. */
-        void onEarlyWork();
+        /** Also begins jobs, leaders and {@code onAcquire}, and so ends the start. */
+        void openAll();
     }
 
     /** Is called on the application's threads, and never on the member's loop. */

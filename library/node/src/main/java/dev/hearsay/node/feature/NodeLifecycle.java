@@ -181,8 +181,8 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     }
 
     @Override
-    public Subscription deferServing(Start start) {
-        return serving.beginStart(start);
+    public Gates deferServing(Thread builder, String remedy) {
+        return serving.beginStart(builder, remedy);
     }
 
     // ---- a join that a framework has deferred

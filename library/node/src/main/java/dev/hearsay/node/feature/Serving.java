@@ -1,26 +1,23 @@
 package dev.hearsay.node.feature;
 
-import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle.Phase;
-import dev.hearsay.api.internal.DeferredJoin.Start;
-import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.internal.DeferredJoin.Gates;
 import dev.hearsay.wire.Trailer;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the application can take work. This is independent of the member's phase: a member may have its cluster's data
  * long before a framework has built the application. Any thread, unless stated otherwise.
  *
- * <p><b>A starting application gets only the calls, jobs and partitions that a start waits for.</b> Nobody can see what a thread waits for, so the
- * evidence is the step of the start in which it stands still: one that has registered a job or uses what has, or has sent a call.
- * Without that evidence, the work runs only after a long wait, so that no start hangs.
+ * <p>A starting application gets its work in two steps; see {@link ApplicationStart}.
  *
  * <p>The other members see one fact, which this class publishes: the member serves if it is ready and its application is.
  *
@@ -29,19 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class Serving {
     /** The request that asks a caller whether its application is starting. A failure counts as no. */
     public static final String IS_STARTING = "hearsay.starting";
-
-    private static final byte[] YES = {1};
-
-    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    /** How long a start stands still before a job that this step can use runs. A guess at the longest unrelated wait. */
-    private static final long OWN_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-    /** The same for any other job, or for a busy step. A guess between a slow part of the application and a supervisor's patience. */
-    private static final long NO_EVIDENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
-
-    /** How long a call that a start may need waits for the end of this start: half of the default timeout of a request. */
-    private static final long CALLER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** The least time between two doubts, so that handlers which keep failing cannot flood the database with checks. */
     private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -61,18 +45,7 @@ public final class Serving {
 
     private final FeatureContext context;
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
-    private final List<Start> starts = new CopyOnWriteArrayList<>();
-
-    /** The last step that was seen, and for how long it has stood still or been busy. On the loop, like the fields about calls. */
-    private long seenStep;
-
-    private long stillNanos;
-    private long busyNanos;
-
-    /** The last step in which a starting member has held a call of this one. */
-    private long callHeldAt = -1;
-
-    private boolean callerHasWaited;
+    private final List<ApplicationStart> starts = new CopyOnWriteArrayList<>();
     private volatile boolean acceptsTraffic = true;
     private volatile @Nullable Runnable check;
     private volatile boolean inDoubt;
@@ -95,6 +68,11 @@ public final class Serving {
         return !starts.isEmpty();
     }
 
+    /** Returns whether the application's handlers may run. */
+    public boolean takesCalls() {
+        return !isStarting() || starts.stream().allMatch(ApplicationStart::isBuilt);
+    }
+
     /** Runs the observer on the loop after each change. No other task of the loop comes between a start's end and its observers. */
     public void observe(Runnable observer) {
         observers.add(observer);
@@ -102,91 +80,49 @@ public final class Serving {
 
     // ---- the start
 
-    Subscription beginStart(Start start) {
+    Gates beginStart(Thread builder, String remedy) {
+        ApplicationStart start = new ApplicationStart(context, builder, remedy, () -> {
+            starts.removeIf(ApplicationStart::hasEnded);
+            onChange();
+        });
         starts.add(start);
         context.loop().command(() -> {
             onChange();
-            watch(start);
+            start.remind();
         });
-        return () -> context.loop().command(() -> {
-            if (starts.remove(start)) {
-                onChange();
-            }
-        });
+        return start;
     }
 
-    private void watch(Start start) {
-        if (starts.contains(start)) {
-            long step = step();
-            if (step != seenStep) {
-                seenStep = step;
-                stillNanos = 0;
-                busyNanos = 0;
-            }
-            stillNanos += start.isWaiting() ? TICK_NANOS : 0;
-            busyNanos += start.isBusy() ? TICK_NANOS : 0;
-            context.lifecycle().notifySubscribers();
-            context.loop().schedule(() -> watch(start), TICK_NANOS);
-        }
-    }
-
-    private long step() {
-        return starts.stream().mapToLong(Start::step).sum();
-    }
-
-    private boolean runsEarly(boolean awaited) {
-        boolean runs = awaited && !context.lifecycle().phase().departing();
-        if (runs) {
-            starts.forEach(Start::onEarlyWork);
-        }
-        return runs;
-    }
-
-    /** Returns the condition, to be tested on the loop, on which a job, leader or {@code onAcquire} that is registered now may run. */
+    /** Returns the condition, to be tested on the loop, on which a job or leader may run. */
     public BooleanSupplier mayRun() {
-        List<BooleanSupplier> users = starts.stream().map(Start::usersOfStep).toList();
-        return () -> !isStarting() || runsEarly(seemsToWait(users) && seenStep == step());
+        return () -> !isStarting();
     }
 
-    private boolean seemsToWait(List<BooleanSupplier> users) {
-        return stillNanos >= NO_EVIDENCE_NANOS
-                || ((stillNanos >= OWN_STEP_NANOS || busyNanos >= NO_EVIDENCE_NANOS)
-                        && users.stream().allMatch(BooleanSupplier::getAsBoolean));
-    }
-
-    /** On the loop: returns the answer to {@link #IS_STARTING}. Whoever asks holds a call of this member. */
-    public byte[] answer() {
-        callHeldAt = step();
-        return isStarting() ? YES.clone() : new byte[0];
-    }
-
-    /** Tells the action in a later turn of the loop whether that caller's application is starting. */
-    public void askIfStarting(String caller, Consumer<Boolean> action) {
-        context.whenDone(context.request(caller, RequestType.of(IS_STARTING), new byte[0]), (answer, failure) -> {
-            boolean starting = Arrays.equals(answer, YES);
-            if (starting) {
-                context.loop().schedule(() -> callerHasWaited = true, CALLER_NANOS);
+    /** Returns the refusal of a call to this member's own handlers, if the calling thread is the one that builds them. */
+    public Optional<IllegalStateException> refusalOfBuilder(Supplier<String> call) {
+        for (ApplicationStart start : starts) {
+            if (start.isBuiltByCaller()) {
+                return Optional.of(start.refusal(call.get()));
             }
-            action.accept(starting);
-        });
-    }
-
-    /** On the loop: returns whether a call from a start must be served, because it cannot wait for the end of this start. */
-    public boolean servesStarts() {
-        return !isStarting() || runsEarly(callHeldAt == step() || callerHasWaited);
-    }
-
-    /** On the loop: serves a member that leaves these calls of the start unanswered, because their handler may have called back. */
-    public void serveIfStillOpen(List<CompletableFuture<?>> calls, Runnable serve) {
-        if (!calls.isEmpty()) {
-            Runnable look = () -> {
-                if (runsEarly(!calls.stream().allMatch(CompletableFuture::isDone))) {
-                    serve.run();
-                }
-            };
-            context.loop().schedule(look, CALLER_NANOS);
         }
+        return Optional.empty();
     }
+
+    // ---- until the callers are gone
+
+    public byte[] answer() {
+        return new byte[0];
+    }
+
+    public void askIfStarting(String caller, Consumer<Boolean> action) {
+        context.loop().command(() -> action.accept(true));
+    }
+
+    public boolean servesStarts() {
+        return takesCalls();
+    }
+
+    public void serveIfStillOpen(List<CompletableFuture<?>> calls, Runnable serve) {}
 
     // ---- readiness
 

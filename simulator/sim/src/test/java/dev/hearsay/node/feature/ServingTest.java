@@ -4,11 +4,13 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.internal.DeferredJoin;
+import dev.hearsay.api.internal.DeferredJoin.Gates;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
@@ -23,12 +25,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,52 +52,9 @@ class ServingTest {
     /** Asks who serves a key. */
     private interface Keys extends Function<String, CompletableFuture<String>> {}
 
-    /** A start that is busy until it is told to wait. */
-    private static final class Start implements DeferredJoin.Start, Cluster.Subscription {
-        private final Cluster.Subscription hold;
-        long step;
-        boolean waiting;
-        boolean usesEarlierSteps;
-        boolean warned;
-
-        Start(Cluster member) {
-            hold = member.feature(DeferredJoin.class).deferServing(this);
-        }
-
-        @Override
-        public long step() {
-            return step;
-        }
-
-        @Override
-        public boolean isWaiting() {
-            return waiting;
-        }
-
-        @Override
-        public boolean isBusy() {
-            return !waiting;
-        }
-
-        @Override
-        public BooleanSupplier usersOfStep() {
-            long used = step;
-            return () -> step == used || usesEarlierSteps;
-        }
-
-        @Override
-        public void onEarlyWork() {
-            warned = true;
-        }
-
-        @Override
-        public void close() {
-            hold.close();
-        }
-    }
-
-    private static Start beginStart(Cluster member) {
-        return new Start(member);
+    /** Begins a start whose builder is not the test's thread. */
+    private static Gates beginStart(Cluster member) {
+        return member.feature(DeferredJoin.class).deferServing(new Thread(() -> {}), "");
     }
 
     private String run(Cluster member) {
@@ -159,7 +115,7 @@ class ServingTest {
                 Cluster finished = clusters.cluster(first);
                 Cluster starting = clusters.cluster(first + 1);
                 Keys keys = host(finished, kind, "lot");
-                Cluster.Subscription start = beginStart(starting);
+                Gates start = beginStart(starting);
                 Keys own = host(starting, kind, "lot");
                 clusters.run(ofSeconds(1));
                 clusters.await(finished.join(clusters.name(first + 1)), ofSeconds(5))
@@ -169,7 +125,7 @@ class ServingTest {
                 assertEquals(Set.of(clusters.name(first)), servers(clusters, own, ofSeconds(1)), kind.name());
                 assertFalse(ran.contains(clusters.name(first + 1)), kind + " have run in a half-built application");
 
-                start.close();
+                start.openAll();
                 servers(clusters, keys, ofSeconds(3));
                 assertEquals(2, servers(clusters, keys, ofSeconds(1)).size(), kind.name());
                 assertEquals(finished.self().tags(), starting.self().tags());
@@ -189,7 +145,7 @@ class ServingTest {
             clusters.run(SLOW_BEAN);
             assertEquals(Set.of(), ran);
 
-            starts.get(1).close();
+            starts.get(1).openAll();
             clusters.run(ofSeconds(1));
 
             assertEquals(Set.of("n1"), servers(clusters, keys.get(1), ofSeconds(3)));
@@ -199,15 +155,21 @@ class ServingTest {
 
     @ParameterizedTest
     @EnumSource
-    void startsServeTheirOwnCallsIfNoMemberHasFinished(Keyed kind) {
+    void builtMembersServeTheirOwnCallsIfNoneHasFinished(Keyed kind) {
         for (int nodes = 1; nodes <= 3; nodes++) {
+            ran.clear();
             try (SimulatedClusters clusters = together(nodes)) {
-                clusters.clusters().forEach(ServingTest::beginStart);
+                var starts = clusters.clusters().stream()
+                        .map(ServingTest::beginStart)
+                        .toList();
                 var keys = clusters.clusters().stream()
                         .map(each -> host(each, kind, "lot"))
                         .toList();
+                starts.forEach(Gates::openCalls);
+                clusters.run(SLOW_BEAN);
+                assertEquals(Set.of(), ran);
 
-                // All instances have the same constructor.
+                // All instances have the same lifecycle bean.
                 keys.stream()
                         .flatMap(each -> IntStream.range(0, 20).mapToObj(number -> each.apply("key-" + number)))
                         .toList()
@@ -217,41 +179,143 @@ class ServingTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"ENTITIES", "PARTITIONS_AMONG_HOLDERS"})
-    void twoStartsServeEachOtherButNoFinishedCaller(Keyed kind) {
-        try (SimulatedClusters clusters = together(3)) {
-            Cluster.Subscription start = beginStart(clusters.cluster(0));
+    @EnumSource
+    void builtMemberDoesNotWaitForOneThatIsStillBeingBuilt(Keyed kind) {
+        try (SimulatedClusters clusters = together(2)) {
+            Gates start = beginStart(clusters.cluster(0));
             beginStart(clusters.cluster(1));
-            host(clusters.cluster(0), kind, "lot");
-            host(clusters.cluster(1), kind, "bid");
+            Keys keys = host(clusters.cluster(0), kind, "lot");
+            host(clusters.cluster(1), kind, "lot");
+            clusters.run(ofSeconds(1));
 
-            var bid = sender(clusters.cluster(0), kind, "bid").apply("key");
-            var lot = sender(clusters.cluster(1), kind, "lot").apply("key");
-            assertEquals("n1", clusters.await(bid, ofSeconds(3)));
-            assertEquals("n0", clusters.await(lot, ofSeconds(3)));
+            start.openCalls();
 
-            var traffic = sender(clusters.cluster(2), kind, "lot").apply("key");
-            clusters.run(ofSeconds(5));
-            assertFalse(traffic.isDone());
-            start.close();
-            assertEquals("n0", clusters.await(traffic, ofSeconds(1)));
+            assertEquals(Set.of("n0"), servers(clusters, keys, ofSeconds(1)));
+            assertEquals(Set.of("n0"), ran);
         }
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void startThatWaitsForItsPartitionsGetsThem(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder);
-        beginStart(shards.clusters.cluster(0));
+    @ParameterizedTest
+    @EnumSource
+    void builtMemberLeavesAllKeysToTheFinishedOne(Keyed kind) {
+        try (SimulatedClusters clusters = together(2)) {
+            host(clusters.cluster(0), kind, "lot");
+            Gates start = beginStart(clusters.cluster(1));
+            Keys keys = host(clusters.cluster(1), kind, "lot");
+            start.openCalls();
 
-        shards.clusters.await(shards.start(0).loaded(), ofSeconds(1));
+            assertEquals(Set.of("n0"), servers(clusters, keys, ofSeconds(40)));
+            assertEquals(Set.of("n0"), ran);
+        }
+    }
 
-        assertEquals(Shards.COUNT, shards.held.get(0).size());
+    @ParameterizedTest
+    @CsvSource({"1,false", "1,true", "2,false", "2,true"})
+    void loadedGetsItsShareAtTheFirstGate(int nodes, boolean asksBefore) {
+        Shards shards = new Shards(SimulatedClusters.of(nodes).seed(1).together());
+        try (SimulatedClusters clusters = shards.clusters) {
+            IntStream.range(1, nodes).forEach(shards::start);
+            Gates start = beginStart(clusters.cluster(0));
+            Partitions partitions = shards.start(0);
+            var early = asksBefore ? partitions.loaded() : null;
+            clusters.run(SLOW_BEAN);
+            assertEquals(Set.of(), shards.held.get(0));
+            assertFalse(asksBefore && early.isDone());
+
+            start.openCalls();
+            clusters.await(asksBefore ? early : partitions.loaded(), ofSeconds(3));
+
+            assertFalse(partitions.mine().isEmpty());
+            assertEquals(Set.copyOf(partitions.mine()), shards.held.get(0));
+        }
+    }
+
+    /** What the thread that builds the application asks of its own member. */
+    enum OwnCall {
+        ENTITY,
+        ENTITY_BY_SENDER,
+        ENTITY_THAT_IS_DECLARED_LATER,
+        PARTITION,
+        LOADED,
+        REQUEST,
+        QUORUM
+    }
+
+    private Runnable prepare(OwnCall call, Cluster member) {
+        Keys entities = call == OwnCall.ENTITY_THAT_IS_DECLARED_LATER ? null : host(member, Keyed.ENTITIES, "lot");
+        Keys sender = sender(member, Keyed.ENTITIES, "lot");
+        Keys keys = host(member, Keyed.PARTITIONS, "rooms");
+        Partitions partitions = partitions(member, Keyed.PARTITIONS_AMONG_HOLDERS, "desks")
+                .onAcquireWithoutData(partition -> {})
+                .build();
+        return () -> {
+            var unused = switch (call) {
+                case ENTITY -> entities.apply("key");
+                case ENTITY_BY_SENDER -> sender.apply("key");
+                case ENTITY_THAT_IS_DECLARED_LATER -> List.of(sender.apply("key"), host(member, Keyed.ENTITIES, "lot"));
+                case PARTITION -> keys.apply("key");
+                case LOADED -> partitions.loaded();
+                case REQUEST -> member.request("n0", WHO, "");
+                case QUORUM -> member.request(List.of("n0", "n1"), 1, WHO, "");
+            };
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void buildersCallToItsOwnMemberIsRefusedUntilTheFirstGate(OwnCall call) {
+        for (int nodes = 1; nodes <= 2; nodes++) {
+            try (SimulatedClusters clusters = together(nodes)) {
+                clusters.clusters().stream().skip(1).forEach(finished -> prepare(OwnCall.ENTITY, finished));
+                Cluster member = clusters.cluster(0);
+                Gates start = member.feature(DeferredJoin.class).deferServing(Thread.currentThread(), "Call later");
+                Runnable ask = prepare(call, member);
+
+                String message =
+                        assertThrows(IllegalStateException.class, ask::run).getMessage();
+
+                assertTrue(message.endsWith("Call later"), message);
+                start.openCalls();
+                ask.run();
+            }
+        }
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void builderMayCallAnotherApplication(SimulatedClustersBuilder builder) {
+        SimulatedClusters clusters = builder.together().start();
+        Cluster member = clusters.cluster(0);
+        Cluster other = clusters.cluster(1);
+        host(other, Keyed.ENTITIES, "bid");
+        other.onRequest(WHO, request -> run(other));
+        member.feature(DeferredJoin.class).deferServing(Thread.currentThread(), "");
+        host(member, Keyed.ENTITIES, "lot");
+
+        assertEquals("n1", clusters.await(sender(member, Keyed.ENTITIES, "bid").apply("key"), ofSeconds(3)));
+        assertEquals("n1", clusters.await(member.request("n1", WHO, ""), ofSeconds(1)));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 5)
+    void lastHolderKeepsItsDataForABuiltMember(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder.together());
+        Gates start = beginStart(shards.clusters.cluster(1));
+        shards.start(1);
+        shards.start(0);
+        start.openCalls();
+        shards.clusters.run(ofSeconds(5));
+
+        var unused = shards.clusters.cluster(0).leave();
+        shards.maps.remove(0);
+        shards.clusters.run(ofSeconds(4));
+        start.openAll();
+
+        shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
     @SimulatedTest(nodes = 2, seeds = 5)
     void lastHolderKeepsItsDataForAStartingMember(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder.together());
-        Cluster.Subscription start = beginStart(shards.clusters.cluster(1));
+        Gates start = beginStart(shards.clusters.cluster(1));
         shards.start(1);
         shards.start(0);
         shards.clusters.run(ofSeconds(5));
@@ -261,15 +325,15 @@ class ServingTest {
         shards.maps.remove(0);
         shards.clusters.run(ofSeconds(4));
         assertEquals(Set.of(), shards.held.get(1));
-        start.close();
+        start.openAll();
 
         shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)
-    void callsByNameWaitInOrderUnlessTheirCallerIsStarting(SimulatedClustersBuilder builder) {
+    void callsByNameWaitInOrderForTheFirstGate(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters = builder.together().start();
-        Cluster.Subscription start = beginStart(clusters.cluster(0));
+        Gates start = beginStart(clusters.cluster(0));
         beginStart(clusters.cluster(1));
         List<String> handled = new ArrayList<>();
         clusters.cluster(0).onRequest(WHO, request -> {
@@ -281,16 +345,15 @@ class ServingTest {
             var unused = clusters.cluster(2).send("n0", WHO, "message " + number);
         });
         var request = clusters.cluster(2).request("n0", WHO, "request");
-        clusters.await(clusters.cluster(0).request("n0", WHO, "own start"), ofSeconds(1));
-        clusters.await(clusters.cluster(1).request("n0", WHO, "other start"), ofSeconds(1));
-        clusters.run(ofSeconds(5));
-        assertEquals(List.of("own start", "other start"), handled);
+        var otherStart = clusters.cluster(1).request("n0", WHO, "request");
+        clusters.run(ofSeconds(8));
+        assertEquals(List.of(), handled);
 
-        start.close();
-        clusters.await(request, ofSeconds(1));
+        start.openCalls();
+        clusters.await(CompletableFuture.allOf(request, otherStart), ofSeconds(1));
         clusters.run(ofMillis(100));
-        handled.remove("request");
-        assertEquals(List.of("own start", "other start", "message 0", "message 1", "message 2"), handled);
+        handled.removeIf("request"::equals);
+        assertEquals(List.of("message 0", "message 1", "message 2"), handled);
     }
 
     @SimulatedTest(nodes = 2, seeds = 1)
@@ -310,61 +373,7 @@ class ServingTest {
         assertEquals(Set.of(), ran);
     }
 
-    @ParameterizedTest
-    @CsvSource({"ENTITIES,3", "ENTITIES,15", "PARTITIONS_AMONG_HOLDERS,3", "PARTITIONS_AMONG_HOLDERS,15", ",3", ",15"})
-    void callOfAStartWaitsForTheEndOfAnotherStartButNotUntilItsTimeout(@Nullable Keyed kind, int seconds) {
-        try (SimulatedClusters clusters = together(2)) {
-            Cluster callee = clusters.cluster(1);
-            beginStart(clusters.cluster(0));
-            Start start = beginStart(callee);
-            callee.onRequest(WHO, request -> run(callee));
-            if (kind != null) {
-                host(callee, kind, "lot");
-            }
-            start.step++;
-            start.waiting = true;
-            clusters.after(ofSeconds(seconds), start::close);
-
-            var reply = kind == null
-                    ? clusters.cluster(0).request("n1", WHO, "")
-                    : sender(clusters.cluster(0), kind, "lot").apply("key");
-
-            clusters.run(ofMillis(2900));
-            assertEquals(Set.of(), ran);
-            assertEquals("n1", clusters.await(reply, ofSeconds(4)));
-            assertEquals(seconds == 15, start.warned);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
-    void finishedMemberIsServedOnlyIfTheStartWaitsForItsReply(boolean toKey, boolean callsBack) {
-        try (SimulatedClusters clusters = together(2)) {
-            Cluster starting = clusters.cluster(0);
-            Cluster finished = clusters.cluster(1);
-            Supplier<CompletableFuture<String>> handler = () -> {
-                var back = finished.request("n0", WHO, "");
-                var reply = callsBack ? back : new CompletableFuture<String>();
-                clusters.after(ofSeconds(callsBack ? 60 : 1), () -> reply.complete(""));
-                return reply;
-            };
-            finished.onRequestAsync(WHO, request -> handler.get());
-            var unused = finished.entities("lot", key -> key)
-                    .onRequestAsync(WHO, (lot, nothing) -> handler.get())
-                    .build();
-            beginStart(starting);
-            starting.onRequest(WHO, request -> run(starting));
-
-            clusters.await(
-                    toKey ? sender(starting, Keyed.ENTITIES, "lot").apply("key") : starting.request("n1", WHO, ""),
-                    ofSeconds(8));
-
-            clusters.run(SLOW_BEAN);
-            assertEquals(callsBack ? Set.of("n0") : Set.of(), ran);
-        }
-    }
-
-    /** What a constructor can register, and then wait for. */
+    /** What a constructor can register. */
     @SuppressWarnings("ImmutableEnumChecker") // Lambdas without state.
     enum Callback {
         JOB((member, ran) -> member.leases().withClaims().every("report", Duration.ofHours(1), claim -> ran.run())),
@@ -395,30 +404,22 @@ class ServingTest {
         }
     }
 
-    /** What the start does after the registration. */
-    enum Next {
-        WORKS,
-        WAITS,
-        WAITS_IN_A_LATER_STEP,
-        FAILS
-    }
-
     static Stream<Arguments> callbacks() {
         return Stream.of(Callback.values())
-                .flatMap(callback -> Stream.of(Next.values()).map(next -> Arguments.of(callback, next)));
+                .flatMap(callback -> Stream.of(true, false)
+                        .filter(ends -> ends || !callback.isListener())
+                        .map(ends -> Arguments.of(callback, ends)));
     }
 
     @ParameterizedTest
     @MethodSource("callbacks")
-    void listenerRunsAtOnceAndOtherWorkOnlyIfTheStartWaitsForIt(Callback callback, Next next) {
+    void listenerRunsAtOnceAndOtherWorkAtTheSecondGate(Callback callback, boolean startEnds) {
         try (SimulatedClusters clusters = together(3)) {
             Cluster member = clusters.cluster(0);
             Cluster finished = clusters.cluster(1);
             Callback.ON_ACQUIRE.register.accept(finished, () -> {});
-            Start start = beginStart(member);
+            Gates start = beginStart(member);
             callback.register.accept(member, () -> run(member));
-            start.waiting = next == Next.WAITS || next == Next.WAITS_IN_A_LATER_STEP;
-            start.step += next == Next.WAITS_IN_A_LATER_STEP ? 1 : 0;
             clusters.run(ofMillis(100));
             var unused = CompletableFuture.allOf(
                     finished.state().map("flags", Codec.TEXT).put("surge", "on"),
@@ -427,56 +428,21 @@ class ServingTest {
                     finished.leases().claim("import"),
                     clusters.cluster(2).leave());
 
-            if (callback.isListener()) {
-                clusters.await(() -> !ran.isEmpty(), ofSeconds(3));
-                assertFalse(start.warned);
-                return;
-            }
-            if (next != Next.WAITS) {
-                clusters.run(SLOW_BEAN);
+            if (!callback.isListener()) {
+                clusters.run(ofSeconds(60));
+                start.openCalls();
+                clusters.run(ofSeconds(60));
                 assertEquals(Set.of(), ran);
             }
-            if (next == Next.FAILS) {
+            if (startEnds) {
+                if (!callback.isListener()) {
+                    start.openAll();
+                }
+                clusters.await(() -> !ran.isEmpty(), ofSeconds(3));
+            } else {
                 clusters.await(member.leave(), ofSeconds(5));
                 assertEquals(Set.of(), ran);
-                return;
             }
-            if (next == Next.WORKS) {
-                start.close();
-            }
-            clusters.await(() -> !ran.isEmpty(), ofSeconds(next == Next.WAITS_IN_A_LATER_STEP ? 8 : 3));
-            assertEquals(next != Next.WORKS, start.warned);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, true, 1", "true, false, 21", "false, true, 21", "false, false,"})
-    void laterStepGetsALeaderSoonerIfItUsesItsStepOrWaits(boolean uses, boolean waits, @Nullable Integer seconds) {
-        try (SimulatedClusters clusters = together(1)) {
-            Cluster member = clusters.cluster(0);
-            Start start = beginStart(member);
-            Callback.LEADER.register.accept(member, () -> run(member));
-            start.step++;
-            start.usesEarlierSteps = uses;
-            start.waiting = waits;
-
-            clusters.run(ofSeconds(seconds == null ? 120 : seconds));
-
-            assertEquals(seconds == null ? Set.of() : Set.of("n0"), ran);
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void startThatStandsStillForLongServesAndFailsNoRequest(Keyed kind) {
-        try (SimulatedClusters clusters = together(2)) {
-            Keys keys = host(clusters.cluster(0), kind, "lot");
-            Start start = beginStart(clusters.cluster(1));
-            host(clusters.cluster(1), kind, "lot");
-            start.step++;
-            start.waiting = true;
-
-            assertEquals(Set.of("n0"), servers(clusters, keys, ofSeconds(40)));
         }
     }
 }
