@@ -23,7 +23,7 @@ public final class RouteScopes {
         OWN.add(Scope.READ, "GET", """
                 / /ui/ /livez /readyz /metrics /.well-known/ai-catalog.json /.well-known/ard.json openapi.json agent
                 health figures members members/{name} members/{name}/history suspicions coordinates rtt keys
-                partitions leases services services/{name} instances sd/prometheus stream""");
+                partitions leases services services/{name} instances sd/prometheus stream token""");
         OWN.addData("""
                 state state/quarantine state/facts state/facts/{name} state/maps/{map} state/maps/{map}/{key}
                 state/sets/{set} state/sets/{set}/{element} state/counters/{name} state/registers/{name} tasks
@@ -32,7 +32,7 @@ public final class RouteScopes {
         OWN.add(Scope.SERVICE, "PUT", "agent/checks/{id} agent/services/{id}/maintenance");
         OWN.add(Scope.SERVICE, "DELETE", "agent/services/{id} agent/services/{id}/maintenance");
         OWN.add(Scope.ADMIN, "GET", "state/backup");
-        OWN.add(Scope.ADMIN, "PATCH", "tasks/{id}");
+        OWN.add(Scope.ADMIN, "PATCH", "agent/tags tasks/{id}");
         OWN.add(Scope.ADMIN, "POST", """
                 /mcp join leave members/{name}/force-leave events queries state/sets/{set}/add
                 state/sets/{set}/remove state/counters/{name}/add tasks tasks/{id}/actions board/messages

@@ -10,6 +10,7 @@ import dev.hearsay.node.state.view.EntriesView;
 import dev.hearsay.node.state.view.KeyText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -123,6 +124,14 @@ public final class StateService {
             case REGISTER -> view.register(collection).size();
             case COUNTER -> 1;
         };
+    }
+
+    /** Returns for how long the content of a place stays: zero for good, and empty if there is none. */
+    public static Optional<Duration> timeToLive(StateView view, Place at) {
+        long millis = at.type() != StateType.FACT && view instanceof EntriesView entries
+                ? entries.millisToLive(at.type().kind(), at.collection(), at.key())
+                : Long.MAX_VALUE;
+        return millis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis == Long.MAX_VALUE ? 0 : millis));
     }
 
     /**

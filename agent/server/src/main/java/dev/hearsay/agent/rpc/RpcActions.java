@@ -167,15 +167,8 @@ final class RpcActions {
 
     private Map<String, @Nullable Object> changeTags(Map<String, String> changed, List<String> deleted)
             throws RpcException {
-        Map<String, String> tags = new TreeMap<>(cluster.self().tags());
-        tags.keySet().removeAll(deleted);
-        tags.putAll(changed);
-        try {
-            await(cluster.tags(tags));
-            return map();
-        } catch (IllegalArgumentException e) {
-            throw new RpcException(String.valueOf(e.getMessage()));
-        }
+        await(cluster.changeTags(changed, deleted));
+        return map();
     }
 
     private Map<String, @Nullable Object> event(RpcMap body) throws RpcException {

@@ -1,8 +1,10 @@
 package dev.hearsay.agent.http.routes;
 
 import static io.netty.handler.codec.http.HttpMethod.GET;
+import static io.netty.handler.codec.http.HttpMethod.PATCH;
 import static io.netty.handler.codec.http.HttpMethod.POST;
 import static io.netty.handler.codec.http.HttpMethod.PUT;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.hearsay.agent.Version;
 import dev.hearsay.agent.access.Scope;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -137,6 +140,26 @@ final class AgentRoutes {
             @Field("All tags, by key; those not named are gone")
             Map<String, String> tags) {}
 
+    /** A change of some tags. */
+    record TagChanges(
+            @Field(value = "Tags to set, by key", optional = true) @Nullable
+            Map<String, String> set,
+
+            @Field(value = "Keys of tags to remove", optional = true) @Nullable
+            List<String> remove) {}
+
+    /** The rights of the request's token. */
+    record TokenBody(
+            @Field("Its name; empty if the agent needs no token")
+            String name,
+
+            @Field("read, service or admin") String scope,
+
+            @Field("Whether it may read shared state, tasks and models")
+            boolean readsData,
+
+            @Field("What it may do, for people") String description) {}
+
     /** Whom to join. */
     record JoinBody(
             @Field("Addresses as host, host:port or [ipv6]:port")
@@ -180,6 +203,15 @@ final class AgentRoutes {
                 Route.of(PUT, "/v1/agent/tags", "Replaces this agent's tags", this::tags)
                         .takes(TagsBody.class)
                         .answers(200, TagsBody.class),
+                Route.of(
+                                PATCH,
+                                "/v1/agent/tags",
+                                "Changes some of this agent's tags, and keeps the others",
+                                this::changeTags)
+                        .takes(TagChanges.class)
+                        .answers(200, TagsBody.class),
+                Route.of(GET, "/v1/token", "What the token of this request may do", this::token)
+                        .answers(200, TokenBody.class),
                 Route.of(POST, "/v1/join", "Joins this agent to others; 502 if none answers", this::join)
                         .takes(JoinBody.class)
                         .answers(200, JoinedBody.class),
@@ -268,6 +300,18 @@ final class AgentRoutes {
         TagsBody wanted = call.body(TagsBody.class);
         call.await(Problem.parse("tags", () -> cluster.tags(wanted.tags())));
         call.reply(200, new TagsBody(new TreeMap<>(wanted.tags())));
+    }
+
+    private void changeTags(Call call) throws IOException, Problem {
+        TagChanges wanted = call.body(TagChanges.class);
+        call.await(cluster.changeTags(
+                requireNonNullElse(wanted.set(), Map.of()), requireNonNullElse(wanted.remove(), List.of())));
+        call.reply(200, new TagsBody(new TreeMap<>(cluster.self().tags())));
+    }
+
+    private void token(Call call) throws IOException {
+        Token token = call.token();
+        call.reply(200, new TokenBody(token.name(), token.scope().text(), token.keys() == null, token.describe()));
     }
 
     private void join(Call call) throws IOException, Problem {

@@ -38,7 +38,10 @@ final class CounterRoutes {
             @Field("The counter") String counter,
 
             @Field("What all have counted, as far as this agent knows; 0 if nobody has")
-            long value) {}
+            long value,
+
+            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable
+            Double ttlSeconds) {}
 
     /** What to count. */
     record CountBody(
@@ -47,7 +50,7 @@ final class CounterRoutes {
 
             @Field(
                     value =
-                            "All that this agent has counted is forgotten if it does not count again for so long, as 10m or 1h30m",
+                            "All that this agent has counted is forgotten if it does not count again for so long, as 10m or 1h30m; keep for the present expiry",
                     optional = true)
             @Nullable String ttl) {}
 
@@ -59,11 +62,15 @@ final class CounterRoutes {
             List<RegisterValue> values,
 
             @Field("Names these values, for a PUT that replaces them and no others")
-            String context) {}
+            String context,
+
+            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable
+            Double ttlSeconds) {}
 
     /** A value of a register. */
     record RegisterValue(
-            @Field(value = "The value, if it is UTF-8", optional = true) @Nullable String value,
+            @Field(value = "The value, if it is UTF-8", optional = true) @Nullable
+            String value,
 
             @Field("The value in Base64") String valueBase64) {}
 
@@ -97,17 +104,18 @@ final class CounterRoutes {
     private void count(Call call) throws Problem, IOException {
         StateCall asked = new StateCall(cluster, call);
         State state = asked.state();
-        String name = asked.name("name");
-        call.reply(200, new CounterBody(name, state.counter(name).value()));
+        Place at = new Place(StateType.COUNTER, asked.name("name"), Bytes.EMPTY);
+        long value = state.counter(at.collection()).value();
+        call.reply(200, new CounterBody(at.collection(), value, StateCall.ttlSeconds(state.snapshot(), at)));
     }
 
     private void add(Call call) throws Problem, IOException {
         StateCall asked = new StateCall(cluster, call);
         State state = asked.state();
-        String name = asked.name("name");
+        Place at = new Place(StateType.COUNTER, asked.name("name"), Bytes.EMPTY);
         CountBody body = call.body(CountBody.class);
-        long value = asked.await(state.counter(name).add(body.amount(), StateCall.timeToLive(body.ttl())));
-        call.reply(200, new CounterBody(name, value));
+        long value = asked.await(state.counter(at.collection()).add(body.amount(), asked.timeToLive(at, body.ttl())));
+        call.reply(200, new CounterBody(at.collection(), value, StateCall.ttlSeconds(state.snapshot(), at)));
     }
 
     private void get(Call call) throws Problem, IOException {
@@ -130,7 +138,13 @@ final class CounterRoutes {
                 .map(Bytes::of)
                 .map(value -> new RegisterValue(JsonBytes.text(value), JsonBytes.base64(value)))
                 .toList();
-        asked.reply(values.get(0), new RegisterBody(at.collection(), shown, read.context()));
+        asked.reply(
+                values.get(0),
+                new RegisterBody(
+                        at.collection(),
+                        shown,
+                        read.context(),
+                        StateCall.ttlSeconds(asked.state().snapshot(), at)));
     }
 
     private void put(Call call) throws Problem, IOException {

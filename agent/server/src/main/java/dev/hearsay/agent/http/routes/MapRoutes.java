@@ -14,6 +14,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
+import dev.hearsay.api.StateView;
 import dev.hearsay.core.Bytes;
 import java.io.IOException;
 import java.util.List;
@@ -61,15 +62,22 @@ final class MapRoutes {
         StateCall asked = new StateCall(cluster, call);
         State state = asked.state();
         String map = asked.name("map");
-        StatePage page = StatePage.read(state.snapshot(), StateType.MAP, map, call);
-        call.reply(200, new MapBody(map, state.map(map, Codec.BYTES).size(), EntryBody.of(page), page.next()));
+        StateView view = state.snapshot();
+        StatePage page = StatePage.read(view, StateType.MAP, map, call);
+        call.reply(
+                200,
+                new MapBody(
+                        map,
+                        state.map(map, Codec.BYTES).size(),
+                        EntryBody.of(view, StateType.MAP, map, page),
+                        page.next()));
     }
 
     private void get(Call call) throws Problem, IOException {
         StateCall asked = new StateCall(cluster, call);
         Place at = key(asked);
         byte[] value = asked.values(at).get(0);
-        asked.reply(value, EntryBody.of(at.key(), Bytes.of(value)));
+        asked.reply(value, EntryBody.of(asked.state().snapshot(), at, Bytes.of(value)));
     }
 
     private void put(Call call) throws Problem, IOException {

@@ -36,13 +36,17 @@ final class QueryRoutes {
     record QueryBody(
             @Field("What is asked, as 'load'") String name,
 
-            @Field(value = "The payload, as text", optional = true) @Nullable String payload,
+            @Field(value = "The payload, as text", optional = true) @Nullable
+            String payload,
 
-            @Field(value = "The payload in Base64, if it is not text", optional = true) @Nullable String payloadBase64,
+            @Field(value = "The payload in Base64, if it is not text", optional = true) @Nullable
+            String payloadBase64,
 
-            @Field(value = "Who shall answer, by name; everybody by default", optional = true) @Nullable List<String> nodes,
+            @Field(value = "Who shall answer, by name; everybody by default", optional = true) @Nullable
+            List<String> nodes,
 
-            @Field(value = "Who shall answer, by expressions (RE2) found in their tags", optional = true) @Nullable Map<String, String> tags,
+            @Field(value = "Who shall answer, by expressions (RE2) found in their tags", optional = true) @Nullable
+            Map<String, String> tags,
 
             @Field(value = "Whether members acknowledge it at once", optional = true)
             boolean ack,
@@ -57,7 +61,8 @@ final class QueryRoutes {
     record AnswerBody(
             @Field("Who answers") String from,
 
-            @Field(value = "The answer, if it is UTF-8", optional = true) @Nullable String payload,
+            @Field(value = "The answer, if it is UTF-8", optional = true) @Nullable
+            String payload,
 
             @Field("The answer in Base64") String payloadBase64) {
         static AnswerBody of(String from, Bytes payload) {
@@ -76,17 +81,22 @@ final class QueryRoutes {
             @Field("Live members that were to answer and did not")
             List<String> silent,
 
-            @Field("Whether all expected members answered") boolean complete,
+            @Field("Members that the query names or matches, and that could not answer")
+            List<Addressees.Absent> absent,
+
+            @Field("Whether no live member was silent; also true if nobody was asked")
+            boolean complete,
 
             @Field("From the question to the end, in seconds")
             double tookSeconds) {
-        static QueryResultBody of(QueryResult result) {
+        static QueryResultBody of(QueryResult result, Addressees asked) {
             return new QueryResultBody(
                     List.copyOf(result.acks()),
                     result.answers().entrySet().stream()
                             .map(each -> AnswerBody.of(each.getKey(), each.getValue()))
                             .toList(),
                     List.copyOf(result.silent()),
+                    asked.absent(result),
                     result.complete(),
                     result.took().toNanos() / 1e9);
         }
@@ -106,8 +116,9 @@ final class QueryRoutes {
 
     private void ask(Call call) throws IOException, Problem, InterruptedException {
         QueryRequest request = request(call.body(QueryBody.class));
+        Addressees asked = addressees(request);
         if (!call.wantsStream()) {
-            call.reply(200, QueryResultBody.of(call.await(context.cluster().query(request))));
+            call.reply(200, QueryResultBody.of(call.await(context.cluster().query(request)), asked));
             return;
         }
         Feed feed = new Feed("answer");
@@ -127,7 +138,7 @@ final class QueryRoutes {
         }
         var unused = outcome.handle((result, failure) -> {
             if (failure == null) {
-                feed.publish("done", QueryResultBody.of(result));
+                feed.publish("done", QueryResultBody.of(result, asked));
             } else {
                 feed.publish("error", Call.refusal(failure).body());
             }
@@ -139,6 +150,14 @@ final class QueryRoutes {
         } finally {
             // The client is gone, or could not be served: nobody waits for the rest.
             outcome.cancel(false);
+        }
+    }
+
+    private Addressees addressees(QueryRequest request) throws Problem {
+        try {
+            return new Addressees(context.cluster(), request);
+        } catch (IllegalArgumentException e) {
+            throw new Problem(400, "refused", e);
         }
     }
 

@@ -16,7 +16,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
-import dev.hearsay.core.Bytes;
+import dev.hearsay.api.StateView;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,27 +40,37 @@ final class SetRoutes {
 
     /** An element. */
     record ElementBody(
-            @Field(value = "The element, if it is UTF-8", optional = true) @Nullable String element,
+            @Field(value = "The element, if it is UTF-8", optional = true) @Nullable
+            String element,
 
-            @Field("The element in Base64") String elementBase64) {
-        static ElementBody of(Bytes element) {
-            return new ElementBody(JsonBytes.text(element), JsonBytes.base64(element));
+            @Field("The element in Base64") String elementBase64,
+
+            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable
+            Double ttlSeconds) {
+        static ElementBody of(StateView view, Place at) {
+            return new ElementBody(
+                    JsonBytes.text(at.key()), JsonBytes.base64(at.key()), StateCall.ttlSeconds(view, at));
         }
     }
 
     /** An element to add. */
     record AddElement(
-            @Field(value = "The element as text", optional = true) @Nullable String element,
+            @Field(value = "The element as text", optional = true) @Nullable
+            String element,
 
-            @Field(value = "The element in Base64, instead", optional = true) @Nullable String elementBase64,
+            @Field(value = "The element in Base64, instead", optional = true) @Nullable
+            String elementBase64,
 
-            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable String ttl) {}
+            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable
+            String ttl) {}
 
     /** An element to remove. */
     record RemoveElement(
-            @Field(value = "The element as text", optional = true) @Nullable String element,
+            @Field(value = "The element as text", optional = true) @Nullable
+            String element,
 
-            @Field(value = "The element in Base64, instead", optional = true) @Nullable String elementBase64) {}
+            @Field(value = "The element in Base64, instead", optional = true) @Nullable
+            String elementBase64) {}
 
     List<Route> routes() {
         return List.of(
@@ -98,16 +108,19 @@ final class SetRoutes {
         StateCall asked = new StateCall(cluster, call);
         State state = asked.state();
         String set = asked.name("set");
-        StatePage page = StatePage.read(state.snapshot(), StateType.SET, set, call);
-        List<ElementBody> elements =
-                page.items().stream().map(item -> ElementBody.of(item.key())).toList();
+        StateView view = state.snapshot();
+        StatePage page = StatePage.read(view, StateType.SET, set, call);
+        List<ElementBody> elements = page.items().stream()
+                .map(item -> ElementBody.of(view, new Place(StateType.SET, set, item.key())))
+                .toList();
         call.reply(200, new SetBody(set, state.set(set, Codec.BYTES).size(), elements, page.next()));
     }
 
     private void get(Call call) throws Problem, IOException {
         StateCall asked = new StateCall(cluster, call);
-        byte[] element = asked.values(element(asked)).get(0);
-        call.reply(200, ElementBody.of(Bytes.of(element)));
+        Place at = element(asked);
+        asked.values(at);
+        call.reply(200, ElementBody.of(asked.state().snapshot(), at));
     }
 
     private void put(Call call) throws Problem, IOException {

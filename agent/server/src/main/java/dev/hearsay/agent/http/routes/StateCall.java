@@ -14,6 +14,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
+import dev.hearsay.api.StateView;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.api.service.Services;
@@ -37,6 +38,12 @@ final class StateCall {
     static final int KEYS = 100;
     /** When a client should retry if the disk is too slow. */
     private static final int STORE_RETRY_SECONDS = 1;
+
+    /** The time to live that leaves an expiry as it is. */
+    private static final String KEEP = "keep";
+
+    /** Describes the field {@code ttl_seconds} of an answer. */
+    static final String TTL_SECONDS = "In how many seconds it expires; absent if it does not";
 
     private final Cluster cluster;
     private final StateService states;
@@ -85,11 +92,16 @@ final class StateCall {
 
     /** A value, or an element of a set. */
     record ValueBody(
-            @Field(value = "The value as text", optional = true) @Nullable String value,
+            @Field(value = "The value as text", optional = true) @Nullable
+            String value,
 
-            @Field(value = "The value in Base64, instead", optional = true) @Nullable String valueBase64,
+            @Field(value = "The value in Base64, instead", optional = true) @Nullable
+            String valueBase64,
 
-            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable String ttl) {}
+            @Field(
+                    value = "For how long, as 10m or 1h30m, or keep for the present expiry; no expiry by default",
+                    optional = true)
+            @Nullable String ttl) {}
 
     /** A write took place. */
     record WrittenBody(
@@ -187,7 +199,7 @@ final class StateCall {
                     "value: has " + value.length + " bytes and must have at most " + most + ", see -state-max-value",
                     "value");
         }
-        Duration timeToLive = timeToLive(ttl);
+        Duration timeToLive = timeToLive(at, ttl);
         if (at.type() == StateType.FACT && !timeToLive.isZero()) {
             throw Problem.invalid("ttl", "a fact has none: it holds as long as this process is a member");
         }
@@ -196,7 +208,7 @@ final class StateCall {
 
     /** Adds an element to a set, and says so. */
     void add(Place at, @Nullable String timeToLive) throws Problem, IOException {
-        put(at, new byte[0], timeToLive(timeToLive));
+        put(at, new byte[0], timeToLive(at, timeToLive));
     }
 
     private void put(Place at, byte[] value, Duration timeToLive) throws Problem, IOException {
@@ -256,9 +268,22 @@ final class StateCall {
         return JsonBytes.read(field, text, base64);
     }
 
-    /** Parses a time to live; zero for none. */
-    static Duration timeToLive(@Nullable String text) throws Problem {
+    /**
+     * Parses the time to live of a write; zero for none.
+     *
+     * @throws Problem 404 if it keeps the expiry of something that is gone, which the write would bring back for good
+     */
+    Duration timeToLive(Place at, @Nullable String text) throws Problem {
+        if (KEEP.equals(text)) {
+            return StateService.timeToLive(state().snapshot(), at).orElseThrow(() -> absent(at.type()));
+        }
         return Problem.parse("ttl", () -> text == null ? Duration.ZERO : Durations.parse(text));
+    }
+
+    /** Returns the field {@code ttl_seconds} of a place. */
+    static @Nullable Double ttlSeconds(StateView view, Place at) {
+        Duration left = StateService.timeToLive(view, at).orElse(Duration.ZERO);
+        return left.isZero() ? null : left.toMillis() / 1000.0;
     }
 
     /** Answers with a value in the form that the client wants: the best of those in {@code Accept} that there is. */

@@ -100,7 +100,8 @@ final class StateRoutes {
 
             @Field("Where it belongs") String collection,
 
-            @Field(value = "The key, if it is UTF-8", optional = true) @Nullable String key,
+            @Field(value = "The key, if it is UTF-8", optional = true) @Nullable
+            String key,
 
             @Field("The key in Base64") String keyBase64,
 
@@ -138,7 +139,6 @@ final class StateRoutes {
         StateView view = state.snapshot();
         List<TypeBody> types = new ArrayList<>();
         for (StateType type : StateType.values()) {
-
             types.add(new TypeBody(
                     type.text(),
                     (int) StateService.names(view, type).count(),
@@ -201,7 +201,7 @@ final class StateRoutes {
             throw new Problem(404, "not_found", "there is no member '" + member + "', and no fact of it");
         }
         StatePage page = StatePage.read(view, StateType.FACT, member, call);
-        call.reply(200, new FactsBody(member, EntryBody.of(page), page.next()));
+        call.reply(200, new FactsBody(member, EntryBody.of(view, StateType.FACT, member, page), page.next()));
     }
 
     private void put(Call call) throws Problem, IOException {

@@ -105,6 +105,8 @@ public class OpenApiTest {
                 session.ask(200, "GET", "/v1/agent", "");
                 session.ask(200, "GET", "/v1/health", "");
                 session.ask(200, "PUT", "/v1/agent/tags", "{\"tags\":{\"role\":\"\\\"<web>\\\"\"}}");
+                session.ask(200, "PATCH", "/v1/agent/tags", "{\"set\":{\"zone\":\"a\"},\"remove\":[\"rack\"]}");
+                session.ask(200, "GET", "/v1/token", "");
                 session.ask(200, "GET", "/v1/members?status=alive&tag=role%3D.*web.*", "");
                 session.ask(200, "GET", "/v1/members/two", "");
                 session.ask(404, "GET", "/v1/members/three", "");

@@ -16,6 +16,7 @@ import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.StateConfig;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;
 import java.util.List;
@@ -53,6 +54,22 @@ class StateRefusalsTest {
         assertEquals(status, answer.status(), answer.response().body());
         assertEquals(code, answer.error(), answer.message());
         assertEquals(field, answer.json().at("/error/field").asText());
+    }
+
+    @Test
+    void keepingAnExpiryDoesNotBringAKeyBack() throws Exception {
+        try (Cluster node = start(changes -> {});
+                Site site = site(node)) {
+            for (String path : new String[] {"maps/m/k", "sets/s/e", "registers/r"}) {
+                HttpRequest.Builder keep = site.request("/v1/state/" + path + "?ttl=keep");
+                refused(
+                        site.send(keep.header("Content-Type", "text/plain").PUT(BodyPublishers.noBody())),
+                        404,
+                        "not_found",
+                        "");
+            }
+            refused(site.post("/v1/state/counters/c/add", "{\"amount\":1,\"ttl\":\"keep\"}"), 404, "not_found", "");
+        }
     }
 
     @Test
