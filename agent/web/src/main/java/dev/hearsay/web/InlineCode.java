@@ -20,12 +20,12 @@ record InlineCode(HtmlWriter html) implements NodeRenderer {
 
     @Override
     public Set<Class<? extends Node>> getNodeTypes() {
-        return Set.of(Code.class);
+        return Set.of(Code.class, Term.class);
     }
 
     @Override
     public void render(Node node) {
-        html.tag("code");
+        html.tag("code", node instanceof Term term ? Map.of("id", term.anchor()) : Map.of());
         for (String word : ((Code) node).getLiteral().split("(?<= )|(?= )", -1)) {
             if (word.length() <= LINE && (word.length() > COLUMN || word.contains("-"))) {
                 html.tag("span", Map.of("class", "whole"));

@@ -61,6 +61,7 @@ final class Markdown {
     static Node parse(String markdown, String path, String shownAt, Map<String, String> pages) {
         Node document = PARSER.parse(markdown);
         document.accept(new Links(path, Layout.rootOf(shownAt), pages));
+        Term.mark(document);
         return document;
     }
 

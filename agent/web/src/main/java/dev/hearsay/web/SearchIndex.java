@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.commonmark.node.Node;
 
-/** Writes the text of every section as JSON, which {@code search.js} indexes in the browser. */
+/** Writes the text and the {@linkplain Term terms} of every section as JSON, which {@code search.js} indexes in the browser. */
 final class SearchIndex {
     private SearchIndex() {}
 
@@ -29,6 +29,7 @@ final class SearchIndex {
                     json.writeStringField("page", title);
                     json.writeStringField("heading", top ? "" : section.title());
                     json.writeStringField("text", text.replaceAll("\\s+", " "));
+                    writeTerms(json, section);
                     json.writeEndObject();
                 }
             }
@@ -37,5 +38,20 @@ final class SearchIndex {
             throw new UncheckedIOException(e);
         }
         return out.toString();
+    }
+
+    private static void writeTerms(JsonGenerator json, Section section) throws IOException {
+        json.writeArrayFieldStart("terms");
+        for (Node block : section.blocks()) {
+            for (Term term : Markdown.all(block, Term.class).toList()) {
+                json.writeStartObject();
+                json.writeStringField("name", term.name());
+                json.writeStringField("full", term.fullName());
+                json.writeStringField("anchor", term.anchor());
+                json.writeStringField("text", Markdown.text(term.row()));
+                json.writeEndObject();
+            }
+        }
+        json.writeEndArray();
     }
 }

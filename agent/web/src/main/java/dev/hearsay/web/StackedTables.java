@@ -1,18 +1,27 @@
 package dev.hearsay.web;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TableRow;
+import org.commonmark.node.Code;
 import org.commonmark.node.Node;
 import org.commonmark.renderer.html.AttributeProvider;
 
-/** Marks the tables that hold sentences, and labels their cells, so that the style sheet can stack them on a phone. */
+/** Marks the tables that hold sentences or are too wide, and labels their cells, so that the style sheet can stack them on a phone. */
 final class StackedTables implements AttributeProvider {
     /** The most characters in a cell of a table that keeps its columns. */
     private static final int SHORT = 40;
+
+    /** The most characters in a phone's line, in the font of code. */
+    private static final int LINE = 38;
+
+    /** The least characters that a column takes beside its text. */
+    private static final int PADDING = 3;
 
     private List<String> headings = List.of();
     private int column;
@@ -21,7 +30,7 @@ final class StackedTables implements AttributeProvider {
     public void setAttributes(Node node, String tag, Map<String, String> attributes) {
         if (node instanceof TableBlock) {
             headings = List.of();
-            if (hasLongCell(node)) {
+            if (hasLongCell(node) || leastWidth(node) > LINE) {
                 attributes.put("class", "stacked");
                 headings = cells(node.getFirstChild().getFirstChild());
             }
@@ -46,6 +55,27 @@ final class StackedTables implements AttributeProvider {
             }
         }
         return false;
+    }
+
+    /** Returns the characters that a table needs if its cells wrap wherever they can: between words, but not within code. */
+    private static int leastWidth(Node table) {
+        Map<Integer, Integer> widths = new HashMap<>();
+        Markdown.all(table, TableRow.class).forEach(row -> {
+            List<Node> cells = Markdown.children(row).toList();
+            for (int i = 0; i < cells.size(); i++) {
+                widths.merge(i, longestPiece(cells.get(i)) + PADDING, Math::max);
+            }
+        });
+        return widths.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    private static int longestPiece(Node cell) {
+        return Stream.concat(
+                        Stream.of(Markdown.text(cell).split(" ", -1)),
+                        Markdown.all(cell, Code.class).map(Code::getLiteral))
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
     }
 
     private static List<String> cells(Node row) {

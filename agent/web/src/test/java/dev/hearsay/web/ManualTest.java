@@ -31,6 +31,14 @@ class ManualTest {
     }
 
     @Test
+    void namesThatARowDefinesGetUniqueAnchors() {
+        String page =
+                guide("| key | flag | meaning |\n|---|---|---|\n| `a_b`, `c` | `-a` | `d` |\n| `c` | see `e` | |\n");
+        assertHas(
+                page, "id=\"term-a_b\"", "id=\"term--a\"", "id=\"term-c\"", "id=\"term-c-2\"", "<code>d<", "<code>e<");
+    }
+
+    @Test
     void aHeadingThatBeginsTheNamesBelowItGetsNoColon() {
         assertHas(guide("| `hearsay.` |\n|---|\n| " + "word ".repeat(20) + "|\n"), "<td data-label=\"hearsay.\">word");
     }

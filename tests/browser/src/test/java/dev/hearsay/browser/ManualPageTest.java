@@ -1,11 +1,19 @@
 package dev.hearsay.browser;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.AgentProcess;
+import dev.hearsay.agent.config.Setting;
+import dev.hearsay.node.runtime.ConditionKind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,6 +55,7 @@ class ManualPageTest {
         assertEquals("search-field", browser.run("return document.activeElement.id"));
         search("KUBERN").says("#search-results b", "Kubernetes");
         search("retry_join").says("#search-results", "retry_join");
+        search("fanout").says("#search-results li:nth-child(2) b", "How Hearsay works");
         search("zzzq:(*^").says("#search-status", "No results");
         search("from eureka").says("#search-results b", "Eureka").picture("manual-search");
         browser.size(360, 740).fits().picture("manual-search-phone");
@@ -57,14 +66,83 @@ class ManualPageTest {
     @ParameterizedTest
     @CsvSource({
         "epidemic, How Hearsay works",
-        "fanout, How Hearsay works",
+        "fan-out, How Hearsay works",
         "O(log N), How Hearsay works",
+        "maximum value size, Limits",
         "k8s, Kubernetes",
         "address already in use, Troubleshooting"
     })
     void searchPutsTheRightPageFirst(String words, String page) {
         browser.size(1280, 900).open(server.page(GUIDE));
         search(words).says("#search-results li:first-child b", page);
+    }
+
+    @Test
+    void searchPutsEveryConditionSettingAndCommandFirst() throws Exception {
+        Map<String, String> wanted = new TreeMap<>();
+        for (Setting setting : Setting.values()) {
+            wanted.put(setting.key(), "#term-" + setting.key());
+            if (!setting.flagText().isEmpty()) {
+                wanted.put(setting.flag(), "reference/configuration.html#term-" + setting.flag());
+            }
+        }
+        wanted.remove("");
+        wanted.put("--join", "reference/configuration.html#term--join");
+        for (ConditionKind kind : ConditionKind.values()) {
+            wanted.put(kind.text(), "reference/conditions.html#term-" + kind.text());
+        }
+        Process help = new ProcessBuilder(AgentProcess.hearsay("help"))
+                .redirectErrorStream(true)
+                .start();
+        Pattern.compile("(?m)^ {4}([a-z-]+) {2,}")
+                .matcher(new String(help.getInputStream().readAllBytes(), UTF_8))
+                .results()
+                .forEach(command -> {
+                    wanted.put("hearsay " + command.group(1), "run/agent.html#term-" + command.group(1));
+                    wanted.put(command.group(1), "run/agent.html#term-" + command.group(1));
+                });
+        assertTrue(wanted.containsKey("hearsay doctor"));
+        wanted.put("hearsay.leave-budget", "reference/settings.html#term-leave-budget");
+        wanted.put("readyTimeout", "reference/settings.html#term-readyTimeout");
+        wanted.put("HEARSAY_SEEDS", "reference/settings.html#term-HEARSAY_SEEDS");
+        browser.size(1280, 900).open(server.page(GUIDE));
+        assertEquals(List.of(), browser.runLong("""
+                const [wanted, answer] = arguments;
+                const field = document.querySelector("#search-field");
+                const searched = () => new Promise((resolve) => {
+                  new MutationObserver(resolve).observe(document.querySelector("#search-status"), { childList: true });
+                  field.dispatchEvent(new Event("input"));
+                });
+                (async () => {
+                  const wrong = [];
+                  for (const [name, place] of Object.entries(wanted)) {
+                    field.value = name;
+                    await searched();
+                    const first = document.querySelector("#search-results a")?.href ?? "nothing";
+                    if (!first.includes(place)) wrong.push(`${name}: ${first}`);
+                  }
+                  answer(wrong);
+                })()""", wanted));
+        search("no_majority")
+                .picture("manual-search-name")
+                .find("#search-field")
+                .sendKeys(Keys.ENTER);
+        browser.says("tr:has(:target)", "No majority");
+    }
+
+    @Test
+    void noTableIsWiderThanAPhone() {
+        browser.size(360, 740).open(server.page(GUIDE));
+        List<?> pages = (List<?>) browser.runLong("""
+                fetch("../../search.json").then((answer) => answer.json())
+                  .then((sections) => arguments[0]([...new Set(sections.map(({ url }) => url.split("#")[0]))]))""");
+        List<Object> cut = new ArrayList<>();
+        for (Object page : pages) {
+            cut.addAll((List<?>) browser.open(server.page(page.toString())).run("""
+                    return [...document.querySelectorAll("table")].filter((table) => table.scrollWidth > table.clientWidth + 1)
+                      .map((table) => `${document.title}, ${table.scrollWidth} px: ${table.rows[0].textContent.replace(/\\s+/g, " ")}`)"""));
+        }
+        assertEquals(List.of(), cut);
     }
 
     @Test

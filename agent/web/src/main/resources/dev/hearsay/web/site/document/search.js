@@ -5,6 +5,9 @@ import { byId, el } from "../common/dom.js";
 const ROOT = new URL("..", import.meta.url);
 const MAX_RESULTS = 12;
 const MAX_RESULTS_PER_PAGE = 2;
+const MAX_DEFINITIONS = 4;
+/** Where a name that several pages define is looked up first. */
+const REFERENCE = ["reference/conditions", "run/agent", "reference/configuration", "reference/settings", "reference/"];
 const EXCERPT_BEFORE = 50;
 const EXCERPT_LENGTH = 170;
 
@@ -58,7 +61,43 @@ function find(index, words) {
   return [...hits.values()].sort((a, b) => b.words * b.score - a.words * a.score);
 }
 
+/** What the spellings of one setting have in common: "-leave-budget", "leave_budget" and "hearsay.leave-budget". */
+function plain(name) {
+  return name.replace(/^(\.\/)?hearsay[. ]|^-+/, "").replaceAll("-", "_").toLowerCase();
+}
+
+/** The table rows that define this name, as sections. The exact spelling comes first, and then the reference pages. */
+function definitions(sections, name) {
+  const rank = (url, term) => {
+    const place = REFERENCE.findIndex((part) => url.includes(part));
+    return (term.full === name || term.name === name ? 0 : 10) + (place < 0 ? REFERENCE.length : place);
+  };
+  const rows = sections
+    .flatMap(({ url, page, terms }) =>
+      terms
+        .filter((term) => plain(term.full) === plain(name) || term.name === name)
+        .map((term) => ({ url: `${url.split("#")[0]}#${term.anchor}`, page, heading: term.full, text: term.text, rank: rank(url, term) })),
+    )
+    .sort((a, b) => a.rank - b.rank);
+  return rows.filter((row, i) => rows.findIndex(({ text }) => text === row.text) === i).slice(0, MAX_DEFINITIONS);
+}
+
+/** The sections for what the reader has typed: those that define it, those that have such a name literally, and then the rest. */
+function rankedSections({ sections, index }, typed, words) {
+  const isName = /^\S*[-_.]\w\S*$/.test(typed);
+  const literal = ({ heading, text }) => isName && `${heading} ${text}`.includes(typed);
+  const perPage = new Map();
+  const others = find(index, words)
+    .map((hit) => sections[hit.ref])
+    .sort((a, b) => literal(b) - literal(a))
+    .filter(({ page }) => perPage.set(page, (perPage.get(page) ?? 0) + 1).get(page) <= MAX_RESULTS_PER_PAGE);
+  return [...definitions(sections, typed.replace(/^--/, "-")), ...others].slice(0, MAX_RESULTS);
+}
+
 function excerpt(text, words) {
+  if (words.length === 0) {
+    return [text.slice(0, EXCERPT_LENGTH)];
+  }
   const stems = words.map((word) => lunr.stemmer(new lunr.Token(word)).toString());
   const pattern = new RegExp(`(?<![a-z])((?:${[...words, ...stems].join("|")})[a-z]*)`, "i");
   const start = text.lastIndexOf(" ", text.search(pattern) - EXCERPT_BEFORE) + 1;
@@ -80,11 +119,7 @@ async function search() {
     return;
   }
   const words = lunr.tokenizer(field.value).filter(lunr.stopWordFilter).map(String);
-  const perPage = new Map();
-  const found = find(loaded.index, words)
-    .map((hit) => loaded.sections[hit.ref])
-    .filter(({ page }) => perPage.set(page, (perPage.get(page) ?? 0) + 1).get(page) <= MAX_RESULTS_PER_PAGE)
-    .slice(0, MAX_RESULTS);
+  const found = rankedSections(loaded, field.value.trim(), words);
   results.replaceChildren(...found.map((section) => result(section, words)));
   status.textContent = `${found.length ? "Results" : "No results"} for “${field.value.trim()}”`;
 }
