@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { bytes, duration, hostPort } from "../../site/dashboard/format.js";
-import { cut, payloadText, visible, visibleBlock } from "../../site/dashboard/text.js";
+import { cut, payloadText, visible, visibleBlock, withLineEndsOf } from "../../site/dashboard/text.js";
 
 test("what cannot be seen is written out", () => {
   assert.equal(visible("a\nb\tc\0"), "a\\nb\\tc\\u0000");
@@ -48,4 +48,12 @@ test("figures have the unit that suits them", () => {
   assert.equal(bytes(999_600), "1 MB");
   assert.equal(bytes(1_250_000), "1.25 MB");
   assert.equal(hostPort("::1", 80), "[::1]:80");
+});
+
+test("an edited text keeps the line ends of the original", () => {
+  for (const original of ["", "a", "\r\n", "a\r\nb\rc\n", "a\r\na\na\r", "\r\r\n\n"]) {
+    assert.equal(withLineEndsOf(original, original.replace(/\r\n?/g, "\n")), original);
+  }
+  assert.equal(withLineEndsOf("a\r\nb\nc", "new\nb\nc\nd"), "new\r\nb\nc\r\nd");
+  assert.equal(withLineEndsOf("a", "a\nb"), "a\nb");
 });

@@ -134,6 +134,30 @@ final class Chromium implements AutoCloseable {
         });
     }
 
+    /** Sends one click of a double click, by its number. The page can finish its work between the two. */
+    Chromium clickNumber(String css, int number) {
+        List<?> middle = (List<?>) run("""
+                arguments[0].scrollIntoView({block: 'center', behavior: 'instant'});
+                const box = arguments[0].getBoundingClientRect();
+                return [box.x + box.width / 2, box.y + box.height / 2]""", find(css));
+        for (String type : List.of("mousePressed", "mouseReleased")) {
+            ask(
+                    "Input.dispatchMouseEvent",
+                    Map.of(
+                            "type",
+                            type,
+                            "x",
+                            middle.get(0),
+                            "y",
+                            middle.get(1),
+                            "button",
+                            "left",
+                            "clickCount",
+                            number));
+        }
+        return this;
+    }
+
     /** Types into a field in place of what is there. */
     Chromium type(String css, String text) {
         WebElement field = find(css);

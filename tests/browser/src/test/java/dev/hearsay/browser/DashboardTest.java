@@ -11,39 +11,30 @@ import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.learning.Tensors;
 import dev.hearsay.net.Await;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.openqa.selenium.Keys;
 
 /** The dashboard of real agents, in processes of their own. */
 @EnabledOnOs(OS.LINUX)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class DashboardTest {
-    private static final String NET = "127.0.72.";
+class DashboardTest extends DashboardFixture {
     private static final String TOKEN = "a-token-of-this-test";
     /** If any of it is run, the page's title changes. */
     private static final String HOSTILE =
             "<img src=x onerror=document.title='owned'><script>document.title='owned'</script>";
 
-    private final HttpClient client = HttpClient.newHttpClient();
-    private Chromium browser;
     private AgentProcess first;
     private AgentProcess second;
 
     @BeforeAll
     void start() throws IOException {
-        browser = Chromium.start();
         first = agent("orders-1", 1, "-tag", "zone=a", "-event-handler=query:load=echo 7");
         second = agent(
                 "orders-2", 2, "-tag", "zone=b", "-mcp=on", "-join=" + NET + 1, "-event-handler=query:load=echo 9");
@@ -51,19 +42,8 @@ class DashboardTest {
 
     @AfterAll
     void end() {
-        browser.close();
         second.close();
         first.close();
-    }
-
-    @AfterEach
-    void nothingWentWrong() {
-        // What an agent refuses, or its death cuts off, is written to the console by the browser itself.
-        assertEquals(
-                List.of(),
-                browser.errors("Failed to load resource").stream()
-                        .filter(error -> !error.contains("net::ERR_"))
-                        .toList());
     }
 
     @Test
@@ -238,7 +218,10 @@ class DashboardTest {
         browser.picture("dashboard-partitions-phone-dark").dark(false);
 
         browser.type("#partitions-replicas", "0").click("#partitions-submit").says("#partitions-problem", "replicas: ");
-        browser.type("#partitions-replicas", "3").click("#partitions-submit").says("#partitions-problem", "load: ");
+        browser.type("#partitions-replicas", "3")
+                .type("#partitions-load", "")
+                .click("#partitions-submit")
+                .says("#partitions-problem", "load: ");
         browser.type("#partitions-load", "none").click("#partitions-submit").says("#partitions-note", "replicas is 3");
     }
 
@@ -476,56 +459,5 @@ class DashboardTest {
                     .fits();
             browser.picture("dashboard-" + page + "-phone-dark").dark(false);
         }
-    }
-
-    private void live(int host, String where) {
-        browser.size(1280, 900).open(page(host).resolve("docs")).errors("");
-        browser.open(page(host).resolve(where));
-        phase("live");
-    }
-
-    private void phase(String phase) {
-        browser.until(
-                "the connection is " + phase,
-                "return document.querySelector('#connection').dataset.phase === arguments[0]",
-                phase);
-    }
-
-    private void row(String name, String status) {
-        browser.until(
-                name + " is " + status,
-                "const r = document.querySelector(`tr[data-name='${arguments[0]}']`); return r !== null && r.dataset.status === arguments[1]",
-                name,
-                status);
-    }
-
-    private static AgentProcess agent(String name, int host, String... more) throws IOException {
-        List<String> flags = new ArrayList<>(List.of("-http-addr=" + NET + host + ":7474"));
-        flags.addAll(List.of(more));
-        return AgentProcess.startHearsay(name, NET + host, flags.toArray(new String[0]));
-    }
-
-    private static URI page(int host) {
-        return URI.create("http://" + NET + host + ":7474/ui/");
-    }
-
-    private String get(int host, String path) throws IOException, InterruptedException {
-        return client.send(
-                        HttpRequest.newBuilder(page(host).resolve(path)).build(), HttpResponse.BodyHandlers.ofString())
-                .body();
-    }
-
-    private void send(int host, String method, String path, String json) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(page(host).resolve(path))
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(json))
-                .build();
-        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-        assertTrue(response.statusCode() < 300, response.body());
-    }
-
-    private static String encoded(String text) {
-        return java.net.URLEncoder.encode(text, java.nio.charset.StandardCharsets.UTF_8)
-                .replace("+", "%20");
     }
 }

@@ -18,6 +18,21 @@ export class ApiError extends Error {
   }
 }
 
+/** Parses an answer or an event. A counter or a lease's token that a Number would round becomes a BigInt. */
+export function parseJson(text) {
+  return /\d{16}/.test(text) ? JSON.parse(text, exactly) : JSON.parse(text);
+}
+
+const LONGS = new Set(["value", "count", "token"]);
+
+function exactly(key, value, { source = "" } = {}) {
+  return LONGS.has(key) && !Number.isSafeInteger(value) && /^-?\d+$/.test(source) ? BigInt(source) : value;
+}
+
+function outcome(method) {
+  return method === "GET" ? "" : ": the request may have been applied";
+}
+
 /** Asks one agent. */
 export class Api {
   #base;
@@ -48,14 +63,14 @@ export class Api {
     try {
       const text = body === undefined ? undefined : JSON.stringify(body);
       const response = await this.#fetch(path, { method, headers, signal: patience.signal, body: text });
-      return await response.json();
+      return parseJson(await response.text());
     } catch (e) {
       if (e instanceof ApiError) {
         throw e;
       }
       throw patience.signal.aborted
-        ? new ApiError(0, "no_answer", `no answer from the agent within ${PATIENCE_MILLIS / 1000} s`)
-        : new ApiError(0, "no_json", `the answer to ${method} ${path} is not JSON: ${e.message}`);
+        ? new ApiError(0, "no_answer", `no answer from the agent within ${PATIENCE_MILLIS / 1000} s${outcome(method)}`)
+        : new ApiError(0, "no_json", `the answer to ${method} ${path} is not JSON: ${e.message}${outcome(method)}`);
     } finally {
       clearTimeout(timer);
     }
@@ -112,7 +127,7 @@ export class Api {
       if (options.signal?.aborted && e.name === "AbortError") {
         throw e;
       }
-      throw new ApiError(0, "no_answer", "no answer from the agent");
+      throw new ApiError(0, "no_answer", `no answer from the agent${outcome(options.method)}`);
     }
     if (!response.ok) {
       if (response.status === 401) {

@@ -1,6 +1,11 @@
 /** A dialog that asks before something is done that cannot be taken back. */
 import { el } from "./common/dom.js";
 
+/** Cancels the dialogs that are about something on the page, which is about to change. */
+export function closeDialogs() {
+  document.querySelectorAll("body > dialog").forEach((dialog) => dialog.close());
+}
+
 /**
  * Asks, and says what will happen.
  *

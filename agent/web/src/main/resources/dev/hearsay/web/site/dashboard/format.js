@@ -4,9 +4,9 @@ const NUMBER = new Intl.NumberFormat("en-GB");
 const CLOCK = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", year: "numeric" });
 
-/** 1234567 as "1,234,567". */
+/** 1234567 as "1,234,567". A browser that cannot parse a long integer exactly has rounded it, and then that is said. */
 export function count(value) {
-  return NUMBER.format(value);
+  return (Number.isInteger(value) && !Number.isSafeInteger(value) ? "about " : "") + NUMBER.format(value);
 }
 
 /** So many of something: "1 member", "5 members". */

@@ -3,14 +3,17 @@ import { Announcer } from "./announce.js";
 import { Api } from "./api.js";
 import { byId } from "./common/dom.js";
 import { chooseTheme, chosenTheme } from "./common/theme.js";
+import { closeDialogs } from "./dialog.js";
 import { Frames } from "./frames.js";
-import { follow } from "./router.js";
+import { applyRights } from "./rights.js";
+import { follow, parseHash } from "./router.js";
 import { Session } from "./session.js";
 import { SideStream } from "./side.js";
 import { emptyState, takeEvent } from "./store.js";
 import { connectionStrip } from "./strip.js";
 import { eventsView } from "./views/events.js";
 import { figuresView } from "./views/figures.js";
+import { submitOnce } from "./views/form.js";
 import { leasesView } from "./views/leases.js";
 import { memberView } from "./views/member.js";
 import { membersView } from "./views/members.js";
@@ -50,7 +53,7 @@ session.listen((event) => {
 
 /* That page has nothing to show or to do until a trainer offers a model. */
 async function offerModels() {
-  const { models = [] } = await api.get("/v1/models").catch(() => ({}));
+  const { models = [] } = state.rights.reads_data ? await api.get("/v1/models").catch(() => ({})) : {};
   byId("nav").querySelector("[data-page=models]").classList.toggle("unused", models.length === 0);
 }
 
@@ -75,7 +78,10 @@ for (const view of Object.values(views)) {
 main.append(tokenForm(app));
 
 let shownNow = null;
-follow((place) => {
+follow(go);
+
+function go(place) {
+  closeDialogs();
   const name = place.page === "members" && place.parts.length > 0 ? "member" : place.page;
   if (shownNow !== views[name]) {
     shownNow?.hide();
@@ -99,7 +105,11 @@ follow((place) => {
     }
   }
   frames.mark("place");
-});
+}
+
+// What the view has asked for without a valid token was refused.
+applyRights(app, () => session.signedIn && go(parseHash(location.hash)));
+submitOnce();
 connectionStrip(app, () => shownNow.title());
 
 const theme = byId("theme");

@@ -1,6 +1,6 @@
 /** How members are found and sorted. Pure. */
 import { hostPort } from "./format.js";
-import { STATUSES, roundTrip } from "./store.js";
+import { STATUSES, roundTrip, statusOf } from "./store.js";
 
 /** Most texts whose keys are remembered; then all are forgotten. */
 const MOST_KEYS = 50_000;
@@ -31,7 +31,7 @@ export function matcher(text, contains = has) {
 /** Members in the order of a column; equal ones by name. */
 export function sorted(state, members, column, down, own) {
   const keysOf = {
-    status: (member) => [rank(member.status)],
+    status: (member) => [rank(statusOf(member))],
     name: (member) => textKeys(member.name),
     address: (member) => textKeys(address(member)),
     // Who has none comes last, whichever way.

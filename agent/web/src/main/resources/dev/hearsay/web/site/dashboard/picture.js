@@ -9,6 +9,7 @@ import { drawPackets } from "./packets.js";
 import { cut, visible } from "./text.js";
 import { Stamps } from "./stamps.js";
 import { LOOKS, lookOf } from "./status.js";
+import { statusOf } from "./store.js";
 
 /** Most arcs from accusers to suspects: beyond them nobody could follow one. */
 export const MOST_ARCS = 400;
@@ -24,8 +25,8 @@ const MARGIN = 26;
 const LEAST_RADIUS = 1.8;
 /** Among a thousand small discs, what needs a look is larger than they are: its radius in pixels at least. */
 const LEAST_TO_SEE = 4.5;
-const ORDER = ["left", "leaving", "alive", "failed", "suspect"];
-const NEEDS_A_LOOK = new Set(["suspect", "failed"]);
+const ORDER = ["left", "leaving", "alive", "failed", "damped", "suspect"];
+const NEEDS_A_LOOK = new Set(["suspect", "damped", "failed"]);
 const PLAIN_COLOURS = ["--text", "--quiet", "--line", "--card", "--grid", "--accent", "--c0", "--c1", "--c2", "--c3", "--c4", "--c5"];
 const CALM = matchMedia("(prefers-reduced-motion: reduce)");
 
@@ -243,8 +244,8 @@ export class Picture {
       const at = this.#at(this.#spots.get(name), now);
       if (at !== null) {
         const matches = scene.matches === null || scene.matches(member);
-        const key = `${member.status} ${matches}`;
-        const kind = kinds.get(key) ?? { status: member.status, matches, points: [] };
+        const key = `${statusOf(member)} ${matches}`;
+        const kind = kinds.get(key) ?? { status: statusOf(member), matches, points: [] };
         kinds.set(key, kind);
         kind.points.push(at);
       }
@@ -282,7 +283,7 @@ export class Picture {
       }
       glowing = true;
       pen.globalAlpha = CALM.matches ? 0.8 : Math.max(0, 1 - part);
-      pen.strokeStyle = this.#colours[lookOf(scene.members.get(name)?.status ?? "left").colour];
+      pen.strokeStyle = this.#colours[lookOf(scene.members.has(name) ? statusOf(scene.members.get(name)) : "left").colour];
       pen.lineWidth = 2;
       pen.beginPath();
       pen.arc(at.x, at.y, this.#radius + 4 + (CALM.matches ? 4 : 16 * part), 0, 2 * Math.PI);

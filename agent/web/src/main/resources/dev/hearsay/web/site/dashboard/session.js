@@ -37,6 +37,9 @@ export class Session {
   #timers = [];
   #listeners = new Set();
 
+  /** Whether the reader has entered a token since the page was loaded. */
+  signedIn = false;
+
   constructor(api, state, frames, announcer) {
     this.#api = api;
     this.#state = state;
@@ -69,8 +72,15 @@ export class Session {
       return;
     }
     this.#api.token = token;
+    this.signedIn = true;
     this.#phase({ phase: "connecting", reason: "" });
     this.#feed.start();
+  }
+
+  /** Forgets the token, and all that was read with it. */
+  signOut() {
+    this.#api.token = "";
+    location.reload();
   }
 
   /** Calls the listener with every event of the stream, and with {event: "loaded"} after everything was read anew. */
@@ -142,8 +152,9 @@ export class Session {
     const mine = ++this.#loading;
     this.#queue = [];
     try {
-      const [agent, , members, suspicions] = await Promise.all([
+      const [agent, , , members, suspicions] = await Promise.all([
         this.#api.get("/v1/agent"),
+        this.#rights(),
         // An agent that is locked out lists no members, but its health says why.
         this.#health().then((early) => {
           this.#state.health = early;
@@ -178,6 +189,17 @@ export class Session {
     }
     this.#listeners.forEach((listener) => listener({ event: "loaded" }));
     this.#keepFresh();
+  }
+
+  /* What was read with other rights must not stay anywhere in the page, so the page starts again. */
+  async #rights() {
+    const rights = await this.#api.get("/v1/token");
+    if (this.#state.rights === null) {
+      this.#state.rights = rights;
+      this.#frames.mark("rights");
+    } else if (JSON.stringify(rights) !== JSON.stringify(this.#state.rights)) {
+      location.reload();
+    }
   }
 
   /* The route answers 503 while the agent is not ready, which is no reason to show nothing. */
@@ -218,6 +240,10 @@ export class Session {
   }
 
   #keepFresh() {
+    if (!this.#state.pastKnown) {
+      // Without it, the lists begin when the page was opened. The next load tries again.
+      this.#past().catch(() => {});
+    }
     if (this.#timers.length > 0) {
       this.#whenLive(() => this.#coordinates());
       return;
@@ -227,8 +253,6 @@ export class Session {
     every(SUSPICIONS_MILLIS, () => this.#state.suspicions.size > 0 && this.#confirmations());
     every(COORDINATES_MILLIS, () => this.#coordinates());
     every(REFRESH_MILLIS, () => this.#load());
-    // Without it, the lists begin when the page was opened.
-    this.#past().catch(() => {});
     this.#whenLive(() => this.#coordinates());
   }
 
@@ -257,6 +281,9 @@ export class Session {
   }
 
   #denied() {
+    if (this.#state.rights !== null) {
+      location.reload();
+    }
     this.#loading++;
     this.#queue = null;
     this.#feed.stop();

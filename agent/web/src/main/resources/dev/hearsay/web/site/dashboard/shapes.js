@@ -37,7 +37,10 @@ export function entriesPath(type, name, prefix, cursor) {
   return collectionPath(type, name) + paged;
 }
 
-/** An answer as entries: {size, next, entries: [{id, key, keyBase64, value, valueBase64, count}]}; id tells entries apart. */
+/**
+ * An answer as entries: {size, next, context, entries: [{id, key, keyBase64, value, valueBase64, count, ttl}]}. The id tells entries
+ * apart, ttl is in seconds and undefined for none, and only a register has a context.
+ */
 export function entriesOf(type, answer) {
   switch (type) {
     case "map":
@@ -48,15 +51,16 @@ export function entriesOf(type, answer) {
       return {
         size: answer.size,
         next: answer.next ?? null,
-        entries: answer.elements.map((each) => ({ id: each.element_base64, key: each.element, keyBase64: each.element_base64 })),
+        entries: answer.elements.map((each) => ({ id: each.element_base64, key: each.element, keyBase64: each.element_base64, ttl: each.ttl_seconds })),
       };
     case "counter":
-      return { size: 1, next: null, entries: [{ id: "", count: answer.value }] };
+      return { size: 1, next: null, entries: [{ id: "", count: answer.value, ttl: answer.ttl_seconds }] };
     default:
       return {
         size: answer.values.length,
         next: null,
-        entries: answer.values.map((each) => ({ id: each.value_base64, value: each.value, valueBase64: each.value_base64 })),
+        context: answer.context,
+        entries: answer.values.map((each) => ({ id: each.value_base64, value: each.value, valueBase64: each.value_base64, ttl: answer.ttl_seconds })),
       };
   }
 }
@@ -64,21 +68,38 @@ export function entriesOf(type, answer) {
 /**
  * The request that writes: [method, path, body].
  *
- * @param given {key, value, ttl, amount}: texts; ttl "" for none
+ * @param given {key, value, valueBase64, ttl, amount, context}: texts, but the key may be bytes; ttl "" for none
  */
 export function writeOf(type, name, given) {
   const ttl = given.ttl === undefined || given.ttl.trim() === "" ? {} : { ttl: given.ttl.trim() };
+  const value = given.valueBase64 === undefined ? { value: given.value } : { value_base64: given.valueBase64 };
   switch (type) {
     case "map":
-      return ["PUT", collectionPath(type, name) + path(given.key), { value: given.value, ...ttl }];
+      return ["PUT", collectionPath(type, name) + path(given.key), { ...value, ...ttl }];
     case "fact":
-      return ["PUT", path("v1", "state", "facts", given.key), { value: given.value }];
+      return ["PUT", path("v1", "state", "facts", given.key), value];
     case "set":
       return ["POST", `${collectionPath(type, name)}/add`, { element: given.key, ...ttl }];
     case "counter":
       return ["POST", `${collectionPath(type, name)}/add`, { amount: amountOf(given.amount), ...ttl }];
     default:
-      return ["PUT", collectionPath(type, name), { value: given.value, ...ttl }];
+      return ["PUT", collectionPath(type, name) + query([["context", given.context]]), { ...value, ...ttl }];
+  }
+}
+
+/** Reads the value that a key of a map, or a fact, has now, in Base64; undefined if it is gone. Throws ApiError. */
+export async function currentValue(api, type, name, entry) {
+  if (type === "fact") {
+    const { facts } = await api.get(collectionPath(type, name) + query([["prefix", entry.key], ["limit", "1000"]]));
+    return facts.find((each) => each.key_base64 === entry.keyBase64)?.value_base64;
+  }
+  try {
+    return (await api.get(collectionPath(type, name) + path(fromBase64(entry.keyBase64)))).value_base64;
+  } catch (e) {
+    if (e.code === "not_found") {
+      return undefined;
+    }
+    throw e;
   }
 }
 
@@ -97,7 +118,7 @@ export function deleteOf(type, name, entry) {
 }
 
 function keyed(each) {
-  return { id: each.key_base64, key: each.key, keyBase64: each.key_base64, value: each.value, valueBase64: each.value_base64 };
+  return { id: each.key_base64, key: each.key, keyBase64: each.key_base64, value: each.value, valueBase64: each.value_base64, ttl: each.ttl_seconds };
 }
 
 /* A number too great for JavaScript would arrive as another. */

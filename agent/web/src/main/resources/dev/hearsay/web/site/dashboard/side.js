@@ -2,6 +2,7 @@
  * A stream beside the main one: changes of shared state or services, figures, or packets. It is open only while somebody wants it: a
  * browser has six connections for all pages of one agent.
  */
+import { parseJson } from "./api.js";
 import { Feed } from "./feed.js";
 
 /** Hears one kind of events for as many listeners as there are. */
@@ -15,12 +16,18 @@ export class SideStream {
       opened: () => this.#tell({ kind: "opened" }),
       took: (events) => {
         for (const each of events) {
-          const event = { id: each.id, event: each.event, data: JSON.parse(each.data), stream: kind };
+          const event = { id: each.id, event: each.event, data: parseJson(each.data), stream: kind };
           took(event);
           this.#tell({ kind: event.event, data: event.data });
         }
       },
-      lost: (error) => this.#tell({ kind: "lost", error }),
+      lost: (error) => {
+        // The token's rights last as long as the page, and each refusal is a warning in the agent's log.
+        if (error.status === 403) {
+          this.#feed.stop();
+        }
+        this.#tell({ kind: "lost", error });
+      },
     });
   }
 

@@ -7,9 +7,13 @@ export const LOOKS = {
   alive: { colour: "--alive", filled: true },
   suspect: { colour: "--suspect", filled: true },
   failed: { colour: "--failed", filled: false },
+  damped: { colour: "--suspect", filled: false },
   leaving: { colour: "--left", filled: false },
   left: { colour: "--left", filled: false },
 };
+
+/** What "damped" means, for a reader who meets the word. */
+export const DAMPED = "damped: answers, but counts as failed until it is stable";
 
 /** The look of a status; one that this page does not know looks as left. */
 export function lookOf(status) {
@@ -17,7 +21,7 @@ export function lookOf(status) {
 }
 
 /**
- * Adds the outline of a status to a path of a canvas: a disc, a diamond, a cross, a ring with a dot, a broken ring.
+ * Adds the outline of a status to a path of a canvas: a disc, a diamond, a cross, a pause sign, a ring with a dot, a broken ring.
  *
  * @param radius about half the height, in the units of the path
  */
@@ -32,6 +36,12 @@ export function outline(path, status, x, y, radius) {
       break;
     case "failed":
       cross(path, x, y, radius * 0.95);
+      break;
+    case "damped":
+      for (const side of [-0.5, 0.5]) {
+        path.moveTo(x + side * radius, y - radius);
+        path.lineTo(x + side * radius, y + radius);
+      }
       break;
     case "leaving":
       path.moveTo(x + radius, y);
@@ -65,6 +75,7 @@ const SHAPES = {
   alive: RING,
   suspect: "M0 -7.4L7.4 0L0 7.4L-7.4 0Z",
   failed: "M-5.2 -5.2L5.2 5.2M5.2 -5.2L-5.2 5.2",
+  damped: "M-2.75 -5.5V5.5M2.75 -5.5V5.5",
   leaving: `${RING}M1.6 0A1.6 1.6 0 1 1 -1.6 0A1.6 1.6 0 1 1 1.6 0`,
   left: "M5.25 1.63A5.5 5.5 0 0 1 1.63 5.25M-1.63 5.25A5.5 5.5 0 0 1 -5.25 1.63M-5.25 -1.63A5.5 5.5 0 0 1 -1.63 -5.25M1.63 -5.25A5.5 5.5 0 0 1 5.25 -1.63",
 };

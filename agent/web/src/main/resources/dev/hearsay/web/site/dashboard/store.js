@@ -16,12 +16,15 @@ export const BOUNDS = Object.freeze({
 });
 
 /** Statuses in the order in which they matter to an operator. */
-export const STATUSES = ["failed", "suspect", "leaving", "alive", "left"];
+export const STATUSES = ["failed", "damped", "suspect", "leaving", "alive", "left"];
 
 /** A state that knows nothing yet. */
 export function emptyState() {
   return {
     connection: { phase: "connecting", since: 0, heardAt: 0, retryAt: 0, reason: "" },
+    /** As GET /v1/token has them; null until they are known. */
+    rights: null,
+    /** Null until the agent and its members have been read. */
     agent: null,
     health: null,
     members: new Map(),
@@ -36,6 +39,8 @@ export function emptyState() {
     eventsTotal: 0,
     /** The ids of the events that `takePast` has listed. */
     past: new Set(),
+    /** Whether the events from before the page was opened have been read. */
+    pastKnown: false,
     delays: [],
   };
 }
@@ -119,6 +124,7 @@ export function takeEvent(state, event, arrived) {
 export function takePast(state, events, arrived) {
   const listed = new Set(state.events.map(({ id }) => id));
   const older = events.filter(({ id }) => !listed.has(id));
+  state.pastKnown = true;
   state.past = new Set(older.map(({ id }) => id));
   state.events.unshift(...older.map(({ id, event: kind, data }, i) => ({ number: i - older.length, id, kind, data, stream: "", arrived })));
   trim(state.events, BOUNDS.events);
@@ -142,11 +148,16 @@ export function isListed(event, kinds) {
   return event.kind === "gap" ? event.stream === "" || kinds.has(event.stream) : kinds.has(event.kind);
 }
 
+/** The status that the page shows. To the agent a damped member is failed, but it runs and answers. */
+export function statusOf(member) {
+  return member.damped === true ? "damped" : member.status;
+}
+
 /** How many members have each status, by status; all statuses are there. */
 export function countStatuses(members) {
   const counts = new Map(STATUSES.map((status) => [status, 0]));
   for (const member of members.values()) {
-    counts.set(member.status, (counts.get(member.status) ?? 0) + 1);
+    counts.set(statusOf(member), (counts.get(statusOf(member)) ?? 0) + 1);
   }
   return counts;
 }

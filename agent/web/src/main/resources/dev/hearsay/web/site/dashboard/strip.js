@@ -50,10 +50,15 @@ function advise(conditions) {
     banner.dataset.shown = key;
     banner.replaceChildren(
       ...conditions.map(({ name, detail, remedy }) =>
-        el("p", {}, el("strong", {}, visible(name)), `: ${visible(detail)}. Remedy: ${visible(remedy)}.`),
+        el("p", {}, conditionLink(name), `: ${visible(detail)}. Remedy: ${visible(remedy)}.`),
       ),
     );
   }
+}
+
+function conditionLink(name) {
+  const href = `manual/docs/reference/conditions.html#term-${encodeURIComponent(name)}`;
+  return el("a", { href, target: "_blank" }, el("strong", {}, visible(name)));
 }
 
 function sentence(connection) {

@@ -61,6 +61,18 @@ export function payloadText(text, base64) {
   return `${bytes.length} bytes: ${digits}${bytes.length > 64 ? " …" : ""}`;
 }
 
+/**
+ * The content of a textarea, which has turned each CR and CRLF of the original into LF, with the original's line ends again. A line that
+ * is new or changed gets the first line's.
+ */
+export function withLineEndsOf(original, edited) {
+  const lines = [...original.matchAll(/([^\r\n]*)(\r\n|\r|\n|$)/g)].filter(([, , end]) => end !== "");
+  const ends = new Map(lines.map(([, line]) => [line, []]));
+  lines.forEach(([, line, end]) => ends.get(line).push(end));
+  const [last, ...others] = edited.split("\n").reverse();
+  return others.reverse().map((line) => line + (ends.get(line)?.shift() ?? lines[0]?.[2] ?? "\n")).join("") + last;
+}
+
 /** The bytes that Base64 stands for. Throws an Error if it stands for none. */
 export function fromBase64(base64) {
   return Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));

@@ -2,12 +2,10 @@
 import { path } from "../api.js";
 import { el } from "../common/dom.js";
 import { confirm } from "../dialog.js";
-import { ownName } from "../store.js";
+import { ownName, statusOf } from "../store.js";
 import { cut, visible } from "../text.js";
 import { formProblem } from "./form.js";
-
-/** Most tags of the form: a member's all have to fit into 512 bytes. */
-const MOST_TAGS = 100;
+import { tagsForm } from "./tags.js";
 
 /** Makes the card; {element, draw(member), reset()}. */
 export function actionsCard(app, name) {
@@ -21,7 +19,7 @@ export function actionsCard(app, name) {
     forceNote,
     el("div", { class: "row" }, force, el("label", { class: "check" }, prune, "remove it from the list at once (prune)")),
   );
-  const tags = tagsForm(app, result);
+  const tags = tagsForm(app);
   const leave = el("button", { type: "button", class: "danger", id: "leave" }, "Leave …");
   const ownPart = el(
     "div",
@@ -36,7 +34,7 @@ export function actionsCard(app, name) {
   return {
     element: el(
       "section",
-      { class: "card", id: "actions", "aria-labelledby": "actions-title" },
+      { class: "card writes", id: "actions", "aria-labelledby": "actions-title" },
       el("h2", { id: "actions-title" }, "Actions"),
       forcePart,
       ownPart,
@@ -46,7 +44,7 @@ export function actionsCard(app, name) {
       const own = member !== undefined && member.name === ownName(app.state);
       forcePart.hidden = own || member === undefined;
       ownPart.hidden = !own;
-      force.disabled = member?.status !== "failed";
+      force.disabled = member === undefined || statusOf(member) !== "failed";
       forceNote.textContent = force.disabled
         ? "Only a failed member can be forced to leave."
         : "This member has failed. If it will not come back, mark it as left.";
@@ -100,76 +98,4 @@ async function tell(result, act, done) {
   } catch (e) {
     formProblem(result.parentElement, result, e);
   }
-}
-
-/* A key and its value; changed() is called when it is taken away. */
-function tagRow(key, value, changed) {
-  const field = (name, text, label, placeholder) =>
-    el("input", { class: name, value: text, "aria-label": label, autocomplete: "off", spellcheck: false, placeholder });
-  const away = el("button", { type: "button", class: "plain danger", "aria-label": "Remove this tag" }, "✕");
-  const fields = [field("tag-key", key, "Tag", "tag"), field("tag-value", value, "Tag value", "value")];
-  const line = el("div", { class: "row tag-row" }, fields, away);
-  away.addEventListener("click", () => {
-    line.remove();
-    changed();
-  });
-  return line;
-}
-
-/* Rows of key and value. What the reader has begun to write is not overwritten by what the agent says meanwhile. */
-function tagsForm(app, result) {
-  const rows = el("div", { class: "tag-rows", id: "tag-rows" });
-  let touched = false;
-  let told = "";
-  const touch = () => {
-    touched = true;
-  };
-  const add = el("button", { type: "button", id: "tag-add" }, "Add a tag");
-  add.addEventListener("click", () => {
-    if (rows.childElementCount < MOST_TAGS) {
-      rows.append(tagRow("", "", touch));
-      rows.lastChild.firstChild.focus();
-      touch();
-    }
-  });
-  const form = el(
-    "form",
-    { id: "tags-form", class: "stack", noValidate: true },
-    el("h3", {}, "Tags"),
-    rows,
-    el("div", { class: "row" }, add, el("button", { class: "primary", id: "tags-submit" }, "Save tags")),
-  );
-  form.addEventListener("input", touch);
-  form.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    const pairs = [...rows.children]
-      .map((line) => [...line.querySelectorAll("input")].map((input) => input.value))
-      .filter(([key, value]) => key !== "" || value !== "");
-    const save = () => {
-      if (pairs.some(([key]) => key.trim() === "")) {
-        throw new Error("tags: a value needs a tag name");
-      }
-      return app.api.send("PUT", "/v1/agent/tags", { tags: Object.fromEntries(pairs) });
-    };
-    await tell(result, save, "Saved, and sent to all members.");
-    touched = result.classList.contains("problem");
-  });
-  return {
-    element: form,
-    fill: (tags) => {
-      const text = JSON.stringify(tags);
-      if (!touched && text !== told) {
-        told = text;
-        rows.replaceChildren(
-          ...Object.keys(tags)
-            .sort()
-            .map((key) => tagRow(key, tags[key], touch)),
-        );
-      }
-    },
-    reset: () => {
-      touched = false;
-      told = "";
-    },
-  };
 }

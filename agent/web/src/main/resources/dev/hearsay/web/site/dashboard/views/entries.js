@@ -1,7 +1,7 @@
 /** The entries of one collection of shared state: in pages, live, with a form that writes. */
 import { el, setText } from "../common/dom.js";
-import { count, counted } from "../format.js";
-import { WORDS, deleteOf, entriesOf, entriesPath, writeOf } from "../shapes.js";
+import { count, counted, moment } from "../format.js";
+import { WORDS, currentValue, deleteOf, entriesOf, entriesPath, writeOf } from "../shapes.js";
 import { confirm } from "../dialog.js";
 import { ownName } from "../store.js";
 import { cut, payloadText, shown, visible, visibleBlock, LONG } from "../text.js";
@@ -13,6 +13,10 @@ import { writeForm } from "./write.js";
 const READ_MILLIS = 300;
 /** How long an entry that has changed is marked. */
 const FRESH_MILLIS = 1500;
+/** After how long a failed reading is tried again. */
+const RETRY_MILLIS = 3000;
+/** A register that has no value. */
+const EMPTY_REGISTER = { size: 0, next: null, context: "none", entries: [] };
 
 /** The card. open({type, name}) shows a collection, open(null) none. */
 export class EntriesCard {
@@ -23,6 +27,7 @@ export class EntriesCard {
   #rows = new Map();
   #next = null;
   #reads = 0;
+  #context;
 
   constructor(app) {
     this.#app = app;
@@ -42,13 +47,10 @@ export class EntriesCard {
     this.empty = el("p", { class: "empty", id: "entries-empty" });
     this.before = el("button", { type: "button", id: "entries-before", onclick: () => this.#turn(-1) }, "Previous");
     this.after = el("button", { type: "button", id: "entries-after", onclick: () => this.#turn(1) }, "Next");
-    this.writing = el("div", { id: "entries-form" });
-    this.element = el(
-      "section",
-      { class: "card", id: "entries-card", "aria-labelledby": "entries-title" },
-      this.title,
-      this.prefixRow,
-      this.note,
+    this.writing = el("div", { id: "entries-form", class: "writes" });
+    this.content = el(
+      "div",
+      { id: "entries-content" },
       el(
         "div",
         { class: "scroll", tabIndex: 0, role: "region", "aria-label": "Table of entries" },
@@ -58,6 +60,14 @@ export class EntriesCard {
       el("div", { class: "row pager" }, this.before, this.after),
       this.problem,
       this.writing,
+    );
+    this.element = el(
+      "section",
+      { class: "card", id: "entries-card", "aria-labelledby": "entries-title" },
+      this.title,
+      this.prefixRow,
+      this.note,
+      this.content,
     );
     this.prefix.addEventListener("input", () => {
       this.#prefix = this.prefix.value;
@@ -92,7 +102,11 @@ export class EntriesCard {
 
   /** How far the agent is in fetching everything from another. */
   progress(news) {
-    setText(this.note, news.complete ? "" : `The agent is fetching: ${count(news.entries)} of ${count(news.total)} entries.`);
+    if (news.complete) {
+      this.reload();
+    } else {
+      setText(this.note, `The agent is fetching: ${count(news.entries)} of ${count(news.total)} entries.`);
+    }
   }
 
   /** Reads the page anew, soon. */
@@ -111,24 +125,37 @@ export class EntriesCard {
         this.#show(type, entriesOf(type, answer));
       }
     } catch (e) {
-      if (mine === this.#reads) {
-        // A register without a value, or facts of nobody: there is nothing, which is no fault.
-        this.#show(type, { size: 0, next: null, entries: [] });
-        setText(this.note, e.status === 404 ? "" : visible(e.message));
+      if (mine !== this.#reads) {
+        return;
+      }
+      if (type === "register" && e.code === "not_found") {
+        this.#show(type, EMPTY_REGISTER);
+      } else {
+        this.#fail(e);
+        setTimeout(() => mine === this.#reads && e.status !== 403 && this.reload(), RETRY_MILLIS);
       }
     }
   }
 
+  #fail(problem) {
+    this.#rows = new Map();
+    this.body.replaceChildren();
+    this.#known(false, `The entries cannot be read: ${visible(problem.message)}.`);
+    this.note.classList.add("problem");
+  }
+
+  /* Until a reading has succeeded there is only the note: an empty table would say that nothing is there. */
+  #known(known, note) {
+    this.content.hidden = !known;
+    this.note.classList.remove("problem");
+    setText(this.note, note);
+  }
+
   #blank() {
     setText(this.title, "Entries");
-    for (const part of [this.prefixRow, this.before, this.after, this.writing]) {
-      part.hidden = true;
-    }
-    this.head.replaceChildren();
-    setText(this.note, "");
+    this.prefixRow.hidden = true;
+    this.#known(false, "Choose a collection, or open one by name. The first write creates it.");
     setText(this.problem, "");
-    this.empty.hidden = false;
-    setText(this.empty, "Choose a collection, or open one by name. The first write creates it.");
   }
 
   #shape() {
@@ -136,32 +163,40 @@ export class EntriesCard {
     const words = WORDS[type];
     this.title.replaceChildren(`${type} `, shown(name, 60));
     this.prefixRow.hidden = words.key === "" || type === "counter";
-    for (const part of [this.before, this.after, this.writing]) {
-      part.hidden = false;
-    }
+    this.#known(false, "Reading the entries …");
     this.head.replaceChildren(
       ...[words.key, words.value].filter((word) => word !== "").map((word) => el("th", { scope: "col" }, word)),
+      el("th", { scope: "col", class: "expiry" }, "Expires"),
       el("th", { scope: "col", class: "actions" }, el("span", { class: "unseen" }, "Actions")),
     );
-    const writable = type !== "fact" || name === ownName(this.#app.state);
-    this.form = writable ? writeForm(type, (given) => this.#write(given)) : null;
-    this.writing.replaceChildren(
-      this.form === null ? el("p", { class: "quiet" }, "Only that member can change its facts.") : this.form.element,
-    );
-    setText(this.empty, writable ? "Nothing here. Write something below." : "Nothing here.");
+    this.form = null;
+  }
+
+  /* Only once there are entries: whether facts can be written depends on the agent's name, which may come later. */
+  #offerForm() {
+    const { type, name } = this.#at;
+    if (this.form === null) {
+      const writable = type !== "fact" || name === ownName(this.#app.state);
+      this.form = writable ? writeForm(type, (given, edited) => this.#write(given, edited)) : null;
+      this.writing.replaceChildren(this.form?.element ?? el("p", { class: "quiet" }, "Only that member can change its facts."));
+    }
   }
 
   #show(type, page) {
+    this.#offerForm();
     this.#next = page.next;
+    this.#context = page.context;
     const number = this.#cursors.length;
     const shownNow = `${counted(page.entries.length, "entry", "entries")}`;
-    setText(
-      this.note,
+    this.#known(
+      true,
       page.size === null || page.size === page.entries.length
         ? shownNow
         : `Page ${number}: ${shownNow} of ${count(page.size)}${this.#prefix === "" ? "" : " in all"}`,
     );
     this.empty.hidden = page.entries.length > 0;
+    setText(this.empty, this.#prefix === "" ? "Nothing here." : "Nothing has this prefix.");
+    this.body.parentElement.classList.toggle("expiring", page.entries.some((entry) => entry.ttl !== undefined));
     this.before.disabled = number === 1;
     this.after.disabled = page.next === null;
     const rows = new Map();
@@ -188,21 +223,15 @@ export class EntriesCard {
 
   #row(type, entry) {
     const value = el("td", { class: "value" });
-    const row = { element: null, value, entry: null };
+    const row = { element: null, value, expiry: el("td", { class: "expiry" }), entry: null };
     const key =
       WORDS[type].key === "" ? null : el("th", { scope: "row", class: "key" }, shown(payloadText(entry.key, entry.keyBase64), 80));
-    const edit =
-      WORDS[type].value === "" || this.form === null || type === "counter"
-        ? null
-        : el("button", { type: "button", class: "plain", "data-action": "edit", onclick: () => this.form.edit(row.entry) }, "Edit");
-    const remove =
-      this.form === null || type === "counter"
-        ? null
-        : el(
-            "button",
-            { type: "button", class: "plain danger", "data-action": "delete", onclick: () => this.#delete(row.entry) },
-            "Delete",
-          );
+    const editable = WORDS[type].value !== "" && type !== "counter";
+    const onEdit = () => this.form.edit({ ...row.entry, context: this.#context });
+    const edit = editable ? el("button", { type: "button", class: "plain writes", "data-action": "edit", onclick: onEdit }, "Edit") : null;
+    const onDelete = () => this.#delete(row.entry);
+    const remove = type === "counter" ? null : el("button", { type: "button", class: "plain danger writes", "data-action": "delete", onclick: onDelete }, "Delete");
+    row.changes = el("span", {}, edit, remove);
     const whole = el(
       "button",
       { type: "button", class: "plain", "data-action": "whole", hidden: true, onclick: () => this.#whole(row) },
@@ -214,7 +243,8 @@ export class EntriesCard {
       { "data-key": entry.key ?? entry.keyBase64 ?? "" },
       key,
       WORDS[type].value === "" ? null : value,
-      el("td", { class: "actions" }, whole, edit, remove),
+      row.expiry,
+      el("td", { class: "actions" }, whole, row.changes),
     );
     return row;
   }
@@ -222,7 +252,11 @@ export class EntriesCard {
   #fill(row, type, entry, fresh) {
     const before = row.entry;
     row.entry = entry;
+    row.changes.hidden = this.form === null;
+    const now = Date.now();
+    setText(row.expiry, entry.ttl === undefined ? "never" : moment(new Date(now + entry.ttl * 1000).toISOString(), now));
     if (type === "counter") {
+      this.form.follow(entry);
       setText(row.value, count(entry.count));
     } else if (type !== "set" && (before === null || before.valueBase64 !== entry.valueBase64)) {
       const text = payloadText(entry.value, entry.valueBase64);
@@ -243,9 +277,16 @@ export class EntriesCard {
     row.whole.hidden = true;
   }
 
-  async #write(given) {
+  /* An edit replaces only what the reader has seen. A register ensures that itself, by its context. */
+  async #write(given, edited) {
     const { type, name } = this.#at;
-    const [method, path, body] = writeOf(type, name, given);
+    if (edited !== null && type !== "register") {
+      const now = await currentValue(this.#app.api, type, name, edited);
+      if (now !== edited.valueBase64) {
+        throw new Error(now === undefined ? "Not written: the key is gone" : "Not written: the value has changed meanwhile. Choose Edit again");
+      }
+    }
+    const [method, path, body] = writeOf(type, name, { ...given, context: edited?.context ?? this.#context });
     const answer = await this.#app.api.send(method, path, body);
     this.reload();
     return answer;

@@ -4,7 +4,7 @@ import { count, counted } from "../format.js";
 import { BOUNDS, isListed } from "../store.js";
 import { filledIn, onSubmit } from "./form.js";
 import { eventLine, searchText } from "./lines.js";
-import { card, page, searchField } from "./parts.js";
+import { card, page, searchField, writes } from "./parts.js";
 
 /** Most lines in the list; the page keeps BOUNDS.events, of which these are the newest that match. */
 const LINES = 200;
@@ -27,7 +27,7 @@ export function eventsView(app) {
   };
   const stream = card("stream-title", "Live events", buttons(app, view), tools(app, view, hearShared), note, list);
   return {
-    element: page("events", "Events", null, el("div", { class: "two wide-left" }, stream, publishCard(app))),
+    element: page("events", "Events", null, el("div", { class: "two wide-left" }, stream, writes(publishCard(app)))),
     title: () => "Events",
     show: () => {
       view.end = frames.watch(["events", "shown"], () => draw(list, note, state, view));
@@ -75,7 +75,7 @@ function tools({ frames }, view, hearShared) {
       hearShared();
       frames.mark("events");
     });
-    return el("label", { class: "check" }, box, kind);
+    return el("label", { class: kind === "state" ? "check data" : "check" }, box, kind);
   });
   return el(
     "div",
@@ -99,19 +99,8 @@ function draw(list, note, state, view) {
     }
   }
   if (matching.length === 0) {
-    list.replaceChildren(
-      el(
-        "li",
-        { class: "empty" },
-        el(
-          "p",
-          {},
-          view.text === ""
-            ? "No such events lately. Publish an event to see one."
-            : "Nothing matches.",
-        ),
-      ),
-    );
+    const none = view.text === "" ? "No such events lately." : "Nothing matches.";
+    list.replaceChildren(el("li", { class: "empty" }, el("p", {}, state.pastKnown ? none : "Nothing is known yet.")));
   } else {
     merge(list, matching);
   }

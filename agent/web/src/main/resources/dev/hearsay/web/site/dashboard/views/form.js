@@ -35,6 +35,21 @@ export function formProblem(form, result, problem, fields = {}) {
   }
 }
 
+/** Makes a double click, or an Enter that is held down, submit once. The agent may answer before the second click. */
+export function submitOnce() {
+  document.addEventListener("click", (event) => {
+    const button = event.target.closest("form button");
+    if (event.detail > 1 && button?.type === "submit") {
+      event.preventDefault();
+    }
+  });
+  document.addEventListener("keydown", (event) => {
+    if (event.repeat && event.key === "Enter" && event.target.matches("form :is(input, button)")) {
+      event.preventDefault();
+    }
+  });
+}
+
 /**
  * Sends a form when it is submitted, and shows the outcome. Its button is disabled meanwhile.
  *

@@ -106,8 +106,9 @@ function draw(parts, { body, failure }) {
   setText(parts.majority, `A lease needs ${Math.floor(body.voters.length / 2) + 1} of ${body.voters.length}`);
   showRows(parts.voters, body.voters.map(voterRow));
   const wanted = parts.search.value.trim().toLowerCase();
-  drawHolders(parts.leases, body.leases, wanted, named ? (problem ? "Unknown: too few voters can tell." : "No lease is held.") : problem);
-  drawHolders(parts.claims, body.claims, wanted, "No name is claimed.");
+  const unread = failure && "Unknown.";
+  drawHolders(parts.leases, body.leases, wanted, unread || (named ? (problem ? "Unknown: too few voters can tell." : "No lease is held.") : problem));
+  drawHolders(parts.claims, body.claims, wanted, unread || "No name is claimed.");
 }
 
 function drawHolders(list, holders, wanted, none) {

@@ -3,6 +3,7 @@ import { el } from "../common/dom.js";
 import { count, moment } from "../format.js";
 import { memberHash } from "../router.js";
 import { statusIcon } from "../status.js";
+import { statusOf } from "../store.js";
 import { payloadText, shown } from "../text.js";
 
 /** What happened to a member, in words. */
@@ -67,7 +68,7 @@ function sentence(event) {
   switch (event.kind) {
     case "member":
       return [
-        statusIcon(news.member.status),
+        statusIcon(statusOf(news.member)),
         " ",
         memberLink(news.member.name),
         ` ${happened(news)}`,

@@ -8,8 +8,8 @@ import { address, tagsText } from "../order.js";
 import { PACKET_LOOKS, takePacket } from "../packets.js";
 import { Picture } from "../picture.js";
 import { memberHash } from "../router.js";
-import { statusIcon } from "../status.js";
-import { STATUSES, countStatuses, ownName, roundTrip } from "../store.js";
+import { DAMPED, statusIcon } from "../status.js";
+import { STATUSES, countStatuses, ownName, roundTrip, statusOf } from "../store.js";
 import { cut, shown, visible } from "../text.js";
 
 /** How often the summary for screen readers is written anew, in ms. */
@@ -188,7 +188,7 @@ export class MemberMap {
       if (next !== null) {
         this.mark(next);
         const member = this.#app.state.members.get(next);
-        this.spoken.textContent = member ? `${cut(visible(next), 60)}, ${member.status}${this.#accused(next)}` : "";
+        this.spoken.textContent = member ? `${cut(visible(next), 60)}, ${statusOf(member)}${this.#accused(next)}` : "";
       }
       event.preventDefault();
     }
@@ -259,12 +259,12 @@ export class MemberMap {
     } else {
       const rtt = roundTrip(state, ownName(state), member.name);
       const words = [
-        ` ${member.status}${this.#accused(member.name)}`,
+        ` ${member.damped ? DAMPED : member.status}${this.#accused(member.name)}`,
         address(member),
         Number.isNaN(rtt) ? "" : duration(rtt),
         cut(visible(tagsText(member)), 50),
       ];
-      this.detail.replaceChildren(statusIcon(member.status), " ", shown(member.name, 40), words.filter((word) => word !== "").join(" · "));
+      this.detail.replaceChildren(statusIcon(statusOf(member)), " ", shown(member.name, 40), words.filter((word) => word !== "").join(" · "));
     }
     if (now - this.#summaryAt > SUMMARY_MILLIS) {
       this.#summaryAt = now;
@@ -291,6 +291,7 @@ function legend() {
     "ul",
     { class: "legend", "aria-label": "Legend" },
     ["alive", "suspect", "failed", "leaving", "left"].map((status) => el("li", {}, statusIcon(status), ` ${status}`)),
+    el("li", {}, statusIcon("damped"), ` ${DAMPED}`),
     el("li", {}, el("span", { class: "arc", "aria-hidden": "true" }), " accuses"),
   );
 }
@@ -307,7 +308,7 @@ function packetLegend() {
 /* A member that has gone may have had the address before. */
 function memberAt(state, { address: ip, port }) {
   const there = [...state.members.values()].filter((member) => member.port === port && member.address === ip);
-  return there.find(({ status }) => status !== "failed" && status !== "left") ?? there[0];
+  return there.find((member) => !["failed", "left"].includes(statusOf(member))) ?? there[0];
 }
 
 function summary(state) {

@@ -4,8 +4,8 @@ import { el, setText } from "../common/dom.js";
 import { clock, count, counted, duration } from "../format.js";
 import { address } from "../order.js";
 import { hashOf } from "../router.js";
-import { statusIcon } from "../status.js";
-import { ownName, roundTrip, sameTags } from "../store.js";
+import { DAMPED, statusIcon } from "../status.js";
+import { ownName, roundTrip, sameTags, statusOf } from "../store.js";
 import { cut, payloadText, shown, visible } from "../text.js";
 import { actionsCard } from "./actions.js";
 import { eventLine, memberLink } from "./lines.js";
@@ -22,7 +22,7 @@ const FACTS_MILLIS = 1000;
 const SERVICE_FACTS = /^hearsay\.service(\/|s$)/;
 /** Most changes of its history that are listed. */
 const HISTORY = 100;
-const NO_HISTORY = { entries: [], forgotten: 0, problem: "" };
+const NO_HISTORY = { entries: [], forgotten: 0, problem: "Reading the history …" };
 
 /** Makes the page; {element, title(), show(parts), hide()}. */
 export function memberView(app) {
@@ -36,6 +36,8 @@ export function memberView(app) {
   const draw = (topics) => {
     const member = state.members.get(view.name);
     drawHead(app, parts, view.name, member);
+    // Otherwise the cards would still describe the member that was shown before.
+    parts.self.parentElement.hidden = parts.rttNote.parentElement.hidden = member === undefined;
     if (member !== undefined) {
       drawSelf(app, parts, member, view);
       if (topics.has("coordinates") || topics.has("shown") || topics.has("agent")) {
@@ -58,6 +60,7 @@ export function memberView(app) {
     show: ([name]) => {
       Object.assign(view, { name, told: null, history: NO_HISTORY });
       actions.reset();
+      parts.shared.replaceChildren();
       view.ends = [
         frames.watch(["members", "suspicions", "coordinates", "agent", "events", "history", "shown"], draw),
         app.session.listen((event) => event.event === "loaded" && loadHistory(app, view)),
@@ -92,6 +95,8 @@ function skeleton() {
     history: el("ol", { class: "events", id: "member-history" }),
     side: el("div", { class: "column" }),
   };
+  const factsCard = card("facts-title", "Facts in shared state", null, parts.shared);
+  factsCard.classList.add("data");
   parts.nearest = el("div", {}, el("h3", {}, "Nearest"), parts.near);
   parts.farthest = el("div", {}, el("h3", {}, "Farthest"), parts.far);
   parts.side.append(
@@ -122,7 +127,7 @@ function skeleton() {
         { class: "column" },
         card("self-title", "About this member", null, parts.self),
         card("history-title", "History", null, parts.history),
-        card("facts-title", "Facts in shared state", null, parts.shared),
+        factsCard,
       ),
       parts.side,
     ),
@@ -135,19 +140,11 @@ function drawHead(app, parts, name, member) {
     parts.told = name;
     parts.title.replaceChildren(shown(name, 200));
   }
-  const status = member?.status ?? "unknown";
-  const held =
-    member?.damped === true
-      ? ", but answers: held back until it is stable"
-      : member?.restarting === true
-        ? ": it restarts, and fails if it is not back in time"
-        : "";
-  if (parts.status.dataset.status !== status || parts.status.dataset.held !== held) {
-    parts.status.dataset.status = status;
-    parts.status.dataset.held = held;
-    parts.status.replaceChildren(
-      ...(member === undefined ? ["This agent knows no member of that name."] : [statusIcon(status), ` ${status}${held}`]),
-    );
+  const restart = member?.restarting === true ? ": it restarts, and fails if it is not back in time" : "";
+  const unknown = app.state.agent === null ? "Nothing is known yet." : "This agent knows no member of that name.";
+  const words = member === undefined ? unknown : ` ${member.damped ? DAMPED : member.status}${restart}`;
+  if (parts.status.textContent !== words) {
+    parts.status.replaceChildren(member === undefined ? "" : statusIcon(statusOf(member)), words);
   }
   const accusers = app.state.suspicions.get(name);
   const told = accusers === undefined ? "" : JSON.stringify([...accusers]);
@@ -255,7 +252,7 @@ function drawHistory(parts, state, view) {
   parts.history.replaceChildren(
     ...lines.map((event) => eventLine(event, Date.now())),
     ...(forgotten > 0 ? [el("li", { class: "empty" }, `${counted(forgotten, "earlier event")} not kept.`)] : []),
-    ...(lines.length === 0 ? [el("li", { class: "empty" }, problem || "Nothing has happened to it since this agent started.")] : []),
+    ...(lines.length === 0 || problem ? [el("li", { class: "empty" }, problem || "Nothing has happened to it since this agent started.")] : []),
   );
 }
 

@@ -1,7 +1,7 @@
 /** The first page: who is there, as a picture and as a table, and what happened last. */
 import { el } from "../common/dom.js";
 import { matcher } from "../order.js";
-import { countStatuses, isListed } from "../store.js";
+import { countStatuses, isListed, statusOf } from "../store.js";
 import { eventLine } from "./lines.js";
 import { MemberMap } from "./map.js";
 import { card, page, searchField, statusCounts } from "./parts.js";
@@ -19,7 +19,7 @@ export function membersView(app) {
   const changed = () => frames.mark("filter");
   const map = new MemberMap(app, () => (filtered(filter) ? (member) => passes(filter, member) : null));
   const table = new MemberTable(app, (name) => map.mark(name));
-  const statuses = ["alive", "suspect", "failed", "leaving", "left"];
+  const statuses = ["alive", "suspect", "damped", "failed", "leaving", "left"];
   const counts = statusCounts({ id: "counts", of: "members", statuses }, filter.statuses, changed);
   const input = searchField("members-filter", "name, address, or tag=value");
   input.addEventListener("input", () => {
@@ -46,6 +46,7 @@ export function membersView(app) {
       const members = [...state.members.values()].filter((member) => passes(filter, member));
       table.show(members, state.members.size, emptyHint(app, filter));
       counts.show(countStatuses(state.members));
+      counts.element.hidden = state.agent === null;
     }
     if (topics.has("events") || topics.has("shown")) {
       showLatest(latest, state);
@@ -85,11 +86,11 @@ function filtered(filter) {
 }
 
 function passes(filter, member) {
-  return (filter.statuses.size === 0 || filter.statuses.has(member.status)) && filter.test(member);
+  return (filter.statuses.size === 0 || filter.statuses.has(statusOf(member))) && filter.test(member);
 }
 
 function emptyHint(app, filter) {
-  if (filtered(filter)) {
+  if (filtered(filter) && app.state.agent !== null) {
     return el("p", {}, "No member matches. Words are matched against names, addresses and tags; zone=a matches only the tag zone.");
   }
   return el("p", {}, app.session.live ? "This agent knows no members." : "Nothing is known yet.");
@@ -104,6 +105,6 @@ function showLatest(list, state) {
   }
   const lines = news.map((event) => eventLine(event, Date.now()));
   list.replaceChildren(
-    ...(lines.length > 0 ? lines : [el("li", { class: "empty" }, el("p", {}, "No member has changed lately."))]),
+    ...(lines.length > 0 ? lines : [el("li", { class: "empty" }, el("p", {}, state.pastKnown ? "No member has changed lately." : "Nothing is known yet."))]),
   );
 }

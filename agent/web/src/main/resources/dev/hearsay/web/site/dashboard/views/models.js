@@ -92,7 +92,7 @@ function draw(parts, view) {
   const { model, names } = view;
   const missing = model === null && names.length > 0 ? `No member offers the model ${view.place[0]}.` : "";
   setText(parts.note, visible(view.problem || missing || layoutWarning(model)));
-  parts.empty.hidden = !view.loaded || names.length > 0;
+  parts.empty.hidden = !view.loaded || view.problem !== "" || names.length > 0;
   parts.choice.hidden = names.length === 0;
   parts.content.hidden = model === null;
   offer(parts.name, names, model?.name);

@@ -22,6 +22,12 @@ export function card(id, title, beside, ...children) {
   );
 }
 
+/** Marks an element that the page offers only to a token that may write, and returns it. */
+export function writes(element) {
+  element.classList.add("writes");
+  return element;
+}
+
 /** A field to search with. */
 export function searchField(id, placeholder) {
   return el("input", { type: "search", id, placeholder, autocomplete: "off", spellcheck: false, maxLength: 200 });

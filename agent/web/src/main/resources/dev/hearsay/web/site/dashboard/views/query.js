@@ -5,7 +5,7 @@ import { readEvents } from "../sse.js";
 import { payloadText, shown } from "../text.js";
 import { filledIn, formProblem } from "./form.js";
 import { memberLink } from "./lines.js";
-import { card, page } from "./parts.js";
+import { card, page, writes } from "./parts.js";
 
 /** Most answers, acks and silent members that are listed; of more, the number is told. */
 const MOST_LISTED = 500;
@@ -31,7 +31,8 @@ export function queryView(app) {
     try {
       await ask(app, run, body);
     } catch (e) {
-      run.over = e.name === "AbortError" ? "Stopped" : "Refused";
+      // Only an answer of the agent shows that the query was not sent.
+      run.over = e.name === "AbortError" ? "Stopped" : e.status >= 400 ? "Refused" : "Interrupted";
       if (e.name !== "AbortError") {
         formProblem(form.element, form.result, e, form.fields);
       }
@@ -40,9 +41,10 @@ export function queryView(app) {
     app.frames.mark("query");
   });
   form.stop.addEventListener("click", () => run.abort?.abort());
+  const readOnly = el("p", { class: "notice read-only" }, "This token may not send queries.");
   let end = null;
   return {
-    element: page("query", "Query", null, el("div", { class: "two wide-right" }, form.card, results.element)),
+    element: page("query", "Query", null, readOnly, writes(el("div", { class: "two wide-right" }, form.card, results.element))),
     title: () => "Query",
     show: () => {
       end = app.frames.watch(["query"], draw);
@@ -55,7 +57,7 @@ export function queryView(app) {
 async function ask(app, run, body) {
   Object.assign(run, { asked: performance.now(), acks: 0, answers: 0, rows: [], done: null, over: "", abort: new AbortController() });
   const response = await app.api.open("/v1/queries", { method: "POST", body, signal: run.abort.signal });
-  let refused = null;
+  let failure = null;
   await readEvents(response, "", (events) => {
     for (const each of events) {
       const data = JSON.parse(each.data);
@@ -64,13 +66,18 @@ async function ask(app, run, body) {
       } else if (each.event === "done") {
         run.done = data;
       } else if (each.event === "error") {
-        refused = Object.assign(new Error(data.error.message), { field: data.error.field });
+        failure = Object.assign(new Error(data.error.message), { field: data.error.field, status: data.error.status === 400 ? 400 : 0 });
       }
     }
     app.frames.mark("query");
+  }).catch((e) => {
+    // The reader has stopped it, or the connection broke.
+    if (e.name === "AbortError") {
+      throw e;
+    }
   });
-  if (refused !== null) {
-    throw refused;
+  if (run.done === null) {
+    throw failure ?? new Error("The agent sent the query, and then stopped answering. More members may have received it");
   }
 }
 
@@ -158,7 +165,7 @@ function resultsCard() {
   const status = el("p", { id: "query-status", role: "status" });
   const rows = el("tbody", { id: "query-answers" });
   const silent = el("ul", { class: "names", id: "query-silent" });
-  const silentTitle = el("h3", {}, "Silent");
+  const silentTitle = el("h3", {});
   const table = el(
     "table",
     { class: "answers" },
@@ -193,15 +200,24 @@ function resultsCard() {
         rows.append(answerRow(run.rows[drawn]));
       }
       setText(status, statusOf(run));
-      const quiet = run.done?.silent ?? [];
-      silentTitle.hidden = run.done === null;
-      setText(silentTitle, quiet.length === 0 ? "Nobody was silent" : `Silent: ${counted(quiet.length, "member")}`);
+      const missing = run.done === null ? [] : unanswered(run.done);
+      silentTitle.hidden = missing.length === 0;
+      setText(silentTitle, `No answer from ${counted(missing.length, "member")}`);
       silent.replaceChildren(
-        ...quiet.slice(0, MOST_LISTED).map((name) => el("li", {}, memberLink(name))),
-        ...(quiet.length > MOST_LISTED ? [el("li", {}, `and ${count(quiet.length - MOST_LISTED)} more`)] : []),
+        ...missing.slice(0, MOST_LISTED).map(missingLine),
+        ...(missing.length > MOST_LISTED ? [el("li", {}, `and ${count(missing.length - MOST_LISTED)} more`)] : []),
       );
     },
   };
+}
+
+function unanswered({ silent, absent }) {
+  return [...silent.map((name) => ({ name, reason: "silent" })), ...absent];
+}
+
+function missingLine({ name, reason }) {
+  const words = { unknown: "no such member", filtered: "its tags do not match" }[reason] ?? reason;
+  return el("li", { "data-name": name }, reason === "unknown" ? shown(name) : memberLink(name), el("span", { class: "quiet" }, ` (${words})`));
 }
 
 function answerRow({ kind, data, after }) {
@@ -223,7 +239,11 @@ function statusOf(run) {
   const heard = `${counted(run.answers, "answer")}${run.acks > 0 ? `, ${counted(run.acks, "ack")}` : ""}`;
   const more = run.answers + run.acks > run.rows.length ? ` (the first ${count(run.rows.length)} are listed)` : "";
   if (run.done !== null) {
-    return `${run.done.complete ? "Everybody answered" : "Over"}: ${heard} in ${duration(run.done.took_seconds)}${more}.`;
+    const missing = unanswered(run.done).length;
+    if (missing === 0 && run.answers + run.acks === 0) {
+      return "No member matches, so nobody was asked.";
+    }
+    return `${missing === 0 ? "Everybody answered" : "Not everybody answered"}: ${heard} in ${duration(run.done.took_seconds)}${more}.`;
   }
   return run.over === "" ? `Waiting: ${heard} so far${more}.` : `${run.over}: ${heard}${more}.`;
 }

@@ -120,19 +120,20 @@ function welcome() {
     el("p", {}, "Then register it, and it appears here:"),
     el("pre", {}, "hearsay services register web.json"),
     el("p", { class: "quiet" }, "The same file works in the agent's configuration folder. Java programs use ", el("code", {}, "cluster.services()"), "."),
-    el("p", { class: "quiet" }, "Missing a service? It disappears when its ", el("a", { href: "#/members" }, "member"), " fails or leaves."),
+    el("p", { class: "quiet" }, "Missing a service? It disappears when its ", el("a", { href: "#/members" }, "member"), " leaves. A failed member's instances stay, as critical."),
   );
   element.id = "services-empty";
   return element;
 }
 
 function draw(parts, view, catalog) {
-  const all = catalog.loaded ? catalog.instances : [];
+  const known = catalog.loaded && (catalog.problem === "" || catalog.instances.length > 0);
+  const all = known ? catalog.instances : [];
   const problem = catalog.problem === "" ? "" : `Services cannot be read: ${visible(catalog.problem)}`;
   setText(parts.note, problem || "Reading services …");
   parts.note.classList.toggle("warn", problem !== "");
   parts.note.hidden = catalog.loaded && problem === "";
-  parts.welcome.hidden = !catalog.loaded || all.length > 0;
+  parts.welcome.hidden = !known || all.length > 0;
   parts.lists.hidden = parts.search.hidden = parts.counts.element.hidden = all.length === 0;
   parts.counts.show(countHealth(all));
   const matching = all.filter((instance) => (view.statuses.size === 0 || view.statuses.has(instance.status)) && view.test(instance));
@@ -184,11 +185,11 @@ function drawInstances(parts, view, matching, total) {
     });
   });
   showRows(parts.instances, rows);
-  parts.none.hidden = matching.length > 0;
+  parts.none.hidden = matching.length > 0 || (total === 0 && !parts.note.hidden);
   setText(
     parts.none,
     total === 0
-      ? "No member offers this service. Instances disappear when their member fails or leaves."
+      ? "No member offers this service. Instances disappear when their member leaves, and are critical while it is failed."
       : "No instance matches. Each word must be in a name, an address, a tag, metadata (version=2), or a failing check.",
   );
 }

@@ -46,7 +46,8 @@ export function stateView(app) {
     show: ([type, name]) => {
       view.open = TYPES.includes(type) && name !== undefined ? { type, name } : null;
       entries.open(view.open);
-      view.end = app.shared.listen(hear);
+      const ends = [app.shared.listen(hear), app.session.listen(({ event }) => event === "loaded" && hear({ kind: "opened" }))];
+      view.end = () => ends.forEach((end) => end());
       load();
     },
     hide: () => {
@@ -128,7 +129,7 @@ function collectionLine(type, { name, size }, open) {
 }
 
 const EMPTY = {
-  map: "None. Open one by name above and put a key, or: ./hearsay map put NAME KEY VALUE",
+  map: "None.",
   set: "None.",
   counter: "None.",
   register: "None.",

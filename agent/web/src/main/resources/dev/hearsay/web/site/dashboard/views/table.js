@@ -3,8 +3,8 @@ import { el, setText } from "../common/dom.js";
 import { duration } from "../format.js";
 import { COLUMNS, address, sorted, tagsText } from "../order.js";
 import { memberHash } from "../router.js";
-import { statusIcon } from "../status.js";
-import { ownName, roundTrip } from "../store.js";
+import { DAMPED, statusIcon } from "../status.js";
+import { ownName, roundTrip, statusOf } from "../store.js";
 import { shown } from "../text.js";
 import { Pager } from "./rows.js";
 
@@ -51,6 +51,7 @@ export class MemberTable {
   show(members, total, hint) {
     const own = ownName(this.#app.state);
     this.#fill(this.#pager.part(sorted(this.#app.state, members, this.#sort.column, this.#sort.down, own), total), own);
+    this.#pager.element.hidden = total === 0;
     this.empty.hidden = members.length > 0;
     if (members.length === 0) {
       this.empty.replaceChildren(hint);
@@ -111,9 +112,11 @@ export class MemberTable {
       row.here.hidden = member.name !== own;
       row.own = own;
     }
-    if (before?.status !== member.status || before.damped !== member.damped) {
-      row.element.dataset.status = member.status;
-      row.cells.status.replaceChildren(statusIcon(member.status), ` ${member.status}${member.damped === true ? " (damped)" : ""}`);
+    const status = statusOf(member);
+    if (row.element.dataset.status !== status) {
+      row.element.dataset.status = status;
+      row.cells.status.title = member.damped ? DAMPED : "";
+      row.cells.status.replaceChildren(statusIcon(status), ` ${status}`);
     }
     if (before !== member) {
       setText(row.cells.address, address(member));

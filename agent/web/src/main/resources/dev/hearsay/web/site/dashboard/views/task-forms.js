@@ -1,7 +1,7 @@
 /** The forms with which a person adds and changes tasks. */
 import { path } from "../api.js";
 import { el } from "../common/dom.js";
-import { visible } from "../text.js";
+import { visible, withLineEndsOf } from "../text.js";
 import { filledIn, onSubmit } from "./form.js";
 
 const PRIORITIES = ["urgent", "high", "normal", "low"];
@@ -22,7 +22,7 @@ export function labelled(text, input) {
 export function boardForm(name, { rows, label, fields = {}, beside = null }, send) {
   const result = el("p", { id: `${name}-result`, class: "small", role: "status" });
   const submit = el("button", { class: "primary" }, label);
-  const form = el("form", { id: `${name}-form`, class: "board-form" }, rows, el("div", { class: "row" }, submit, beside, result));
+  const form = el("form", { id: `${name}-form`, class: "board-form writes" }, rows, el("div", { class: "row" }, submit, beside, result));
   onSubmit({ form, submit, result, fields }, send);
   return form;
 }
@@ -47,7 +47,7 @@ function taskInputs(name, task, lines) {
   const title = el("textarea", { id: `${name}-title`, rows: lines, value: task.title });
   const after = el("input", { type: "text", id: `${name}-after`, value: task.after.join(", "), placeholder: "task ids, optional", autocomplete: "off", spellcheck: false });
   const priority = el("select", { id: `${name}-priority` }, PRIORITIES.map((one) => el("option", { defaultSelected: one === task.priority }, one)));
-  const read = () => ({ title: title.value, after: after.value.split(/[\s,]+/).filter((id) => id !== ""), priority: priority.value });
+  const read = () => ({ title: withLineEndsOf(task.title, title.value), after: after.value.split(/[\s,]+/).filter((id) => id !== ""), priority: priority.value });
   const before = read();
   return {
     fields: { title, after },
@@ -89,7 +89,7 @@ export function taskButtons(task, abandoned, view) {
   const offered = ACTIONS.filter(({ stages }) => stages.includes(task.stage) || (abandoned && stages.includes("abandoned")));
   return el(
     "div",
-    { class: "task-buttons" },
+    { class: "task-buttons writes" },
     task.stage === "done" ? null : button("edit", "Edit", () => edit(task, view)),
     offered.map((one) => button(one.action, one.label, () => act(task, one, view))),
   );

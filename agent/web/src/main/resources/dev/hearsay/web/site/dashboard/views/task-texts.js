@@ -1,7 +1,7 @@
 /** The messages and notes beside the task board. */
 import { el } from "../common/dom.js";
 import { count } from "../format.js";
-import { shown, visible } from "../text.js";
+import { shown, visible, withLineEndsOf } from "../text.js";
 import { filledIn } from "./form.js";
 import { card } from "./parts.js";
 import { showRows } from "./rows.js";
@@ -57,9 +57,9 @@ function messageRow({ from, to, at, text }) {
 export function notesCard(view) {
   const list = el("ul", { id: "board-notes", class: "tasks" });
   const none = el("p", { class: "quiet small" }, "No notes.");
-  const add = el("button", { type: "button", id: "note-add", class: "end", onclick: () => editNote({ key: "", versions: [] }, view) }, "New note");
+  const add = el("button", { type: "button", id: "note-add", class: "end writes", onclick: () => editNote({ key: "", versions: [] }, view) }, "New note");
   const draw = () => {
-    none.hidden = view.notes.length > 0;
+    none.hidden = view.notes.length > 0 || view.problem !== "";
     showRows(list, view.notes.map((note) => noteRow(note, view)));
   };
   return { element: card("board-notes-title", "Notes", add, list, none), draw };
@@ -74,15 +74,16 @@ function noteRow(note, view) {
     "li",
     { "data-key": key, "data-versions": versions.map((one) => one.id).join() },
     opener(`note ${key}`, view, shown(key), several ? el("strong", { class: "twice small" }, ` ${versions.length} concurrent versions`) : null),
-    view.open.has(`note ${key}`) ? [...blocks(), el("div", { class: "task-buttons" }, edit)] : null,
+    view.open.has(`note ${key}`) ? [...blocks(), el("div", { class: "task-buttons writes" }, edit)] : null,
   );
 }
 
 function editNote(note, { api, load }) {
   const isNew = note.key === "";
   const key = el("input", { type: "text", id: "change-key", value: note.key, readOnly: !isNew, autocomplete: "off" });
-  const text = el("textarea", { id: "change-text", rows: 8, value: note.versions.map((one) => one.text).join("\n\n") });
+  const before = note.versions.map((one) => one.text).join("\n\n");
+  const text = el("textarea", { id: "change-text", rows: 8, value: before });
   const rows = [...labelled("Key", key), ...labelled("Text; empty deletes the note", text)];
   const replaces = note.versions.map((one) => one.id);
-  formDialog(isNew ? "New note" : "Edit note", { rows, label: "Save" }, () => api.send("POST", "/v1/board/notes", { key: key.value, text: text.value, replaces }).then(load));
+  formDialog(isNew ? "New note" : "Edit note", { rows, label: "Save" }, () => api.send("POST", "/v1/board/notes", { key: isNew ? key.value : note.key, text: withLineEndsOf(before, text.value), replaces }).then(load));
 }

@@ -4,7 +4,7 @@ import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
 import { cut, shown, visible } from "../text.js";
 import { memberLink } from "./lines.js";
-import { card, page, searchField } from "./parts.js";
+import { card, page, searchField, writes } from "./parts.js";
 import { showRows } from "./rows.js";
 import { addForm, taskButtons } from "./task-forms.js";
 import { messagesCard, notesCard, opener, textBlock } from "./task-texts.js";
@@ -75,7 +75,7 @@ function skeleton(view) {
   parts.board = el(
     "div",
     { class: "column" },
-    el("div", { class: "two wide-left" }, card("assistants-title", "Assistants", null, parts.assistants), card("task-add-title", "Add a task", null, addForm(view))),
+    el("div", { class: "two wide-left" }, card("assistants-title", "Assistants", null, parts.assistants), writes(card("task-add-title", "Add a task", null, addForm(view)))),
     search,
     el("div", { class: "stages" }, columns),
     el("div", { class: "two" }, parts.texts.map((one) => one.element)),
@@ -95,14 +95,14 @@ function draw(parts, view) {
     return;
   }
   const nobody = el("li", { class: "quiet", "data-key": "" }, "None is here. An assistant joins through ", el("code", {}, "hearsay mcp"), ", or through an agent with ", el("code", { class: "flag" }, "-mcp=on"), ".");
-  showRows(parts.assistants, board.assistants.length > 0 ? board.assistants.map((one) => assistantRow(one, board, view.search !== "")) : [nobody]);
+  showRows(parts.assistants, board.assistants.length > 0 ? board.assistants.map((one) => assistantRow(one, board, view.search !== "")) : view.problem === "" ? [nobody] : []);
   parts.texts.forEach((one) => one.draw());
   for (const { name, none } of STAGES) {
     const { total, tasks } = board[name];
     const stage = parts.stages.get(name);
     setText(stage.total, count(total));
     showRows(stage.list, tasks.map((task) => taskRow(task, view)));
-    const empty = view.search === "" ? none : "None matches.";
+    const empty = view.problem !== "" ? "Unknown." : view.search === "" ? none : "None matches.";
     setText(stage.more, total === 0 ? empty : total > tasks.length ? `and ${count(total - tasks.length)} more` : "");
   }
 }
