@@ -223,7 +223,7 @@ class HttpServerTest {
                 Site.JSON.readTree(
                         "{\"acks\":[\"real1\"],\"answers\":[{\"from\":\"real1\",\"payload_base64\":\"/w==\"},"
                                 + "{\"from\":\"real2\",\"payload\":\"x\",\"payload_base64\":\"eA==\"}],"
-                                + "\"silent\":[\"late\"],\"complete\":false,\"took_seconds\":1.5}"),
+                                + "\"silent\":[\"late\"],\"absent\":[],\"complete\":false,\"took_seconds\":1.5}"),
                 answer.json());
         String asked = site.cluster.done.get(0);
         assertTrue(asked.contains("nodes=[real1], tags={role=db}, ack=true, timeout=PT5S, relayFactor=2"), asked);
